@@ -170,13 +170,13 @@ function withRows(
 }
 
 function wordsOf(units: readonly Unit[], from: number, to: number): readonly Word[] {
-  return units
-    .slice(from, to)
-    .flatMap((unit, at) =>
-      tokensOf(unit.text).flatMap((token) =>
-        isWord(token) ? [{ text: token.text, letters: lettersOf(token), unit: from + at }] : [],
-      ),
-    )
+  const words: Word[] = []
+  for (let unit = from; unit < to; unit++) {
+    for (const token of tokensOf((units[unit] as Unit).text)) {
+      if (isWord(token)) words.push({ text: token.text, letters: lettersOf(token), unit })
+    }
+  }
+  return words
 }
 
 function lettersIn(words: readonly Word[]): ReadonlyMap<number, number> {

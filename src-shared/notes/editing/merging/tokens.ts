@@ -32,7 +32,8 @@ const pattern = new RegExp(patterns.map(([, source]) => `(${source})`).join('|')
 
 export function tokensOf(text: string): readonly Token[] {
   const found: Token[] = []
-  for (const match of text.matchAll(pattern)) {
+  // `matchAll` would copy this long pattern for each text.
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     let at = 0
     while (match[at + 1] === undefined) at++
     found.push({ kind: (patterns[at] as (typeof patterns)[number])[0], text: match[0] })
@@ -70,9 +71,8 @@ export function isWord({ kind }: Token): boolean {
 /** The same for two texts that differ in spaces only, or in whether a box is ticked with x or X. */
 export function saidBy(tokens: readonly Token[]): string {
   return tokens
-    .flatMap((token) =>
-      isBlank(token) ? [] : [token.kind === 'box' ? token.text.toLowerCase() : token.text],
-    )
+    .filter((token) => !isBlank(token))
+    .map(({ kind, text }) => (kind === 'box' ? text.toLowerCase() : text))
     .join('\0')
 }
 
