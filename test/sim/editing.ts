@@ -1,5 +1,6 @@
 /** `npm run sim -- editing --runs N [--seed N]`: devices that type into the same notes, through every kind of trouble. */
 import { type Outcome, World } from './editing/world.ts'
+import { firstSeed } from './group.ts'
 
 export interface Totals {
   readonly runs: number
@@ -70,7 +71,9 @@ function runSeed(seed: number): Outcome | string {
 export function editing(options: ReadonlyMap<string, string>): number {
   const runs = Number(options.get('runs') ?? 300)
   const started = performance.now()
-  const totals = runEditing(runs, Number(options.get('seed') ?? 1))
+  const first = firstSeed(options, Date.now())
+  console.log(`first seed: ${first}`)
+  const totals = runEditing(runs, first)
   const seconds = ((performance.now() - started) / 1000).toFixed(1)
   for (const line of totals.failed.slice(0, 10)) console.log(line)
   const { tokens, commands, crashes, installs, receipts, reviews } = totals
