@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { commandLine } from './speed/turns.ts'
 
 /**
  * `npm run bench -- NAME…` measures and prints JSON lines; without a name, everything there is.
@@ -25,7 +26,7 @@ async function benchNamed(name: string): Promise<Bench> {
 }
 
 async function main(): Promise<void> {
-  const named = process.argv.slice(2)
+  const named = commandLine.positionals
   const unknown = named.find((name) => !existsSync(`${directory}${name}.ts`) || name === 'main')
   if (unknown !== undefined) {
     console.error(`there is no bench ${unknown}; there are: ${existing.sort().join(', ')}`)

@@ -1,67 +1,56 @@
 /** From the start of the process until the list is drawn in a page of a browser that runs already. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Browser, chromium } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { fillDirectory } from '../support/filled-directory.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
+import { builds, forEachOf, inTurns } from './speed/turns.ts'
 
-const sizes = [10_000, 50_000]
-const rounds = 5
-const goalMs = 500
+const sizes = { '10,000 notes': 10_000, '50,000 notes': 50_000 }
 
 export async function benchStart(print: (line: object) => void): Promise<void> {
-  const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
+  const browser = await chromium.launch({ executablePath: findChromium() })
   try {
-    for (const notes of sizes) print({ notes, ...(await startsWith(notes, browser)), goalMs })
+    print(await forEachOf(sizes, (notes) => startsWith(notes, browser)))
   } finally {
     await browser.close()
   }
 }
 
-/** Medians, in turns with the list of last time and without, so that both meet the same machine. */
 async function startsWith(notes: number, browser: Browser): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-start-'))
   try {
     await fillDirectory(dir, { notes, entries: notes * 1.1, unitsPerNote: 500 })
-    await start(dir, browser, 'SIGTERM')
-    const list = join(dir, 'notes/list.json')
-    const kept = await readFile(list)
-    const usual: number[] = []
-    const without: number[] = []
-    for (let round = 0; round < rounds; round++) {
-      await writeFile(list, kept)
-      usual.push(await start(dir, browser))
-      await rm(list)
-      without.push(await start(dir, browser))
-    }
-    return { listMs: median(usual), withoutListFileMs: median(without) }
+    // An orderly end leaves the list that the next starts open with.
+    await start(new HeadlessDevice('Bench', dir), browser, 'SIGTERM')
+    return await inTurns(builds(), (place) =>
+      start(new HeadlessDevice('Bench', dir, [], place), browser, 'SIGKILL'),
+    )
   } finally {
     await rm(dir, { recursive: true, force: true })
   }
 }
 
-async function start(
-  dir: string,
-  browser: Browser,
-  end: NodeJS.Signals = 'SIGKILL',
-): Promise<number> {
+async function start(device: HeadlessDevice, browser: Browser, end: NodeJS.Signals) {
   const page = await browser.newPage()
-  const device = new HeadlessDevice('Bench', dir)
-  const began = performance.now()
+  await page.waitForTimeout(1_000) // A new page keeps the browser busy for a while.
+  const began = Date.now()
   try {
     await device.start()
+    const deviceMs = Date.now() - began
     // A device that reads a long log meanwhile may take long to hand out its page.
     await page.goto(device.ready.open, { timeout: 0, waitUntil: 'commit' })
-    await page.locator('.note-row').first().waitFor({ timeout: 0 })
-    return Math.round(performance.now() - began)
+    // Looked for in every frame: a locator looks ever more seldom, at last twice a second.
+    const drawn = await page.waitForFunction(
+      () => document.querySelector('.note-row') && Date.now(),
+      null,
+      { timeout: 0 },
+    )
+    return { deviceMs, listMs: Number(await drawn.jsonValue()) - began }
   } finally {
     await page.close()
     await device.end(end)
   }
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN
 }

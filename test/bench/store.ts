@@ -11,7 +11,6 @@ import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { note, noteId } from '../store/examples.ts'
-import { startFigures } from '../support/start-figures.ts'
 
 /** About 2.3 KB of text each, as in a store of 10,000 notes and 23 MB. */
 const body = 'Some words of a note of middling length, a line of it.\n'.repeat(42)
@@ -36,7 +35,6 @@ export async function benchStore(print: (line: object) => void): Promise<void> {
   print({ figure: 'ratio of an edit, 10,000 to 100 notes', value: rounded(editMany / editFew) })
   for (const each of [large, small]) await each.end()
   await benchApply(print)
-  await startFigures(print)
 }
 
 /** Committed edits through the machine, with the projection coalescing behind. */

@@ -28,7 +28,7 @@ export interface Place {
 }
 
 /** This machine, and of it only loopback. */
-const here: Place = {
+export const here: Place = {
   args: ['--peer-host', '127.0.0.1', '--no-discovery'],
   spawn: (file, args) =>
     spawn(process.execPath, [file, ...args], { stdio: ['ignore', 'pipe', 'pipe'] }),
@@ -139,9 +139,9 @@ export interface Group {
 }
 
 /** Devices of one group, each its own process and folder, paired over the API only. */
-export async function startGroup(names: readonly string[]): Promise<Group> {
+export async function startGroup(names: readonly string[], place = here): Promise<Group> {
   const folder = mkdtempSync(join(tmpdir(), 'quire-test-'))
-  const devices = names.map((name) => new HeadlessDevice(name, join(folder, name)))
+  const devices = names.map((name) => new HeadlessDevice(name, join(folder, name), [], place))
   const device = (at: number): HeadlessDevice => {
     const found = devices[at]
     if (found === undefined) throw new Error(`there is no device ${at}`)

@@ -1,0 +1,29 @@
+/** A zip of ten thousand notes: until every device has applied them, and from then until all their files are written. */
+import { type Place, type StatusBody, startGroup, until } from '../support/headless-device.ts'
+import { builds, inTurns } from './speed/turns.ts'
+import { meter } from './speed/usage.ts'
+import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
+
+export async function benchImport(print: (line: object) => void): Promise<void> {
+  const zip = await vaultZip()
+  const into = (...names: string[]) => inTurns(builds(), (place) => imported(zip, names, place))
+  print({ oneDevice: await into('Laptop'), threeDevices: await into('Laptop', 'Desktop', 'NAS') })
+}
+
+async function imported(zip: Buffer, names: readonly string[], place: Place) {
+  const { devices, device, close } = await startGroup(names, place)
+  try {
+    const used = meter(devices.map(({ pid }) => pid))
+    await importVault(device(0), zip)
+    await until('all devices to have them', async () => {
+      const all = await Promise.all(devices.map((one) => one.call<StatusBody>('GET', '/v1/status')))
+      const indexes = new Set(all.map(({ body }) => body.cluster.appliedIndex))
+      return indexes.size === 1 && all.every(({ body }) => body.outbox.pending === 0)
+    })
+    const { seconds, cpuMs, othersPercent } = used()
+    for (const each of devices) await filesWritten(each)
+    return { seconds, filesSecondsLater: used().seconds - seconds, cpuMs, othersPercent }
+  } finally {
+    await close()
+  }
+}

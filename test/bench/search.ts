@@ -1,0 +1,61 @@
+/** A search in ten thousand notes after every letter, asked as a window asks: from the question to the answer. */
+import { on, once } from 'node:events'
+import { WebSocket } from 'ws'
+import {
+  tokenProtocolPrefix,
+  windowPath,
+  windowProtocol,
+} from '../../src-main/serve/window-socket.ts'
+import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
+import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { figuresOf } from './editing/figures.ts'
+import { builds, forEachOf, inTurns } from './speed/turns.ts'
+import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
+
+const queries = [
+  'install the package',
+  'function returns',
+  '"breaking change"',
+  'stream -buffer',
+  'note 4711',
+  'quixotic zebra',
+  'résumé',
+  '日本語',
+  'license copyright',
+]
+
+export async function benchSearch(print: (line: object) => void): Promise<void> {
+  const zip = await vaultZip()
+  const groups = await forEachOf(builds(), (place) => startGroup(['Laptop'], place))
+  try {
+    await forEachOf(groups, async ({ device }) => {
+      await importVault(device(0), zip)
+      await filesWritten(device(0))
+    })
+    print(await inTurns(groups, ({ device }) => typed(device(0))))
+  } finally {
+    await forEachOf(groups, ({ close }) => close())
+  }
+}
+
+async function typed(device: HeadlessDevice) {
+  const { api, token } = device.apiFile()
+  const socket = new WebSocket(api + windowPath, [windowProtocol, tokenProtocolPrefix + token])
+  await once(socket, 'open')
+  const times: number[] = []
+  for (const query of queries) {
+    for (let letters = 1; letters <= query.length; letters++) {
+      const ask = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }
+      const begun = performance.now()
+      socket.send(JSON.stringify({ id: times.length, call: 'notes/search', ask }))
+      for await (const [data] of on(socket, 'message')) {
+        const { id, problem } = JSON.parse(String(data))
+        if (problem !== undefined) throw new Error(problem.message)
+        if (id === times.length) break
+      }
+      times.push(performance.now() - begun)
+    }
+  }
+  socket.close()
+  return { ...figuresOf(times) }
+}

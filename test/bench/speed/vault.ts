@@ -1,0 +1,42 @@
+/** Ten thousand notes, 23 MB, cut from text that people wrote: the Markdown that came with the dependencies. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { ZipFile } from 'yazl'
+import { type HeadlessDevice, until } from '../../support/headless-device.ts'
+
+export const vaultNotes = 10_000
+const noteUnits = 2_300
+
+export function vaultZip(): Promise<Buffer> {
+  const root = resolve(import.meta.dirname, '../../../node_modules')
+  const text = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => readFileSync(join(root, name), 'utf8'))
+    .join('\n')
+  const zip = new ZipFile()
+  for (let n = 0; n < vaultNotes; n++) {
+    const from = (n * noteUnits) % (text.length - noteUnits)
+    const body = `# Note ${n}\n\n${text.slice(from, from + noteUnits)}`
+    zip.addBuffer(Buffer.from(body), `Folder ${n % 40}/Note ${n}.md`)
+  }
+  zip.end()
+  return buffer(zip.outputStream)
+}
+
+export async function importVault(device: HeadlessDevice, zip: Buffer): Promise<void> {
+  const { token } = device.apiFile()
+  const { body } = await device.call('POST', '/v1/import', undefined, {
+    body: new Uint8Array(zip),
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/zip' },
+  })
+  if (body.imported !== vaultNotes) throw new Error(`${body.imported} notes were imported`)
+}
+
+/** Resolves when each note has its own file and that of its history. */
+export async function filesWritten({ dataDir }: HeadlessDevice): Promise<void> {
+  await until('all files to be written', async () => {
+    await new Promise((resume) => setTimeout(resume, 250)) // To list them is work too.
+    return ['notes', 'history'].every((dir) => readdirSync(join(dataDir, dir)).length >= vaultNotes)
+  })
+}
