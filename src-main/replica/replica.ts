@@ -1,5 +1,5 @@
 /**
- * Turns the crank: reads raft's Readys and has them done, with the disk, the network and the state machine each at its own
+ * Reads raft's Readys and has them done, with the disk, the network and the state machine each at its own
  * pace (asynchronous storage writes, thesis §10.2.1). A message leaves at once, unless it promises something that must be
  * on disk first: then raft has put it behind the write, as a response of the append (thesis §3.8).
  *
@@ -12,6 +12,7 @@ import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { type Message, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
+import { batched, Repetitions } from './batching.ts'
 import { decodedConfChange } from './conf-change.ts'
 import { failureOf } from './failure.ts'
 import { type Append, hardStateOf, isPromise } from './hard-state.ts'
@@ -21,6 +22,7 @@ import type { StagedSnapshot } from './ports.ts'
 import { type ReadRefused, Reads } from './reads.ts'
 import { Snapshots } from './snapshots.ts'
 import { StagedSnapshots } from './staged-snapshots.ts'
+import { entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
 
 /** Ticks after which a commit index that only memory knows is written, so that a restart alone in the dark still shows what was agreed. */
@@ -39,6 +41,7 @@ export class Replica {
   readonly #snapshots: Snapshots
   readonly #appends: Append[] = []
   readonly #applies: Apply[] = []
+  readonly #repetitions = new Repetitions()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
   #appending: Promise<void> | null = null
   #applying: Promise<void> | null = null
@@ -99,6 +102,7 @@ export class Replica {
   /** A message from a member whose sender was checked. */
   receive(message: Message): void {
     if (this.#isHolding && message.type === 'MsgApp') return
+    if (message.type !== 'MsgApp') this.#repetitions.forget()
     const stepped = this.#node.step(message)
     if (!stepped.ok && stepped.error.kind !== 'stopped') {
       this.#ports.log.debug(`replica: refused ${message.type}: ${stepped.error.kind}`)
@@ -142,19 +146,12 @@ export class Replica {
 
   /** Where the log on this disk ends, agreed to or not. */
   get logEnd(): Agreed {
-    const index = this.#storage.lastIndex()
-    const term = this.#storage.term(index)
-    assert(term.ok, 'the term of the last entry is known')
-    return { index, term: term.value }
+    return logEndOf(this.#storage)
   }
 
   /** What the log on this disk has behind an index that was applied, agreed to or not. */
   logAfter(index: number): readonly Entry[] {
-    const last = this.#storage.lastIndex()
-    if (index >= last) return []
-    const entries = this.#storage.entries(index + 1, last + 1, Number.POSITIVE_INFINITY)
-    assert(entries.ok, 'what was not applied is still in the log')
-    return entries.value
+    return entriesAfter(this.#storage, index)
   }
 
   /** Another member, or a file beside the log, knows this entry to be agreed, whoever leads [R2]. */
@@ -258,7 +255,7 @@ export class Replica {
   }
 
   #route(ready: Ready): void {
-    for (const message of ready.messages) {
+    for (const message of batched(ready.messages)) {
       if (message.type === 'MsgStorageAppend') this.#appends.push(message)
       else if (message.type === 'MsgStorageApply') this.#applies.push(message)
       else if (message.type === 'MsgSnap') this.#snapshots.send(message)
@@ -352,7 +349,7 @@ export class Replica {
 
   #settleAppends(batch: readonly Append[]): void {
     this.#unblock()
-    for (const append of batch) this.#respond(append.responses)
+    this.#respond(batched(batch.flatMap(({ responses }) => responses)))
   }
 
   /** The state of another member replaces ours: its file first, then the log starts after it, then the hard state. */
@@ -485,7 +482,7 @@ export class Replica {
     if (self === undefined) return
     for (const response of responses) {
       if (response.to === self) this.#node.step(response)
-      else this.#ports.transport.send(response)
+      else if (!this.#repetitions.isOne(response)) this.#ports.transport.send(response)
     }
   }
 
