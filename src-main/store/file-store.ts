@@ -20,7 +20,12 @@ export const roundNotesMax = 256
 /** After a disk that was full or read-only, in ms. */
 export const retryMs = 5_000
 
+/** While notes go on changing, writing is put off for so long at most, in ms: the log has them, and an import is sooner done. */
+export const putOffMsMax = 30_000
+
 export interface StoreOptions {
+  /** Instead of `putOffMsMax`. */
+  readonly putOffMs?: number | undefined
   readonly clock: Clock
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
@@ -36,7 +41,7 @@ export class NoteFileStore {
   readonly #clock: Clock
   readonly #dir: string
   readonly #tell: (failure: DiskFailed) => void
-  readonly #waiting = new WaitingNotes()
+  readonly #waiting: WaitingNotes
   /** What is being written now. */
   readonly #underWay = new Map<NoteId, WaitingNote>()
   #scanning: Promise<StoreDirectory> | null = null
@@ -56,7 +61,8 @@ export class NoteFileStore {
   /** It is being closed, and has had its time. */
   #isHurried = false
 
-  constructor(disk: Disk, { clock, dir, failed }: StoreOptions) {
+  constructor(disk: Disk, { clock, dir, failed, putOffMs = putOffMsMax }: StoreOptions) {
+    this.#waiting = new WaitingNotes(putOffMs)
     this.#disk = disk
     this.#clock = clock
     this.#dir = dir
@@ -186,7 +192,8 @@ export class NoteFileStore {
     this.#timer?.cancel()
     const cancel = this.#clock.after(Math.max(0, at - this.#clock.now()), () => {
       this.#timer = null
-      void this.#start(false)
+      if (this.#waiting.size > 0 && this.#waiting.nextDue() > at) this.#armForRest()
+      else void this.#start(false)
     })
     this.#timer = { at, cancel }
   }

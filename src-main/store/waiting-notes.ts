@@ -20,7 +20,13 @@ export interface WaitingNote {
 /** The latest state of each note that is not in its file. Holds what the machine holds anyway, and one state of a note at most. */
 export class WaitingNotes {
   readonly #notes = new Map<NoteId, WaitingNote>()
+  readonly #putOffMs: number
   #units = 0
+  #changedAt = 0
+
+  constructor(putOffMs: number) {
+    this.#putOffMs = putOffMs
+  }
 
   get size(): number {
     return this.#notes.size
@@ -32,6 +38,7 @@ export class WaitingNotes {
 
   /** A note that waits already is replaced, and does not wait longer for it. Answers when something is due. */
   put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
+    this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
     return this.#units > waitingUnitsMax ? now : due
   }
@@ -59,12 +66,12 @@ export class WaitingNotes {
     return [...this.#notes.keys()]
   }
 
-  /** Infinity when nothing waits. */
+  /** When to write next: in a pause, or when it was put off for long enough. Infinity when nothing waits. */
   nextDue(): number {
     if (this.#units > waitingUnitsMax) return 0
     let next = Number.POSITIVE_INFINITY
     for (const { due } of this.#notes.values()) next = Math.min(next, due)
-    return next
+    return Math.max(next, Math.min(this.#changedAt + settleMs, next + this.#putOffMs))
   }
 
   /** Null when nothing waits. */

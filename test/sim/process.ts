@@ -213,6 +213,7 @@ function limitsOf(profile: Profile): MemberLimits {
   return {
     tickMs,
     hourMs,
+    putOffMs: 200,
     segmentBytes,
     outboxGarbageBytes: 4_096,
     snapshots: {

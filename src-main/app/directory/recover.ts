@@ -56,7 +56,10 @@ export interface RecoverOptions {
   readonly random: Random
   readonly log: Log
   readonly machine: StateMachine
-  readonly limits?: Pick<MemberLimits, 'segmentBytes' | 'outboxGarbageBytes' | 'hourMs'>
+  readonly limits?: Pick<
+    MemberLimits,
+    'segmentBytes' | 'outboxGarbageBytes' | 'hourMs' | 'putOffMs'
+  >
 }
 
 /** Opens what a membership left behind: the log and its snapshot, what was pending, the notes' files. Restores the machine. */
@@ -120,6 +123,7 @@ async function openFiles(
   })
   if (!outbox.ok) return closing(journal, refusedFile('outbox', outbox.error))
   const store = new NoteFileStore(disk, {
+    putOffMs: limits?.putOffMs,
     clock,
     dir: notesDir,
     failed: (failure) => log.error(`store: ${failure.message}; it is rebuilt at the next start`),

@@ -59,6 +59,8 @@ export interface MemberLimits {
   readonly tickMs: number
   /** What counts as an hour where it is counted who is on. */
   readonly hourMs: number
+  /** How long the files of notes wait for a pause. */
+  readonly putOffMs: number
   readonly segmentBytes: number
   readonly outboxGarbageBytes: number
   readonly snapshots: SnapshotLimits
