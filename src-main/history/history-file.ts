@@ -26,6 +26,8 @@ export interface FileState {
   readonly walk: Walk
 }
 
+export const noFile: FileState = { name: null, size: 0, isTorn: false, walk: beginning }
+
 /** Its version is one that this app does not know: it is left alone. */
 export class NewerHistory extends Error {
   override readonly name = 'NewerHistory'
@@ -39,6 +41,10 @@ export function partName(dir: string, id: NoteId): string {
   return `${dir}/${id}.part`
 }
 
+export function noteIdIn(name: string): NoteId {
+  return name.slice(0, name.lastIndexOf('.'))
+}
+
 /** Reads the note's file from its beginning; `take` gets every sound frame. */
 export async function readHistory(
   disk: Disk,
@@ -49,7 +55,7 @@ export async function readHistory(
     const state = await readFile(disk, name, take)
     if (state !== null) return state
   }
-  return { name: null, size: 0, isTorn: false, walk: beginning }
+  return noFile
 }
 
 async function readFile(

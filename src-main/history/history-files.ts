@@ -14,7 +14,15 @@ import {
 } from '../disk/durable.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
 import { encodeFrame, encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
-import { completeName, encodeFile, type FileState, partName, readHistory } from './history-file.ts'
+import {
+  completeName,
+  encodeFile,
+  type FileState,
+  noFile,
+  noteIdIn,
+  partName,
+  readHistory,
+} from './history-file.ts'
 import { readMark, writeMark } from './mark.ts'
 import type { Walk } from './walk.ts'
 
@@ -25,6 +33,8 @@ export class HistoryFiles {
   readonly #files = new Map<NoteId, FileState>()
   /** Written, and not durable yet. */
   readonly #dirty = new Set<string>()
+  /** Notes that may have a file; null: the directory was not listed yet. */
+  #listed: Set<NoteId> | null = null
   #hasDir = false
 
   constructor(disk: Disk, dir: string) {
@@ -37,7 +47,11 @@ export class HistoryFiles {
   }
 
   async state(id: NoteId): Promise<FileState> {
-    return this.#files.get(id) ?? (await this.scan(id, () => undefined))
+    const known = this.#files.get(id)
+    if (known !== undefined) return known
+    // One look at the directory spares each new note of an import two searches for its file.
+    this.#listed ??= new Set((await this.#disk.names(this.#dir)).map(noteIdIn))
+    return this.#listed.has(id) ? this.scan(id, () => undefined) : noFile
   }
 
   /** Reads the note's file from its beginning. */
@@ -64,7 +78,7 @@ export class HistoryFiles {
   /** Notes that have a file without a gap. */
   async complete(): Promise<ReadonlySet<NoteId>> {
     const names = await this.#disk.names(this.#dir)
-    return new Set(names.filter((name) => name.endsWith('.hist')).map((name) => name.slice(0, -5)))
+    return new Set(names.filter((name) => name.endsWith('.hist')).map(noteIdIn))
   }
 
   async append(
@@ -74,6 +88,7 @@ export class HistoryFiles {
   ): Promise<void> {
     if (more.frames.length === 0) return
     await this.#makeDir()
+    this.#listed?.add(id)
     const name = this.#nameOf(id, more.walk)
     const bytes = joined(more.frames.map(encodeFrame))
     const isNew = state.size === 0
@@ -91,6 +106,7 @@ export class HistoryFiles {
   /** The whole file anew, beside the old one and then in its place. */
   async replace(id: NoteId, frames: readonly HistoryFrame[]): Promise<void> {
     await this.#makeDir()
+    this.#listed?.add(id)
     const [complete, part] = this.#namesOf(id)
     const [name, other] = frames.some(isGap) ? [part, complete] : [complete, part]
     this.#files.delete(id)

@@ -26,7 +26,7 @@ export class DiskReader extends RandomAccessReader {
     position: number,
     done: (failure: Error | null) => void,
   ): void {
-    this.#window(position, position + length).then(
+    this.bytes(position, position + length).then(
       (bytes) => {
         target.set(bytes, offset)
         done(bytes.length < length ? new Error('it ends too early') : null)
@@ -41,11 +41,12 @@ export class DiskReader extends RandomAccessReader {
 
   async *#pieces(start: number, end: number): AsyncGenerator<Uint8Array> {
     for (let from = start; from < end; from += windowBytes) {
-      yield await this.#window(from, Math.min(from + windowBytes, end))
+      yield await this.bytes(from, Math.min(from + windowBytes, end))
     }
   }
 
-  async #window(from: number, to: number): Promise<Uint8Array> {
+  /** Those in [from, to), fewer at the end of the file. */
+  async bytes(from: number, to: number): Promise<Uint8Array> {
     if (from < this.#start || to > this.#start + this.#held.length) {
       this.#held = await this.#read(from, Math.max(to, from + windowBytes))
       this.#start = from

@@ -1,5 +1,4 @@
-import { buffer } from 'node:stream/consumers'
-import { crc32, inflateRawSync } from 'node:zlib'
+import { constants, crc32, inflateRawSync } from 'node:zlib'
 import { type Entry, fromRandomAccessReaderPromise, getFileNameLowLevel, type ZipFile } from 'yauzl'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
@@ -73,7 +72,8 @@ export async function withZip<T>(
     if (isSurprising && !isConfirmed) return fail(toConfirm(size, unpackedBytes))
     // Each reads ahead in a place of its own: the list is at the end, and the files are before it.
     const list = await opened(new DiskReader(disk, name), size)
-    const zip = await opened(new DiskReader(disk, name), size)
+    const reader = new DiskReader(disk, name)
+    const zip = { reader, file: await opened(reader, size) }
     return ok(await use(membersOf(list, zip, looked)))
   } finally {
     await removeIfThere(disk, name)
@@ -147,9 +147,14 @@ async function firstLook(
   }
 }
 
+interface OpenZip {
+  readonly file: ZipFile
+  readonly reader: DiskReader
+}
+
 async function* membersOf(
   list: ZipFile,
-  zip: ZipFile,
+  zip: OpenZip,
   { manifest, prefix }: FirstLook,
 ): AsyncGenerator<ZipMember> {
   const isReadable = manifest !== null && manifest.uncompressedSize <= manifestBytesMax
@@ -161,7 +166,7 @@ async function* membersOf(
     const fault = faultOf(entry)
     if (fault !== null) yield refusal(path, fault)
     else if (kindOfFile(path) === 'note') yield await memberOf(zip, entry, path)
-    else yield { kind: 'attachment', file: { path, bytes: streamOf(zip, entry) } }
+    else yield { kind: 'attachment', file: { path, bytes: streamOf(zip.file, entry) } }
   }
 }
 
@@ -175,7 +180,7 @@ async function* streamOf(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array>
   if (sum !== entry.crc32) throw new Error('its checksum is wrong')
 }
 
-async function memberOf(zip: ZipFile, entry: Entry, path: string): Promise<ZipMember> {
+async function memberOf(zip: OpenZip, entry: Entry, path: string): Promise<ZipMember> {
   try {
     const bytes = await unpacked(zip, entry)
     if (crc32(bytes) !== entry.crc32) return refusal(path, 'It is damaged: its checksum is wrong.')
@@ -196,13 +201,17 @@ function timeOf(entry: Entry): string | undefined {
  * Here and now: an unpacking stream would wait for its turn behind every sync of the notes that came before, and a file is
  * small, for it may give no more than it claims.
  */
-async function unpacked(zip: ZipFile, entry: Entry): Promise<Uint8Array> {
+async function unpacked({ file, reader }: OpenZip, entry: Entry): Promise<Uint8Array> {
   const { compressedSize, uncompressedSize, compressionMethod } = entry
   if (compressedSize > uncompressedSize + packingBytesMax)
     throw new Error('it is longer than it says')
-  const packed = await buffer(await zip.openReadStreamPromise(entry, { decodeFileData: false }))
+  const { fileDataStart } = await file.readLocalFileHeaderPromise(entry, { minimal: true })
+  const packed = await reader.bytes(fileDataStart, fileDataStart + compressedSize)
   const maxOutputLength = Math.max(1, uncompressedSize)
-  const bytes = compressionMethod === 0 ? packed : inflateRawSync(packed, { maxOutputLength })
+  // One buffer that fits, instead of 16 KiB for each small file.
+  const chunkSize = uncompressedSize + constants.Z_MIN_CHUNK
+  const bytes =
+    compressionMethod === 0 ? packed : inflateRawSync(packed, { maxOutputLength, chunkSize })
   if (bytes.length !== uncompressedSize) throw new Error('it is not as long as it says')
   return bytes
 }
