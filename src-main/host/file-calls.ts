@@ -5,6 +5,7 @@ import {
   read as fsRead,
   write as fsWrite,
   ftruncate,
+  writeSync,
 } from 'node:fs'
 
 // The callback interface: a FileHandle costs a second promise and a lock per call, which a small
@@ -31,7 +32,11 @@ export function read(fd: number, into: Uint8Array, offset: number, from: number)
   })
 }
 
-export function write(fd: number, bytes: Uint8Array, at: number): Promise<number> {
+/** So much is only copied into the kernel's cache, which takes a tenth of what the way through the thread pool costs. */
+export const directBytesMax = 16 * 1024
+
+export async function write(fd: number, bytes: Uint8Array, at: number): Promise<number> {
+  if (bytes.length <= directBytesMax) return writeSync(fd, bytes, 0, bytes.length, at)
   return new Promise((resolve, reject) => {
     fsWrite(fd, bytes, 0, bytes.length, at, (error, count) => {
       if (error === null) resolve(count)

@@ -1,4 +1,4 @@
-import { constants } from 'node:fs'
+import { closeSync, constants } from 'node:fs'
 import * as calls from './file-calls.ts'
 
 const privateFile = 0o600
@@ -30,7 +30,7 @@ export class OpenFiles {
 
   giveBack(file: OpenFile): void {
     file.users -= 1
-    if (file.isForgotten && file.users === 0) void closeQuietly(file)
+    if (file.isForgotten && file.users === 0) closeQuietly(file)
   }
 
   async forget(path: string): Promise<void> {
@@ -69,7 +69,7 @@ export class OpenFiles {
     const file = await opening.catch(() => null)
     if (file === null) return
     file.isForgotten = true
-    if (file.users === 0) await closeQuietly(file)
+    if (file.users === 0) closeQuietly(file)
   }
 }
 
@@ -83,7 +83,10 @@ function flagsFor(purpose: Purpose): number {
   return purpose === 'create' ? constants.O_RDWR | constants.O_CREAT : constants.O_RDWR
 }
 
-/** What was written counts from its sync on, so an error of close says nothing that matters here. */
-async function closeQuietly(file: OpenFile): Promise<void> {
-  await calls.close(file.fd).catch(() => undefined)
+function closeQuietly({ fd }: OpenFile): void {
+  try {
+    closeSync(fd)
+  } catch {
+    // What was written counts from its sync on, so this error says nothing that matters.
+  }
 }
