@@ -34,7 +34,7 @@ export class KnownNotes {
     const isWhole =
       known === undefined || known.updates >= updatesMax || pendingUnits(pending) <= wholeUnitsMax
     const update = updateFrom(isWhole ? noneOf(noteId) : known.pending, pending)
-    return { ...update, after: isWhole ? 0 : known.sequence, agreed }
+    return { after: isWhole ? 0 : known.sequence, agreed, ...update }
   }
 
   /** Nothing that the log has of the note is on this device alone. */

@@ -184,7 +184,7 @@ function* wholes(notes: readonly PendingNote[], agreed: LogPlace) {
 }
 
 function encoded(update: OutboxChange): Uint8Array {
-  const bytes = new TextEncoder().encode(JSON.stringify(update))
+  const bytes = Buffer.from(JSON.stringify(update))
   assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
   return bytes
 }

@@ -52,10 +52,11 @@ function readBytes(request: IncomingMessage, max: number): Promise<Uint8Array | 
   })
 }
 
+const decoder = new TextDecoder('utf-8', { fatal: true })
+
 function parsed(bytes: Uint8Array): Outcome<unknown, string> {
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-    return ok(JSON.parse(text))
+    return ok(JSON.parse(decoder.decode(bytes)))
   } catch (error) {
     const why = error instanceof SyntaxError ? error.message : 'it is not UTF-8'
     return fail(`the body is not JSON: ${why}`)

@@ -1,4 +1,4 @@
-import { createHash, timingSafeEqual } from 'node:crypto'
+import { timingSafeEqual } from 'node:crypto'
 
 /** What is checked on every request before anything else looks at it. */
 export interface Gate {
@@ -26,11 +26,8 @@ export function checkBearer(gate: Gate, authorization: string | null): GateVerdi
   return match?.[1] !== undefined && isToken(gate, match[1]) ? 'pass' : 'no-token'
 }
 
-/** Compared as digests of equal length, in time that does not depend on where they differ. */
+/** In time that does not depend on where they differ. How long a token is, is no secret. */
 export function isToken(gate: Gate, given: string): boolean {
-  return timingSafeEqual(digest(given), digest(gate.token))
-}
-
-function digest(text: string): Buffer {
-  return createHash('sha256').update(text).digest()
+  const [own, other] = [Buffer.from(gate.token), Buffer.from(given)]
+  return own.length === other.length && timingSafeEqual(own, other)
 }

@@ -12,14 +12,17 @@ declare const TextDecoder: new (
   options: { fatal: boolean; ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string }
 
+const encoder = new TextEncoder()
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+
 export function toUtf8(text: string): Uint8Array {
-  return new TextEncoder().encode(text)
+  return encoder.encode(text)
 }
 
 /** Null when the bytes are not UTF-8. A leading U+FEFF is a character like any other. */
 export function fromUtf8(bytes: Uint8Array): string | null {
   try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+    return decoder.decode(bytes)
   } catch {
     return null // The platform says "not UTF-8" by throwing.
   }
@@ -49,7 +52,7 @@ export function utf8Length(text: string): number {
 }
 
 function lengthInPieces(text: string): number {
-  const [encoder, into] = [new TextEncoder(), new Uint8Array(3 * countedUnitsMax)]
+  const into = new Uint8Array(3 * countedUnitsMax)
   let bytes = 0
   for (let at = 0; at < text.length; ) {
     let end = Math.min(text.length, at + countedUnitsMax)

@@ -10,7 +10,7 @@ import { encodeNote } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { at, change, create, Log, noteId, one, originAt, two } from './commands.ts'
 
 /** How many imprints there are of the record and of it with each of the changes. */
-function kinds<T>(imprint: (record: T) => Uint8Array, record: T, changes: Partial<T>[]): number {
+function kinds<T>(imprint: (record: T) => string, record: T, changes: Partial<T>[]): number {
   const all = [record, ...changes.map((each) => ({ ...record, ...each }))]
   return new Set(all.map((each) => Buffer.from(imprint(each)).toString())).size
 }

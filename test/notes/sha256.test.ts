@@ -24,7 +24,7 @@ test('a page and a device give the same hashes, of any length', async () => {
   for (let length = 0; length < 200; length++) {
     // A part of a larger one: whoever hashes the whole buffer is wrong.
     const bytes = randomBytes(length + 8).subarray(5, 5 + length)
-    expect([...device.sha256(bytes)]).toEqual([...page.sha256(bytes)])
+    expect(device.sha256Hex(`é😀${bytes}`)).toBe(page.sha256Hex(`é😀${bytes}`))
     expect(device.sha256Hex(bytes)).toBe(page.sha256Hex(bytes))
   }
 })

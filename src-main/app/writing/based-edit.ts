@@ -73,7 +73,7 @@ export function withChangesAt(
   if (fault !== null) {
     return refuse('does-not-fit', `The changes do not fit the text at ${ask.baseRev}: ${fault}.`)
   }
-  return pushedAt(document, { ...ask, base, changes }, at)
+  return pushedAt(document, { baseRev: ask.baseRev, isLive: ask.isLive, base, changes }, at)
 }
 
 /** The document with its text replaced: what differs from the text at `baseRev`, or from the screen's. */

@@ -203,7 +203,7 @@ export class Documents {
     const note = this.#agreed(id)
     if (note === null) return null
     const opening = { noteId: id, client: this.#ports.client, note, pending: null }
-    return this.#add(openDocument({ ...opening, version: ++this.#versionFloor }), null)
+    return this.#add(openDocument({ version: ++this.#versionFloor, ...opening }), null)
   }
 
   /** `wanted`: the id that it had elsewhere; it gets another one where that was given already. */

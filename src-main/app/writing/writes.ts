@@ -86,7 +86,7 @@ export class Writes {
 
   changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    return this.#edit(id, wait, (document, at) => withChangesAt(document, { ...ask, isLive }, at))
+    return this.#edit(id, wait, (document, at) => withChangesAt(document, { isLive, ...ask }, at))
   }
 
   /** What changed in the file that the note came from, merged with what was written here. */

@@ -25,8 +25,14 @@ export interface Opening {
 /** A document of what the state and the outbox know. `pending` may differ from what the outbox holds: put it [D1]. */
 export function openDocument(opening: Opening): Document {
   const { noteId, client, note, version } = opening
-  const fresh = { noteId, base: note?.rev ?? 0, baseText: note?.body ?? '', commands: [] }
-  const pending = opening.pending ?? { ...fresh, sentCount: 0 }
+  const fresh = {
+    noteId,
+    base: note?.rev ?? 0,
+    baseText: note?.body ?? '',
+    commands: [],
+    sentCount: 0,
+  }
+  const pending = opening.pending ?? fresh
   const document: Document = {
     noteId,
     client,
@@ -64,7 +70,7 @@ export function createDocument(
   ]
   const fault = faults.find((each) => each !== null)
   if (fault) return refuse(fault)
-  return ok(openDocument({ ...opening, note: null, pending }))
+  return ok(openDocument({ note: null, pending, ...opening }))
 }
 
 function refuse(reason: string): { readonly ok: false; readonly error: EditRefused } {

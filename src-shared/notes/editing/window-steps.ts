@@ -58,7 +58,7 @@ export function push(
   if (first === undefined) return ok(shown)
   const edit = composeAll([first, ...rest])
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
-  const pending = addChanges(document.pending, { ...saying(document), at }, edit, merged)
+  const pending = addChanges(document.pending, { at, ...saying(document) }, edit, merged)
   return ok({ ...shown, pending, text })
 }
 

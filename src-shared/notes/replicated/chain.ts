@@ -1,4 +1,3 @@
-import { toUtf8 } from '../../base/utf8.ts'
 import type { NoteCommand } from './command.ts'
 import { commandToTuple } from './command-tuple.ts'
 import { sha256Hex } from './sha256.ts'
@@ -18,5 +17,5 @@ export const chainStart = ''
  */
 export function chainAfter(previous: string, command: NoteCommand, at: LogPlace): string {
   const link = [previous, at.index, at.term, commandToTuple(command)]
-  return sha256Hex(toUtf8(JSON.stringify(link)))
+  return sha256Hex(JSON.stringify(link))
 }

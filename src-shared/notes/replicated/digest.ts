@@ -4,14 +4,13 @@
  * devices at one index can compare. A note's text is not read for it, for a note may have megabytes: its chain stands for
  * it, which covers all that ever changed it. `deepDigest` (snapshot-codec.ts) reads everything.
  */
-import { toUtf8 } from '../../base/utf8.ts'
 import { recordToTuple } from '../../files/codec.ts'
 import type { FileRecord } from '../../files/file.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import type { HeldNote } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
 import type { Purged, Series } from './note.ts'
-import { sha256, toHex } from './sha256.ts'
+import { type Hashed, sha256Hex, toHex } from './sha256.ts'
 
 /** Eight words; owned and changed by its state. */
 export type Digest = Uint32Array
@@ -34,24 +33,24 @@ export function isDigestHex(text: string): boolean {
 }
 
 export function digestFromHex(hex: string): Digest {
-  return Uint32Array.from({ length: 8 }, (_, at) =>
-    Number.parseInt(hex.slice(at * 8, at * 8 + 8), 16),
-  )
+  const digest = newDigest()
+  for (let at = 0; at < digest.length; at++) {
+    digest[at] = Number.parseInt(hex.slice(at * 8, at * 8 + 8), 16)
+  }
+  return digest
 }
 
-export function addToDigest(digest: Digest, record: Uint8Array): void {
+export function addToDigest(digest: Digest, record: Hashed): void {
   addWords(digest, wordsOf(record))
 }
 
-export function takeFromDigest(digest: Digest, record: Uint8Array): void {
+export function takeFromDigest(digest: Digest, record: Hashed): void {
   takeWords(digest, wordsOf(record))
 }
 
 /** The SHA-256 of a record, as the digest sums it. */
-export function wordsOf(record: Uint8Array): Digest {
-  const hash = sha256(record)
-  const view = new DataView(hash.buffer, hash.byteOffset)
-  return Uint32Array.from({ length: 8 }, (_, at) => view.getUint32(at * 4))
+export function wordsOf(record: Hashed): Digest {
+  return digestFromHex(sha256Hex(record))
 }
 
 /** Sums wrap at 2^32, both ways. */
@@ -67,7 +66,7 @@ export function takeWords(digest: Digest, words: Digest): void {
   }
 }
 
-export function noteImprint(note: HeldNote): Uint8Array {
+export function noteImprint(note: HeldNote): string {
   const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, chain, kept } = note
   const origin = note.origin === null ? null : originToTuple(note.origin)
   const seqs = Object.entries(note.seqs)
@@ -76,31 +75,27 @@ export function noteImprint(note: HeldNote): Uint8Array {
   const facts = [title, tags, fields, trashed, createdAt, updatedAt, origin, note.body.length]
   const reviews = note.receipts.map((receipt) => [receipt.kind, receipt.index])
   const past = [note.recent.length, chain, seqs, reviews, kept ? [kept.rev, kept.text] : null]
-  return imprint(['note', id, rev, index, ...facts, ...past])
+  return JSON.stringify(['note', id, rev, index, ...facts, ...past])
 }
 
-export function purgedImprint(purged: Purged): Uint8Array {
-  return imprint(['purged', purged.id, purged.index, purged.client, purged.seq])
+export function purgedImprint(purged: Purged): string {
+  return JSON.stringify(['purged', purged.id, purged.index, purged.client, purged.seq])
 }
 
-export function seriesImprint(series: Series): Uint8Array {
+export function seriesImprint(series: Series): string {
   const { client, noteId, seq, of, parts } = series
-  return imprint(['series', client, noteId, seq, series.series, of, parts.length])
+  return JSON.stringify(['series', client, noteId, seq, series.series, of, parts.length])
 }
 
-export function memberImprint(member: MemberEntry): Uint8Array {
+export function memberImprint(member: MemberEntry): string {
   const { id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy, reads, wish } = member
   const facts = [id, name, addresses, pin, addedAt, changedAt, removedAt, removedBy]
   if (wish !== undefined) {
-    return imprint(['member', ...facts, reads ?? null, wish.most, wish.index])
+    return JSON.stringify(['member', ...facts, reads ?? null, wish.most, wish.index])
   }
-  return imprint(['member', ...facts, ...(reads === undefined ? [] : [reads])])
+  return JSON.stringify(['member', ...facts, ...(reads === undefined ? [] : [reads])])
 }
 
-export function fileImprint(file: FileRecord): Uint8Array {
-  return imprint(['file', ...recordToTuple(file)])
-}
-
-function imprint(facts: readonly unknown[]): Uint8Array {
-  return toUtf8(JSON.stringify(facts))
+export function fileImprint(file: FileRecord): string {
+  return JSON.stringify(['file', ...recordToTuple(file)])
 }

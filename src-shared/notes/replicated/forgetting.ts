@@ -1,5 +1,4 @@
 /** What is kept of a note's past: everything, until a person has older versions forgotten. */
-import { toUtf8 } from '../../base/utf8.ts'
 import type { ForgetPast } from './command.ts'
 import type { Note } from './note.ts'
 import { sha256Hex } from './sha256.ts'
@@ -10,7 +9,7 @@ export function keptFrom(note: Pick<Note, 'kept'> | null): number {
 }
 
 export function textHash(text: string): string {
-  return sha256Hex(toUtf8(text))
+  return sha256Hex(text)
 }
 
 /** A merge can be reviewed only while the text is known that its edit was made at. */

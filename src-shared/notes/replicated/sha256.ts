@@ -1,8 +1,11 @@
 import { sha256 as portable } from '@noble/hashes/sha2.js'
+import { toUtf8 } from '../../base/utf8.ts'
+
+/** A text is hashed as UTF-8. */
+export type Hashed = Uint8Array | string
 
 interface NodeCrypto {
-  hash(algorithm: 'sha256', bytes: Uint8Array, encoding: 'buffer'): Uint8Array
-  hash(algorithm: 'sha256', bytes: Uint8Array, encoding: 'hex'): string
+  hash(algorithm: 'sha256', data: Hashed, encoding: 'hex'): string
 }
 
 interface NodeProcess {
@@ -12,12 +15,11 @@ interface NodeProcess {
 /** Node has its own, which is twenty times faster for a long text. A page has none that answers at once. */
 const native = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('node:crypto')
 
-export function sha256(bytes: Uint8Array): Uint8Array {
-  return native?.hash('sha256', bytes, 'buffer') ?? portable(bytes)
-}
-
-export function sha256Hex(bytes: Uint8Array): string {
-  return native?.hash('sha256', bytes, 'hex') ?? toHex(portable(bytes))
+export function sha256Hex(data: Hashed): string {
+  return (
+    native?.hash('sha256', data, 'hex') ??
+    toHex(portable(typeof data === 'string' ? toUtf8(data) : data))
+  )
 }
 
 const digits = '0123456789abcdef'
