@@ -12,7 +12,7 @@ export interface Searchable {
 }
 
 export type Condition = { readonly isWanted: boolean } & (
-  | { readonly kind: 'words'; readonly pattern: RegExp }
+  | { readonly kind: 'words'; readonly words: string; readonly pattern: RegExp }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
 )
@@ -50,7 +50,12 @@ export function readQuery(query: string): readonly Condition[] {
     } else {
       // Any other colon is a letter like others.
       const words = key === '' ? name : all.slice(sign.length)
-      conditions.push({ isWanted, kind: 'words', pattern: new RegExp(patternOf(words), 'iu') })
+      conditions.push({
+        isWanted,
+        kind: 'words',
+        words,
+        pattern: new RegExp(patternOf(words), 'iu'),
+      })
     }
   }
   return conditions
@@ -70,12 +75,12 @@ export function isFound(note: Searchable, conditions: readonly Condition[]): boo
 }
 
 function holds(note: Searchable, condition: Condition): boolean {
-  const { title, text, tags, notebook } = note
+  const { title, tags, notebook } = note
   switch (condition.kind) {
     case 'words': {
       const { pattern } = condition
       const isNamed = pattern.test(title) || pattern.test(notebook ?? '')
-      return isNamed || tags.some((tag) => pattern.test(`#${tag}`)) || pattern.test(text)
+      return isNamed || tags.some((tag) => pattern.test(`#${tag}`)) || pattern.test(note.text)
     }
     case 'tag':
       return tags.some((tag) => condition.name.test(tag))
@@ -109,6 +114,18 @@ const joined: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ' 
 function patternOf(words: string): string {
   const units = words.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
   return units.map(patternOfUnit).join('')
+}
+
+/**
+ * What is left of a UTF-16 unit without all that `patternOf` may take for the same: case, accents, strokes, and whatever is
+ * no letter or digit. Iota goes too, because Unicode folds a combining mark to it.
+ */
+export function plainLetters(unit: string): string {
+  const folded = unit.toLowerCase().toUpperCase().toLowerCase().normalize('NFD')
+  const forms = Object.entries({ ...struck, ...joined })
+  return folded
+    .replace(/[^\p{L}\p{N}]|[ʼι]/gu, '')
+    .replace(/./gu, (letter) => forms.find(([, all]) => all.includes(letter))?.[0] ?? letter)
 }
 
 function patternOfUnit(unit: string): string {

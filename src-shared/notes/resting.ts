@@ -36,6 +36,6 @@ export function rested(note: Note): RestingNote {
 }
 
 /** What is cut off a text keeps all of it in memory, unless it is copied. */
-function ofItsOwn(text: string): string {
+export function ofItsOwn(text: string): string {
   return fromUtf8(toUtf8(text)) ?? ''
 }

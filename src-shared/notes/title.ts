@@ -80,12 +80,17 @@ const slant =
 function withoutMarks(text: string): string {
   const lines = text.split(/[\r\n]/).map((line) => {
     if (fence.test(line) || rule.test(line)) return ''
-    const seen = line.replace(lead, '').replace(picture, '$1')
-    const bare = seen.replace(wikiLink, '$2').replace(link, '$1')
-    const plain = bare.replace(strong, '').replace(slant, '')
+    const seen = line.replace(lead, '')
+    const bare = seen.includes('[') ? withoutLinks(seen) : seen
+    const upright = bare.replace(strong, '')
+    const plain = /[_*]/.test(upright) ? upright.replace(slant, '') : upright
     return plain.trimStart().startsWith('|') ? plain.replaceAll('|', ' ') : plain
   })
   return lines.join('\n')
+}
+
+function withoutLinks(line: string): string {
+  return line.replace(picture, '$1').replace(wikiLink, '$2').replace(link, '$1')
 }
 
 const lineEnd = /[\r\n]/g

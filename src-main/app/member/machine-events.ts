@@ -36,6 +36,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
       member.network.membersChanged()
       inside.files.store.reconcile(notes, metadata.index)
       inside.firstRows().replaced()
+      member.view.searchIndex.replaced()
       allNotesChanged()
       inside.membersChanged([], metadata.confState)
     },
@@ -77,4 +78,5 @@ function tellOf(applied: Applied, at: LogPlace, member: Member, inside: Inside):
   events.applied(noteId, note?.rev ?? applied.result.rev)
   events.notes([noteId])
   inside.firstRows().changed(noteId)
+  member.view.searchIndex.changed(noteId)
 }

@@ -95,6 +95,7 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
     changed: (id: NoteId) => {
       events.notes([id])
       inside.firstRows().changed(id)
+      member.view.searchIndex.changed(id)
       member.presence.moved(id)
     },
     gaveUp: (id: NoteId, reason: string) => log.warn(`app: note ${id}: ${reason}`),

@@ -1,3 +1,7 @@
+/**
+ * The notes as this device shows them: what the group agreed to, with what is pending here on top. Over 300 lines, because
+ * list, page, search and export must lay the one over the other in the same way.
+ */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { isWallTime } from '../../../src-shared/base/json.ts'
@@ -16,7 +20,7 @@ import { isFound, readQuery, type Searchable } from '../../../src-shared/notes/q
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
-import { isInNotebook, isInScope, isSameName } from '../../../src-shared/notes/scope.ts'
+import { isInNotebook, isSameName } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import type { ListNotes, NoteDetail, NotePage, Refused } from '../api/device-api.ts'
 import {
@@ -28,7 +32,8 @@ import {
 import type { KnownNote } from '../transfer/known-files.ts'
 import type { Documents } from '../writing/documents.ts'
 import { durabilityOf, type Holdings } from './holdings.ts'
-import { type SearchCandidate, search } from './search.ts'
+import { search } from './search.ts'
+import { SearchIndex } from './search-index.ts'
 import type { Steady } from './steady.ts'
 
 export interface NotesViewPorts {
@@ -53,14 +58,23 @@ export interface NotesGroup {
   readonly steady?: Steady
 }
 
-/** The notes as this device shows them: what the group agreed to, with what is pending here on top. */
 export class NotesView {
   readonly #ports: NotesViewPorts
   /** Title and preview of a text are looked for once. */
   readonly #heads = new WeakMap<Note, Head>()
+  readonly searchIndex: SearchIndex
 
   constructor(ports: NotesViewPorts) {
     this.#ports = ports
+    this.searchIndex = new SearchIndex({
+      clock: ports.clock,
+      ids: () => this.#ids(),
+      summary: (id) => this.summary(id, { members: [], applied: 0 }),
+      text: (id) => {
+        const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
+        return typeof text === 'string' ? text : null
+      },
+    })
   }
 
   get total(): number {
@@ -155,14 +169,7 @@ export class NotesView {
 
   /** All notes are awake, here and where a page or an export is asked for by words. */
   search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
-    const isTrash = ask.within.kind === 'trash'
-    const notes = this.all().filter((note) => isTrash || !note.trashed)
-    const candidates = function* (view: NotesView): Iterable<SearchCandidate> {
-      for (const note of notes) {
-        yield { id: note.id, ...view.#searchable(note), isInScope: isInScope(note, ask.within) }
-      }
-    }
-    return search(candidates(this), ask, this.#ports.clock)
+    return search(this.searchIndex.candidates(), ask, this.#ports.clock)
   }
 
   /** As the screen shows them: those that are named, else all that are not in the trash. */

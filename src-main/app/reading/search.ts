@@ -8,17 +8,23 @@ import {
   wantedWords,
 } from '../../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
+import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
+import { mayHold, runsOf, type Signature } from '../../../src-shared/notes/signature.ts'
 import { plainWords, preview, startBehindTitle } from '../../../src-shared/notes/title.ts'
 
-/** A note with what is searched in it, and whether it lies where one looks. */
+/** A note with what is searched in it. */
 export interface SearchCandidate extends Searchable {
   readonly id: NoteId
-  readonly isInScope: boolean
+  readonly trashed: boolean
+  /** Of all that is searched in it; null: it has none, and is read. */
+  readonly signature: Signature | null
 }
 
 /** Other work gets a turn this often, in ms, and the whole gives up (answering what it has) after the second. */
 export const searchSliceMs = 8
 export const searchBudgetMs = 2_000
+/** Notes with a signature are short: a look at the clock would cost as much as reading one. */
+const notesPerLook = 16
 /** In UTF-16 units. So little stands before a match that it is seen in a narrow list. */
 const excerptBefore = 20
 const excerptMax = 160
@@ -33,33 +39,46 @@ export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, is
  */
 export async function search(
   notes: Iterable<SearchCandidate>,
-  ask: { readonly query: string; readonly limit: number },
+  ask: { readonly query: string; readonly limit: number; readonly within?: Scope },
   clock: Clock,
 ): Promise<SearchAnswer> {
   const conditions = readQuery(ask.query)
   if (conditions.length === 0) return foundNothing
   const words = wantedWords(conditions)
-  const [named, others]: [SearchHit[], SearchHit[]] = [[], []]
-  let [total, elsewhere, isComplete] = [0, 0, true]
+  const { limit, within = { kind: 'all' } } = ask
+  const runs = runsOf(
+    conditions.flatMap((each) => ('words' in each && each.isWanted ? each.words : [])),
+  )
+  const [named, others]: [SearchCandidate[], SearchCandidate[]] = [[], []]
+  let [elsewhere, isComplete] = [0, true]
   const started = clock.now()
   let sliceStarted = started
-  for (const note of notes) {
-    if (isFound(note, conditions)) {
-      const isNamed = words.length > 0 && words.every((word) => word.test(note.title))
-      const hits = isNamed ? named : others
-      if (!note.isInScope) elsewhere++
-      else if (++total && hits.length < ask.limit) hits.push(hit(note, words))
-    }
-    const now = clock.now()
-    if (now - started >= searchBudgetMs) {
-      isComplete = false
-      break
-    }
-    if (now - sliceStarted < searchSliceMs) continue
+  const pause = async (): Promise<void> => {
     await new Promise<void>((resume) => clock.after(0, resume))
     sliceStarted = clock.now()
   }
-  return { hits: [...named, ...others].slice(0, ask.limit), total, elsewhere, isComplete }
+  let read = 0
+  for (const note of notes) {
+    if (note.trashed && within.kind !== 'trash') continue
+    if (note.signature !== null && !mayHold(note.signature, runs)) continue
+    if (isFound(note, conditions)) {
+      if (!isInScope(note, within)) elsewhere++
+      else if (named.length < limit && words.every((word) => word.test(note.title)))
+        named.push(note)
+      else others.push(note)
+    }
+    if (note.signature !== null && ++read % notesPerLook !== 0) continue
+    const now = clock.now()
+    isComplete = now - started < searchBudgetMs
+    if (!isComplete) break
+    if (now - sliceStarted >= searchSliceMs) await pause()
+  }
+  const hits: SearchHit[] = []
+  for (const note of named.concat(others).slice(0, limit)) {
+    hits.push(hit(note, words))
+    if (clock.now() - sliceStarted >= searchSliceMs) await pause()
+  }
+  return { hits, total: named.length + others.length, elsewhere, isComplete }
 }
 
 /** What the title does not show of why the note was found: the words around the first match behind it, tags, the notebook. */

@@ -65,6 +65,8 @@ export class SleepingTexts implements RestingTexts {
   readonly #woken = new WeakMap<RestingNote, Note>()
   #stopClock: (() => void) | null = null
   #isLooking = false
+  /** Spares each letter of a search a look at all notes. */
+  #mayAnyRest = false
 
   constructor(ports: SleepingTextsPorts) {
     this.#ports = ports
@@ -100,8 +102,10 @@ export class SleepingTexts implements RestingTexts {
   async wakeAll(): Promise<void> {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
+      if (!this.#mayAnyRest) return
       const resting = [...this.#notes.values()].filter((note) => !isAwake(note)) as RestingNote[]
-      if (resting.length === 0) return
+      this.#mayAnyRest = resting.length > 0
+      if (!this.#mayAnyRest) return
       // One file after the other would take seconds.
       await this.#inSnapshot(resting, (note, found) => this.#takeBack(note, found))
       for (const note of resting) if (this.#notes.get(note.id) === note) await this.#wake(note)
@@ -126,6 +130,7 @@ export class SleepingTexts implements RestingTexts {
       const note = this.#notes.get(id)
       if (note === undefined || !isAwake(note) || !this.#mayRest(note)) continue
       machine.exchange(rested(note))
+      this.#mayAnyRest = true
       units -= note.body.length
       count++
       if (clock.now() - began < sliceMs) continue

@@ -38,8 +38,8 @@ export interface BrowseStore extends Readable<BrowseState> {
   closeNote(): void
 }
 
-/** Hits that are asked for at a time. */
-export const searchHits = 200
+/** Hits that are asked for at a time: more than a screen shows, and each costs the device an excerpt. */
+export const searchHits = 50
 const searchDelayMs = 90
 /** What changes elsewhere is looked at so often while a search stands. */
 const renewMs = 1_000

@@ -35,7 +35,14 @@ const note = (
   text: string,
   part: Partial<SearchCandidate> = {},
 ): SearchCandidate => {
-  const facts = { tags: [], notebook: null, pinned: false, reviews: 0, isInScope: true }
+  const facts = {
+    tags: [],
+    notebook: null,
+    pinned: false,
+    reviews: 0,
+    trashed: false,
+    signature: null,
+  }
   return { id, title, text, ...facts, ...part }
 }
 const search = async (...ask: Parameters<typeof searchIn>) => (await searchIn(...ask)).hits
@@ -201,9 +208,9 @@ test.each([
 
 test('what lies elsewhere is counted, and so is what is beyond the limit', async () => {
   const notes = Array.from({ length: 30 }, (_, n) =>
-    note(String(n), '', 'same', { isInScope: n < 20 }),
+    note(String(n), '', 'same', { pinned: n < 20 }),
   )
-  const found = await searchIn(notes, { query: 'same', limit: 7 }, free)
+  const found = await searchIn(notes, { query: 'same', limit: 7, within: { kind: 'pinned' } }, free)
   expect(found).toMatchObject({ total: 20, elsewhere: 10, isComplete: true })
   expect(found.hits).toHaveLength(7)
 })

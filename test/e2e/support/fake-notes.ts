@@ -17,7 +17,6 @@ import type {
 } from '../../../src-shared/ipc/contract.ts'
 import { type FieldValues, fieldsIn, shownFields } from '../../../src-shared/notes/fields.ts'
 import { editedTags } from '../../../src-shared/notes/replicated/apply.ts'
-import { isInScope } from '../../../src-shared/notes/scope.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 
 /** The notes of a main process that exists only in memory: enough of one to put a window into every state. */
@@ -166,17 +165,15 @@ export class FakeNotes {
   }
 
   search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
-    const candidates = [...this.all.values()]
-      .filter(({ trashed }) => !trashed || ask.within.kind === 'trash')
-      .map((note) => {
-        const { title } = summaryOf(note)
-        return {
-          ...note,
-          title,
-          text: note.text.toString(),
-          isInScope: isInScope(note, ask.within),
-        }
-      })
+    const candidates = [...this.all.values()].map((note) => {
+      const { title } = summaryOf(note)
+      return {
+        ...note,
+        title,
+        text: note.text.toString(),
+        signature: null,
+      }
+    })
     return search(candidates, ask, systemClock)
   }
 

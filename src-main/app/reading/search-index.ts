@@ -1,0 +1,110 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { byAge } from '../../../src-shared/notes/list-order.ts'
+import { ofItsOwn } from '../../../src-shared/notes/resting.ts'
+import { type Signature, signatureOf } from '../../../src-shared/notes/signature.ts'
+import { type SearchCandidate, searchSliceMs } from './search.ts'
+
+/** A longer text gets no signature, in UTF-16 units: it has nearly every run of letters, and would hold up a turn. */
+export const signedUnitsMax = 256 * 1024
+
+export interface SearchIndexPorts {
+  readonly clock: Clock
+  ids(): Iterable<NoteId>
+  /** Null: there is no such note any more. */
+  summary(id: NoteId): NoteSummary | null
+  /** As the screen shows it; null: it is not in memory. */
+  text(id: NoteId): string | null
+}
+
+/**
+ * All notes in the order of the list, each with the signature of its text. It begins with the first search. A note that
+ * changes loses its signature and is read in full until it has a new one, so the index is never wrong while it is behind.
+ * It is not stored: a start has every text in memory, and signs them in less time than it took to read them.
+ */
+export class SearchIndex {
+  readonly #ports: SearchIndexPorts
+  /** Null: nobody has searched yet. */
+  #rows: readonly Row[] | null = null
+  readonly #changed = new Set<NoteId>()
+  #unsigned: Row[] = []
+  #stopSigning: () => void = () => undefined
+
+  constructor(ports: SearchIndexPorts) {
+    this.#ports = ports
+  }
+
+  changed(id: NoteId): void {
+    if (this.#rows !== null) this.#changed.add(id)
+  }
+
+  /** All notes may be other ones. */
+  replaced(): void {
+    this.#rows = null
+    this.#stopSigning()
+  }
+
+  /** Every note as it is now, newest first. */
+  candidates(): readonly SearchCandidate[] {
+    if (this.#rows !== null && this.#changed.size === 0) return this.#rows
+    const { ids, summary, text } = this.#ports
+    const rows = this.#rows?.filter(({ id }) => !this.#changed.has(id)) ?? []
+    for (const id of this.#rows === null ? ids() : this.#changed) {
+      const note = summary(id)
+      if (note !== null) rows.push(new Row(note, text))
+    }
+    this.#changed.clear()
+    this.#rows = rows.sort(byAge)
+    this.#unsigned = rows.filter(({ signature }) => signature === null)
+    this.#signSoon()
+    return rows
+  }
+
+  #signSoon(): void {
+    const { clock } = this.#ports
+    this.#stopSigning()
+    this.#stopSigning = clock.after(0, () => {
+      const end = clock.now() + searchSliceMs
+      do this.#unsigned.pop()?.sign()
+      while (this.#unsigned.length > 0 && clock.now() < end)
+      if (this.#unsigned.length > 0) this.#signSoon()
+    })
+  }
+}
+
+/** Holds on to no text, so that texts can leave memory. */
+class Row implements SearchCandidate {
+  readonly id: NoteId
+  readonly title: string
+  readonly tags: readonly string[]
+  readonly notebook: string | null
+  readonly pinned: boolean
+  readonly trashed: boolean
+  readonly reviews: number
+  readonly updatedAt: string
+  signature: Signature | null = null
+  readonly #textOf: SearchIndexPorts['text']
+
+  constructor(note: NoteSummary, textOf: SearchIndexPorts['text']) {
+    this.id = note.id
+    this.title = ofItsOwn(note.title)
+    this.tags = note.tags
+    this.notebook = note.notebook
+    this.pinned = note.pinned
+    this.trashed = note.trashed
+    this.reviews = note.reviews
+    this.updatedAt = note.updatedAt
+    this.#textOf = textOf
+  }
+
+  get text(): string {
+    return this.#textOf(this.id) ?? ''
+  }
+
+  sign(): void {
+    const text = this.#textOf(this.id)
+    if (text === null || text.length > signedUnitsMax) return
+    this.signature = signatureOf([text, this.title, this.notebook ?? '', ...this.tags])
+  }
+}

@@ -1,0 +1,95 @@
+import fc from 'fast-check'
+import { afterAll, expect, test } from 'vitest'
+import { search } from '../../../src-main/app/reading/search.ts'
+import { SearchIndex, signedUnitsMax } from '../../../src-main/app/reading/search-index.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { plainLetters, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { HandClock } from '../../net/hand-clock.ts'
+import { applied, Household, wait } from '../support/devices.ts'
+
+const house = new Household()
+afterAll(() => house.close())
+
+/** `reads`: the notes whose text was asked for. */
+function indexOf(texts: ReadonlyMap<string, string>) {
+  const [clock, reads] = [new HandClock(), new Set<string>()]
+  const facts = { title: 'Tø', tags: ['œt'], notebook: 'Sé', trashed: false, updatedAt: '' }
+  const index = new SearchIndex({
+    clock,
+    ids: () => texts.keys(),
+    summary: (id) => (texts.has(id) ? ({ id, ...facts } as unknown as NoteSummary) : null),
+    text: (id) => (reads.add(id) && texts.get(id)) ?? null,
+  })
+  const find = (query: string) => search(index.candidates(), { query, limit: 9 }, clock)
+  return { index, reads, find, sign: () => clock.advance(1) }
+}
+
+const unit = fc.constantFrom(
+  ...'aesotSßẞæŒéøİıſΣςιᾳ日本한ש😀\'’ʼ"- \n',
+  '\u0301',
+  '\u0345',
+  '\u05b8',
+)
+const text = fc.string({ unit, maxLength: 30 })
+
+test('whatever changes, and however far the index is, it finds what reading every note finds', async () => {
+  const step = fc.record({
+    id: fc.constantFrom('a', 'b', 'c'),
+    body: fc.option(text),
+    isSigned: fc.boolean(),
+    from: fc.nat(6),
+    other: fc.string({ unit, maxLength: 3 }),
+  })
+  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+    const texts = new Map<string, string>()
+    const { index, find, sign } = indexOf(texts)
+    for (const { id, body, isSigned, from, other } of steps) {
+      if (body === null) texts.delete(id)
+      else texts.set(id, body)
+      index.changed(id)
+      const part = [...(body ?? '')].slice(from, from + 5).join('')
+      const bare = part.normalize('NFD').replace(/\p{M}/gu, '')
+      for (const query of [part, `"${part}"`, part.toUpperCase(), bare, other]) {
+        expect(await find(query)).toEqual(await indexOf(texts).find(query))
+        if (isSigned) sign()
+      }
+    }
+  })
+  await fc.assert(property)
+})
+
+test('all letters that one letter finds are the same to a signature', () => {
+  const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
+  const all = letters.join('\n')
+  const plain = (word: string) => word.split('').map(plainLetters).join('')
+  const missed = letters.flatMap((letter) =>
+    wantedWords(readQuery(letter))
+      .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
+      .filter((found) => plain(found) !== plain(letter.normalize('NFC'))),
+  )
+  expect(missed).toEqual([])
+})
+
+test('a text that cannot hold the word is not read, unless it is too long for a signature', async () => {
+  const [longest, longer] = ['x'.repeat(signedUnitsMax), 'x'.repeat(signedUnitsMax + 1)]
+  const texts = new Map(Object.entries({ has: 'oat milk', lacks: 'bread', longest, longer }))
+  const { find, sign, reads } = indexOf(texts)
+  await find('milk')
+  sign()
+  reads.clear()
+  expect((await find('milk')).total).toBe(1)
+  expect([...reads]).toEqual(['has', 'longer'])
+})
+
+test('a device finds what was written, and not what was deleted, since its last search', async () => {
+  const { notes } = await house.start('Laptop')
+  const found = async (query: string) =>
+    (await notes.search({ query, within: { kind: 'all' }, limit: 9 })).total
+  expect(await found('milk')).toBe(0)
+  const { id } = applied(await notes.create({ body: 'milk' }, wait))
+  expect(await found('milk')).toBe(1)
+  await notes.putText(id, { body: 'bread', baseRev: null }, wait)
+  expect([await found('milk'), await found('bread')]).toEqual([0, 1])
+  await notes.trash(id, wait)
+  expect(await found('bread')).toBe(0)
+})
