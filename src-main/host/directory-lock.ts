@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { lockByFile } from './file-lock.ts'
+import { every } from './intervals.ts'
 import { ownRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
 import {
   type DirectoryInUse,
@@ -41,12 +42,8 @@ function placeAt(path: string): SharedPlace {
     renewFiles: () => renewFiles(path),
     now: () => Date.now(),
     wait: (ms) => wait(ms),
-    every: (ms, call) => {
-      const timer = setInterval(call, ms)
-      // The lock alone must not keep a process alive.
-      timer.unref()
-      return () => clearInterval(timer)
-    },
+    // The lock alone must not keep a process alive.
+    every: (ms, call) => every(ms, call, false),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
+import { every } from './intervals.ts'
 
 /** The real time. Timers live here and nowhere else. */
 export const systemClock: Clock = {
@@ -11,9 +12,5 @@ export const systemClock: Clock = {
     return () => clearTimeout(timer)
   },
 
-  // An interval fires once after the machine slept, however many beats it missed: nothing to make up for.
-  every(ms, call) {
-    const timer = setInterval(call, ms)
-    return () => clearInterval(timer)
-  },
+  every,
 }

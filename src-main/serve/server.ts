@@ -29,8 +29,8 @@ export const requestTimeoutMs = 600_000
  * came meanwhile, so this is longer than most stops.
  */
 export const idleTimeoutMs = 120_000
-/** So often Node looks whose time is over; left alone, every half minute. */
-const timeoutCheckMs = 1_000
+/** So often Node looks whose time is over; each look wakes a device at rest. */
+const timeoutCheckMs = headersTimeoutMs
 
 export interface ApiServer {
   /** "http://127.0.0.1:PORT" */

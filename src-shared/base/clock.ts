@@ -6,6 +6,6 @@ export interface Clock {
   wall(): string
   /** Calls once after at least `ms` milliseconds; the answer cancels. */
   after(ms: number, call: () => void): () => void
-  /** Calls every `ms` milliseconds; calls that were missed (a sleeping laptop) are dropped, not made up for; the answer stops. */
+  /** Calls every `ms` milliseconds, the first time perhaps sooner; calls that were missed (a sleeping laptop) are dropped, not made up for; the answer stops. */
   every(ms: number, call: () => void): () => void
 }
