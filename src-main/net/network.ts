@@ -31,6 +31,8 @@ export interface PeerNetworkOptions {
   readonly lastIndex: () => number
   /** The term that we are in. */
   readonly term: () => number
+  /** Above 1 the group rests, and round trips are measured so many times less often. */
+  readonly slowdown: () => number
   readonly channel: SecureChannel
   readonly clock: Clock
   readonly random: Random
@@ -70,7 +72,7 @@ export interface NetworkEvents {
 export interface StatusTable {
   readonly term: number
   readonly commit: number
-  /** How often the leader is to be heard; absent: a version that does not say. */
+  /** How often the sender expects the leader to be heard: seldom while it rests. Absent: it does not rest. */
   readonly heartbeatMs?: number
   /** Of the sender. Who does not lead says this alone, without rows. */
   readonly hours?: HoursOn

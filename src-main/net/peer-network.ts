@@ -92,7 +92,7 @@ export class PeerNetwork implements Transport {
       },
     })
     this.#stopHousekeeping = clock.every(housekeepingMs, () => {
-      for (const peer of this.#peers.values()) peer.check()
+      for (const peer of this.#peers.values()) peer.check(this.#options.slowdown())
     })
     this.membersChanged()
   }

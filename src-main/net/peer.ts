@@ -130,9 +130,9 @@ export class PeerMember {
   }
 
   /** Once a second: looks after links on which nothing is heard. */
-  check(): void {
+  check(slowdown: number): void {
     if (!this.hasLink) return
-    this.#measure()
+    this.#measure(slowdown)
     const now = this.#clock.now()
     if (now - this.#heardAt >= silentMs) return this.terminate('silent')
     const unanswered = this.#unansweredSince === null ? 0 : now - this.#unansweredSince
@@ -142,8 +142,8 @@ export class PeerMember {
     } else if (now - this.#pingedAt >= suspectMs - unansweredMs) this.#show(false)
   }
 
-  #measure(): void {
-    const mark = this.#trip.due()
+  #measure(slowdown = 1): void {
+    const mark = this.#trip.due(slowdown)
     if (mark !== null) this.#links.at(-1)?.mark(mark)
   }
 

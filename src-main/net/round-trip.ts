@@ -23,9 +23,9 @@ export class RoundTrip {
   }
 
   /** A number to ask the way with, below 0; null: not now. */
-  due(): number | null {
+  due(slowdown = 1): number | null {
     const now = this.#clock.now()
-    if (now - this.#askedAt < tripEveryMs) return null
+    if (now - this.#askedAt < tripEveryMs * slowdown) return null
     this.#askedAt = now
     this.#asked = { mark: -this.#next++, at: now }
     return this.#asked.mark

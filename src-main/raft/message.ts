@@ -136,3 +136,8 @@ export function isResponse(type: MessageType): boolean {
 export function isStorageThread(id: NodeId): boolean {
   return id === appendThread || id === applyThread
 }
+
+/** A heartbeat or its answer that confirms no read: all that members say while there is no work. */
+export function isPlainHeartbeat({ type, context }: Message): boolean {
+  return (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && !context?.length
+}

@@ -14,6 +14,8 @@ export interface ReplicaPorts {
 export interface ReplicaEvents {
   /** Role, leader, term, commit or applied index moved. */
   changed(): void
+  /** Raft has more to do than heartbeats: a proposal, a read, an election. */
+  working?(): void
   /** The disk is full: nothing is acknowledged until it has space again (null). */
   blocked(why: 'full' | 'read-only' | null): void
   /** This member never moves again: a failed disk or a broken invariant. */

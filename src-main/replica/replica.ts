@@ -9,7 +9,7 @@ import { assert } from '../../src-shared/base/assert.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { ConfChangeV2, ConfState, Entry, HardState, NodeId, Snapshot } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
-import { type Message, newMessage } from '../raft/message.ts'
+import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
 import { batched, Repetitions } from './batching.ts'
@@ -265,6 +265,7 @@ export class Replica {
     this.#kickAppend()
     this.#kickApply()
     if (ready.softState !== null || ready.hardState !== null) this.#events.changed()
+    if (!ready.messages.every(isPlainHeartbeat)) this.#events.working?.()
   }
 
   #kickAppend(): void {

@@ -27,14 +27,6 @@ test('one slow voter holds nobody up, unless it leads', () => {
   expect(ticks({ leaderId: '2', trips: trips(1_000, 1) })).toBe(40)
 })
 
-test('a leader that is heard more seldom is waited for longer', () => {
-  const pace = new ElectionPace(100)
-  pace.heard(400)
-  expect(ticks({}, pace)).toBe(20)
-  pace.heard()
-  expect(ticks({}, pace)).toBe(electionTicks)
-})
-
 test('an election without a winner doubles the time until the next, and a leader makes it short again', () => {
   const pace = new ElectionPace(100)
   const after = (campaigns: number, leaderId: string | null = null) =>

@@ -110,6 +110,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
       },
       members: () => made.table,
       lives: options.lives ?? new Map(),
+      slowdown: () => 1,
       lastIndex: () => options.lastIndex ?? 0,
       term: () => 1,
       listener,

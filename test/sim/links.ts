@@ -210,7 +210,8 @@ export class Links implements MemberNetwork {
 
   broadcastStatus(table: StatusTable): void {
     const frame = encodeFrame({ kind: 'status', table })
-    for (const { id } of this.#options.members()) if (this.isOnline(id)) this.#putBytes(id, frame)
+    // As over real links, which stay while two followers at rest have nothing to say to each other.
+    for (const id of this.#heardAt.keys()) this.#putBytes(id, frame)
   }
 
   /** The removed are told so, and heard no more. Who was a stranger may be a member now. */

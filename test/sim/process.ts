@@ -58,7 +58,16 @@ export interface ProcessOptions {
 export interface Process
   extends Pick<
     AppMember,
-    'machine' | 'replica' | 'courier' | 'documents' | 'texts' | 'roster' | 'group' | 'attachments'
+    | 'machine'
+    | 'replica'
+    | 'courier'
+    | 'documents'
+    | 'texts'
+    | 'roster'
+    | 'group'
+    | 'attachments'
+    | 'ticker'
+    | 'contact'
   > {
   readonly links: Links
   readonly writes: Writes
@@ -146,6 +155,8 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   member.process = {
     ...{ machine, replica, courier, documents, texts, roster, group, attachments },
     ...{ storage, store, outbox },
+    ticker: app.ticker,
+    contact: app.contact,
     links,
     writes: new Writes({
       wake: (id) => texts.wake(id),

@@ -144,7 +144,16 @@ export function drawProfile(dice: Dice): Profile {
     textsIdleMs: some(60, () => between(50, 1_000), 0),
     filesEveryMs: some(25, () => dice.pick([100, 400, 1_500]), 0),
   }
-  return dice.chance(20) ? { ...profile, ...drawDays(dice) } : profile
+  if (dice.chance(20)) return { ...profile, ...drawDays(dice) }
+  return dice.chance(15) ? withLulls(profile, dice) : profile
+}
+
+/** Everything happens so seldom that the group rests in between, and most troubles find it resting. */
+function withLulls(profile: Profile, dice: Dice): Profile {
+  const seldom = Object.entries(profile)
+    .filter(([name, ms]) => name.endsWith('EveryMs') && ms > 0)
+    .map(([name]) => [name, 20_000 + dice.below(40_000)])
+  return { ...profile, ...Object.fromEntries(seldom), writeEveryMs: 8_000, troubleMs: 60_000 }
 }
 
 /** Days pass: members are away for so long that others vote in their places, as the app decides. */

@@ -1,9 +1,7 @@
-import { electionTicks, heartbeatTicks } from './raft-settings.ts'
+import { electionTicks } from './raft-settings.ts'
 
 /** However slow the way, a leader that is gone is missed after so many ticks at least. */
 export const electionTicksMax = 100
-/** Heartbeats of a leader that may be lost or late before it counts as gone. */
-const heartbeatsMissed = 5
 /** An election asks twice, and its winner is heard again a round trip later; and one more for who is late. */
 const tripsWaited = 4
 const doublingsMax = 4
@@ -19,24 +17,17 @@ export interface PaceFacts {
 }
 
 /**
- * How long a member waits for its leader, and for the votes of the others: as long as heartbeats and round trips take here
+ * How long a member waits for its leader, and for the votes of the others: as long as round trips take here
  * and now. On a quiet network that is what it always was. Each member decides for itself: too short costs an election that
  * nobody wins, too long a moment without a leader, and neither costs a note.
  */
 export class ElectionPace {
   readonly #tickMs: number
-  #heartbeatMs: number
   /** Those that are not counted: before a leader was known last, or with too few voters there. */
   #campaignsWon = 0
 
   constructor(tickMs: number) {
     this.#tickMs = tickMs
-    this.#heartbeatMs = heartbeatTicks * tickMs
-  }
-
-  /** The leader says how often it is to be heard; not given: a version that does not say. */
-  heard(heartbeatMs = heartbeatTicks * this.#tickMs): void {
-    this.#heartbeatMs = heartbeatMs
   }
 
   /** The election timeout from now on, in ticks. */
@@ -50,7 +41,7 @@ export class ElectionPace {
     if (leaderId !== null || majorityMs === undefined) this.#campaignsWon = campaigns
     const leaderMs = trips.find(({ id }) => id === leaderId)?.ms ?? 0
     const ms = Math.max(
-      heartbeatsMissed * this.#heartbeatMs,
+      electionTicks * this.#tickMs,
       tripsWaited * Math.max(majorityMs ?? 0, leaderMs),
     )
     const lost = Math.max(0, campaigns - this.#campaignsWon - 1)

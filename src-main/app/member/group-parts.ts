@@ -1,9 +1,9 @@
-/** The parts of a membership that deal with the other members, each with what it needs of the others; over 300 lines, for it is that alone. */
+/** The parts of a membership that deal with the other members, each with what it needs of the others. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { votersWish } from '../../../src-shared/members/table.ts'
 import { isPassing } from '../../disk/durable.ts'
 import type { NetworkEvents, StatusTable } from '../../net/network.ts'
-import type { Message } from '../../raft/message.ts'
+import { isPlainHeartbeat, type Message } from '../../raft/message.ts'
 import type { RawNode } from '../../raft/raw-node.ts'
 import { Replica } from '../../replica/replica.ts'
 import { writeAside } from '../directory/write-aside.ts'
@@ -16,12 +16,10 @@ import { ProgressReports } from '../reading/progress-reports.ts'
 import { StateComparison } from '../state/state-comparison.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import { StateRepair } from '../state/state-repair.ts'
-import type { ElectionPace } from './election-pace.ts'
 import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
 import type { MemberNetwork } from './member-options.ts'
 import { Peers } from './peers.ts'
-import { heartbeatTicks } from './raft-settings.ts'
 import { isDifference } from './trouble.ts'
 
 export function makeRoster(member: Member, inside: Inside): Roster {
@@ -48,7 +46,7 @@ export function makeStanding(member: Member, inside: Inside): ProgressReports {
   const { acquaintances, hours } = inside.files
   return new ProgressReports({
     selfId,
-    heartbeatMs: heartbeatTicks * inside.tickMs,
+    heartbeatMs: () => member.ticker.heartbeatMs,
     holdings,
     byIndex,
     hours,
@@ -72,6 +70,7 @@ export function makeNetwork(member: Member, inside: Inside): MemberNetwork {
     lives: acquaintances,
     lastIndex: () => storage.lastIndex(),
     term: () => member.replica.basicStatus()?.hardState.term ?? 0,
+    slowdown: () => member.ticker.slowdown,
     events: networkEvents(member, inside),
   })
 }
@@ -134,7 +133,7 @@ export function makeMending(member: Member, inside: Inside): StateRepair {
   })
 }
 
-export function makeChanges(member: Member, _inside: Inside): GroupChanges {
+export function makeChanges(member: Member): GroupChanges {
   return new GroupChanges({
     selfId: member.selfId,
     leaderId: () => member.leaderId,
@@ -193,15 +192,19 @@ export function makeReplica(member: Member, inside: Inside, raw: RawNode): Repli
 
 export function networkEvents(member: Member, inside: Inside): NetworkEvents {
   return {
-    onMessage: (message) => member.replica.receive(message),
+    onMessage: (message) => {
+      if (!isPlainHeartbeat(message)) member.ticker.wake()
+      if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
+      member.replica.receive(message)
+    },
     onUnreachable: (id) => {
       member.replica.reportUnreachable(BigInt(id))
       if (id === member.leaderId) member.courier.lost()
     },
     onStatus: (from, table) => {
+      member.ticker.told(table.heartbeatMs ?? 0, from === member.leaderId)
       if (table.hours !== undefined) return inside.files.hours.told(from, table.hours)
       if (from !== member.leaderId) return
-      inside.pace.heard(table.heartbeatMs)
       member.standing.hear(table)
       hearHours(member, inside, table)
     },
@@ -216,6 +219,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
       inside.options.events.status()
     },
     onPresence: (id, online) => {
+      member.ticker.wake()
       if (online) member.attachments.meet()
       if (online) member.agreement.met(id)
       if (online) member.comparing.met(id)
@@ -258,31 +262,10 @@ function hearHours(member: Member, inside: Inside, { rows }: StatusTable): void 
   }
 }
 
-function rolesOf(member: Member): ReturnType<Roster['roles']> {
+export function rolesOf(member: Member): ReturnType<Roster['roles']> {
   const status = member.replica.status()
   if (status === null || member.leaderId !== member.selfId) return null
   return member.roster.roles(status)
-}
-
-/** How long an election takes with the ways that lead to the other voters now. */
-export function electionTick(member: Member, pace: ElectionPace): number {
-  const { replica, network, selfId, leaderId } = member
-  const { voters } = replica.confState
-  const others = voters.map(String).filter((id) => id !== selfId && network.isOnline(id))
-  return pace.ticks({
-    leaderId,
-    campaigns: replica.basicStatus()?.campaigns ?? 0,
-    trips: others.map((id) => ({ id, ms: network.roundTripMs(id) })),
-    voters: voters.length,
-  })
-}
-
-export function countHours(member: Member, { files }: Inside): void {
-  files.hours.look({
-    members: member.others(),
-    voters: member.replica.confState.voters.map(String),
-    isHere: (id) => member.roster.isOnline(id) === true,
-  })
 }
 
 /** The others hold something else: nothing is built on what is here until that is settled. */

@@ -6,7 +6,6 @@ import type { Recovery } from '../directory/recover.ts'
 import type { FirstRows } from '../reading/first-rows.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import type { StateRepair } from '../state/state-repair.ts'
-import type { ElectionPace } from './election-pace.ts'
 import type { Health } from './health.ts'
 import type { MemberOptions, Removal } from './member-options.ts'
 
@@ -15,7 +14,6 @@ export interface Inside {
   readonly options: MemberOptions
   readonly files: Recovery
   readonly tickMs: number
-  readonly pace: ElectionPace
   readonly replicaEvents: ReplicaEvents
   firstRows(): FirstRows
   mending(): StateRepair

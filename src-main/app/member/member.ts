@@ -35,13 +35,9 @@ import type { HashesVerdict } from '../state/state-hashes.ts'
 import type { StateRepair } from '../state/state-repair.ts'
 import type { Courier } from '../writing/courier.ts'
 import type { Documents } from '../writing/documents.ts'
-import type { FormatNotice } from '../writing/format-notice.ts'
 import { GroupContact } from '../writing/group-contact.ts'
 import type { PresenceExchange } from '../writing/presence.ts'
-import { ElectionPace } from './election-pace.ts'
 import {
-  countHours,
-  electionTick,
   makeChanges,
   makeComparing,
   makeDisowned,
@@ -66,7 +62,6 @@ import {
   makeDocuments,
   makeFetcher,
   makeFirstRows,
-  makeFormatNotice,
   makeHistory,
   makePast,
   makePresence,
@@ -77,15 +72,15 @@ import {
 } from './note-parts.ts'
 import type { MemberParts } from './open-member.ts'
 import type { Peers } from './peers.ts'
-import { electionTicks, tickMs } from './raft-settings.ts'
+import { tickMs } from './raft-settings.ts'
+import type { Ticker } from './ticker.ts'
+import { makeTicker } from './ticks.ts'
 import { clone, forgetful, haltedBy, isDifference, isLeftBehind, type Trouble } from './trouble.ts'
 
 /** How long a start waits for what was agreed before to be applied; then it shows what it has. */
 export const replayMs = 30_000
 /** How long a leader that closes waits for its successor. */
 export const handOverMs = 1_000
-/** Nothing was heard of a leader for so many ticks: there is none. */
-const silenceTicks = 2 * electionTicks
 
 export class Member {
   readonly #options: MemberOptions
@@ -106,7 +101,7 @@ export class Member {
   readonly steady: Steady
   readonly contact: GroupContact
   readonly courier: Courier
-  readonly #formatNotice: FormatNotice
+  readonly ticker: Ticker
   readonly documents: Documents
   readonly presence: PresenceExchange
   readonly group: Group
@@ -129,7 +124,6 @@ export class Member {
   readonly #health = new Health()
   #leader: DeviceId | null = null
   #mayLeave = false
-  #stopTicks: () => void = () => undefined
   #removal: Removal | null = null
   /** It was told of its removal by a member, or told to stop: nobody needs to hear from it any more [E8]. */
   #isSilent = false
@@ -153,9 +147,9 @@ export class Member {
       options,
       files,
       tickMs: this.#tickMs,
-      pace: new ElectionPace(this.#tickMs),
       replicaEvents: {
         changed: () => this.#lookAround(),
+        working: () => this.ticker.wake(),
         blocked: (why) => blocked('log', why),
         halted: (error) => this.halt(error),
       },
@@ -184,10 +178,10 @@ export class Member {
     this.replica = makeReplica(this, inside, raw)
     this.contact = new GroupContact(clock)
     this.courier = makeCourier(this, inside)
-    this.#formatNotice = makeFormatNotice(this, inside)
+    this.ticker = makeTicker(this, inside)
     this.documents = makeDocuments(this, inside)
     this.presence = makePresence(this, inside)
-    this.changes = makeChanges(this, inside)
+    this.changes = makeChanges(this)
     this.group = makeGroup(this, inside)
     this.disowned = makeDisowned(this, inside)
     this.agreement = new Agreement({ replica: this.replica, peers: this.peers })
@@ -232,7 +226,7 @@ export class Member {
     if (this.isRemoved) this.courier.stop()
     if (this.#isSilent) return
     this.network.start()
-    this.#stopTicks = this.#options.clock.every(this.#tickMs, () => this.#tick())
+    this.ticker.start()
     this.fetcher.begin()
     this.attachments.meet()
     this.#lookAround()
@@ -352,6 +346,7 @@ export class Member {
 
   woke(): void {
     this.contact.woke()
+    this.ticker.wake()
     this.network.wake()
   }
 
@@ -434,28 +429,6 @@ export class Member {
     return isAloneIn(this.replica.confState, this.selfId)
   }
 
-  #tick(): void {
-    this.contact.tick()
-    this.agreement.tick(this.#leader !== null, () => this.others())
-    this.replica.setElectionTick(electionTick(this, this.#inside.pace))
-    this.replica.tick()
-    this.courier.tick()
-    this.attachments.tick()
-    this.#formatNotice.tick()
-    countHours(this, this.#inside)
-    if (this.#leader === this.selfId) {
-      this.standing.tell()
-      this.changes.settleRoles()
-    } else this.standing.tellHours(this.replica.basicStatus()?.hardState.term ?? 0)
-    if (this.holdings.tick(silenceTicks)) this.#options.events.status()
-    // Who has no vote never asks for any, and would believe in a leader that is gone for ever.
-    const isLed = this.#leader !== this.selfId
-    if (isLed && this.holdings.isSilent(silenceTicks)) this.replica.forgetLeader()
-    this.steady.tick()
-    this.comparing.tick()
-    this.#mending.tick()
-  }
-
   #compared(verdict: HashesVerdict): void {
     takeVerdict(this, this.#inside, verdict)
     // Not before the verdict is taken in: what leaves now may be made on what is in doubt.
@@ -474,7 +447,7 @@ export class Member {
   }
 
   #fallSilent(): void {
-    this.#stopTicks()
+    this.ticker.stop()
     this.#recounting.close()
     this.texts.stop()
     this.courier.stop()

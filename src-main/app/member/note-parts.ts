@@ -93,6 +93,7 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
     longMerges,
     stepped: events.stepped,
     changed: (id: NoteId) => {
+      member.ticker.wake()
       events.notes([id])
       inside.firstRows().changed(id)
       member.view.searchIndex.changed(id)

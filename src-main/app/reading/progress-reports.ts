@@ -12,8 +12,8 @@ export const hoursTicks = 50
 
 export interface ProgressReportsPorts {
   readonly selfId: DeviceId
-  /** How often a leader is heard. */
-  readonly heartbeatMs: number
+  /** How often this member expects a leader to be heard. */
+  heartbeatMs(): number
   readonly holdings: Holdings
   readonly byIndex: NotesByIndex
   readonly hours: Pick<Hours, 'own' | 'of' | 'silence'>
@@ -64,7 +64,18 @@ export class ProgressReports {
     if (text === this.#told && this.#ticks < hoursTicks) return
     this.#ticks = 0
     this.#told = text
-    this.#ports.broadcast({ term, commit: 0, hours, rows: [] })
+    this.#ports.broadcast({
+      term,
+      commit: 0,
+      heartbeatMs: this.#ports.heartbeatMs(),
+      hours,
+      rows: [],
+    })
+  }
+
+  /** The next report leaves whether or not it says anything new. */
+  hurry(): void {
+    this.#told = ''
   }
 
   /** What the leader says, ourselves included. */
@@ -106,7 +117,7 @@ export class ProgressReports {
       const held = Math.min(match, status.basic.durable)
       return { id, match: held, online: true, boot, hours: hours.own }
     })
-    return { term, commit, heartbeatMs: this.#ports.heartbeatMs, rows }
+    return { term, commit, heartbeatMs: this.#ports.heartbeatMs(), rows }
   }
 
   #timesOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence'> {

@@ -81,8 +81,8 @@ export class StateComparison {
   }
 
   /** 100 ms have passed. */
-  tick(): void {
-    this.#ticksLeft -= 1
+  tick(ticks = 1): void {
+    this.#ticksLeft -= ticks
     if (this.#ticksLeft > 0 || this.#isUnderWay) return
     void this.compare()
   }

@@ -27,6 +27,7 @@ export class GroupContact {
   /** By the clock: in touch without a break since then; null: apart. */
   #since: number | null = null
   #seenAt: number
+  #gapMs = 0
   #arrivals: Arrival[] = []
 
   constructor(clock: Clock) {
@@ -48,6 +49,12 @@ export class GroupContact {
   /** Often: a gap is a sleep. */
   tick(): void {
     this.#look()
+  }
+
+  /** From now on ticks are so many ms apart on purpose. */
+  allowGap(ms: number): void {
+    this.#look()
+    this.#gapMs = ms
   }
 
   /** What was made here at that time, and still waits, knew nothing of what comes in now. */
@@ -73,7 +80,7 @@ export class GroupContact {
 
   #look(): number {
     const now = this.#clock.now()
-    if (this.#since !== null && now - this.#seenAt > sleptMs) this.#since = now
+    if (this.#since !== null && now - this.#seenAt > sleptMs + this.#gapMs) this.#since = now
     this.#seenAt = now
     return now
   }

@@ -30,7 +30,7 @@ test('a new leader does not say that it holds what its own disk has yet to take'
   )
   const told: StatusTable[] = []
   const standing = new ProgressReports({
-    heartbeatMs: 200,
+    heartbeatMs: () => 200,
     selfId: '2',
     holdings: new Holdings('2'),
     byIndex: new NotesByIndex(),

@@ -78,8 +78,8 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'a copy believes for ever in a leader that is gone',
-    file: 'src-main/app/member/member.ts',
-    from: '    if (isLed && this.holdings.isSilent(silenceTicks)) this.replica.forgetLeader()\n',
+    file: 'src-main/app/member/ticks.ts',
+    from: '    if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()\n',
     to: '',
     tests,
   },

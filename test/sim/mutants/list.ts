@@ -7,6 +7,7 @@ import { notesMutants } from './notes.ts'
 import { raftMutants } from './raft.ts'
 import { replicaMutants } from './replica.ts'
 import { slowMutants } from './slow.ts'
+import { speedMutants } from './speed.ts'
 import { votersMutants } from './voters.ts'
 
 /** Every bug that the tests are known to see. */
@@ -20,4 +21,5 @@ export const mutants: readonly Mutant[] = [
   ...votersMutants,
   ...joiningMutants,
   ...slowMutants,
+  ...speedMutants,
 ]

@@ -1,0 +1,91 @@
+/** What a member does at each tick, and when it has nothing to do. */
+
+import { ElectionPace } from './election-pace.ts'
+import { rolesOf } from './group-parts.ts'
+import type { Inside } from './inside.ts'
+import type { Member } from './member.ts'
+import { makeFormatNotice } from './note-parts.ts'
+import { electionTicks } from './raft-settings.ts'
+import { Ticker } from './ticker.ts'
+
+/** Nothing was heard of a leader for so many ticks: there is none. */
+const silenceTicks = 2 * electionTicks
+
+export function makeTicker(member: Member, inside: Inside): Ticker {
+  const { clock, events } = inside.options
+  const pace = new ElectionPace(inside.tickMs)
+  const formatNotice = makeFormatNotice(member, inside)
+  const isLeader = () => member.leaderId === member.selfId
+  const report = (): void => {
+    if (isLeader()) member.standing.tell()
+    else member.standing.tellHours(member.replica.basicStatus()?.hardState.term ?? 0)
+  }
+  const tick = (): void => {
+    const { replica, holdings } = member
+    member.contact.tick()
+    member.agreement.tick(member.leaderId !== null, () => member.others())
+    replica.setElectionTick(electionTick(member, pace))
+    replica.tick()
+    member.courier.tick()
+    member.attachments.tick()
+    formatNotice.tick()
+    countHours(member, inside)
+    report()
+    if (isLeader()) member.changes.settleRoles()
+    if (holdings.tick(silenceTicks)) events.status()
+    // A learner never starts an election, and would believe in a leader that is gone for ever.
+    if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()
+    member.steady.tick()
+    member.comparing.tick(member.ticker.slowdown)
+    inside.mending().tick()
+  }
+  return new Ticker({
+    clock,
+    tickMs: inside.tickMs,
+    tick,
+    isLeader,
+    isIdle: () => hasNothingWaiting(member) && (!isLeader() || haveAllCaughtUp(member)),
+    announce: () => {
+      const { isResting, heartbeatMs } = member.ticker
+      member.contact.allowGap(isResting ? heartbeatMs : 0)
+      member.standing.hurry()
+      report()
+    },
+  })
+}
+
+function hasNothingWaiting({ leaderId, trouble, courier, attachments }: Member): boolean {
+  const pending = courier.sizes.commands + attachments.naming.pending.length
+  return leaderId !== null && trouble === null && pending === 0
+}
+
+/** A member that is asleep keeps nobody awake: its link wakes the group when it comes back. */
+function haveAllCaughtUp(member: Member): boolean {
+  const roles = rolesOf(member)
+  if (roles?.commit !== member.replica.logEnd.index) return false
+  return roles.members.every(({ id, match, joined }) => {
+    if (joined === 'silent') return false // The time that it has to answer is counted in ticks.
+    return match === roles.commit || !member.network.isOnline(id)
+  })
+}
+
+/** How long an election takes with the ways that lead to the other voters now. */
+function electionTick(member: Member, pace: ElectionPace): number {
+  const { replica, network, selfId, leaderId } = member
+  const { voters } = replica.confState
+  const others = voters.map(String).filter((id) => id !== selfId && network.isOnline(id))
+  return pace.ticks({
+    leaderId,
+    campaigns: replica.basicStatus()?.campaigns ?? 0,
+    trips: others.map((id) => ({ id, ms: network.roundTripMs(id) })),
+    voters: voters.length,
+  })
+}
+
+function countHours(member: Member, { files }: Inside): void {
+  files.hours.look({
+    members: member.others(),
+    voters: member.replica.confState.voters.map(String),
+    isHere: (id) => member.roster.isOnline(id) === true,
+  })
+}

@@ -1,0 +1,100 @@
+import type { Mutant } from './mutant.ts'
+
+const rest = ['test/sim/scenarios/rest.test.ts']
+const batching = ['test/replica/batching.test.ts']
+const index = ['test/app/reading/search-index.test.ts']
+
+/** Bugs in what saves work: a group at rest, messages in batches, the search index. */
+export const speedMutants: readonly Mutant[] = [
+  {
+    name: 'a follower does not rest with its leader',
+    file: 'src-main/app/member/ticker.ts',
+    from: 'this.#quiet >= followerQuietTicks && isIdle()',
+    to: 'false',
+    tests: rest,
+  },
+  {
+    name: 'a follower with work lets its leader rest',
+    file: 'src-main/app/member/ticker.ts',
+    from: '      else announce()\n',
+    to: '',
+    tests: rest,
+  },
+  {
+    name: 'one member wakes and the others rest on',
+    file: 'src-main/app/member/ticker.ts',
+    from: 'if (this.#isResting) this.wake()',
+    to: '',
+    tests: rest,
+  },
+  {
+    name: 'a leader that is silent at rest is not missed',
+    file: 'src-main/app/member/ticker.ts',
+    from: '(isMissed && !isLeader())',
+    to: 'false',
+    tests: rest,
+  },
+  {
+    name: 'a leader at rest leaves out every second heartbeat',
+    file: 'src-main/app/member/ticker.ts',
+    from: 'ticks < heartbeatTicks;',
+    to: 'ticks < 1;',
+    tests: rest,
+  },
+  {
+    name: 'a read does not wake a member',
+    file: 'src-main/app/member/member.ts',
+    from: 'working: () => this.ticker.wake(),',
+    to: '',
+    tests: rest,
+  },
+  {
+    name: 'a member that is off keeps the others awake',
+    file: 'src-main/app/member/ticks.ts',
+    from: ' || !member.network.isOnline(id)',
+    to: '',
+    tests: rest,
+  },
+  {
+    name: 'rest is taken for sleep',
+    file: 'src-main/app/member/ticks.ts',
+    from: 'isResting ? heartbeatMs : 0',
+    to: '0',
+    tests: rest,
+  },
+  {
+    name: 'an acknowledgement is never repeated',
+    file: 'src-main/replica/replica.ts',
+    from: "if (message.type !== 'MsgApp') this.#repetitions.forget()",
+    to: '',
+    tests: rest,
+  },
+  {
+    name: 'appends are joined over a gap',
+    file: 'src-main/replica/batching.ts',
+    from: 'next.index === before.index + before.entries.length',
+    to: 'next.index >= before.index',
+    tests: batching,
+  },
+  {
+    name: 'a refusal is dropped for the answer behind it',
+    file: 'src-main/replica/batching.ts',
+    from: '!before.reject && ',
+    to: '',
+    tests: batching,
+  },
+  {
+    name: 'a note that changed keeps its signature',
+    file: 'src-main/app/reading/search-index.ts',
+    from: 'if (this.#rows !== null) this.#changed.add(id)',
+    to: 'if (this.#rows?.every((row) => row.id !== id)) this.#changed.add(id)',
+    tests: index,
+  },
+  {
+    name: 'a signature tells a struck letter from a plain one',
+    file: 'src-shared/notes/query.ts',
+    from: '{ ...struck, ...joined }',
+    to: 'joined',
+    tests: index,
+  },
+]

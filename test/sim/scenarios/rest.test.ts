@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest'
+import type { Member } from '../member.ts'
+import { writeAt } from '../people.ts'
+import type { World } from '../world.ts'
+import { endWell, forGood, leaderOf, openStory, others, writeThrough } from './story.ts'
+
+const resting = (world: World) => world.running.filter(({ process }) => process?.ticker.isResting)
+
+async function comesToRest(world: World): Promise<void> {
+  expect(await world.until(() => resting(world).length === world.running.length, 15_000)).toBe(true)
+}
+
+async function atRest() {
+  const world = await openStory()
+  const leader = await leaderOf(world)
+  await writeThrough(world, leader)
+  await comesToRest(world)
+  await world.run(5_500)
+  return { world, leader, follower: others(world, leader)[0] as Member }
+}
+
+/** Fills with the types of raft's messages from now on. */
+function overheard(world: World): string[] {
+  const types: string[] = []
+  world.network.censor = (message) => {
+    types.push(message.type)
+    return message
+  }
+  return types
+}
+
+test('[E19] at rest nothing is said but a heartbeat every two seconds', async () => {
+  const { world } = await atRest()
+  const said = overheard(world)
+  await world.run(30_000)
+  expect(new Set(said)).toEqual(new Set(['MsgHeartbeat', 'MsgHeartbeatResp']))
+  expect(said).toHaveLength(4 * 15)
+  await endWell(world)
+})
+
+test('a word is agreed to at once, wakes all, and does not count as written apart', async () => {
+  const { world, follower } = await atRest()
+  const said = overheard(world)
+  await writeThrough(world, follower, 50)
+  expect(resting(world)).toEqual([])
+  expect(follower.process?.contact.madeApart(world.schedule.now / 1_000)).toBe(false)
+  await comesToRest(world)
+  expect(said).not.toContain('MsgPreVote')
+  await endWell(world)
+})
+
+test('a leader that freezes at rest is replaced within one election once somebody writes', async () => {
+  const { world, leader, follower } = await atRest()
+  world.pause(leader, 30_000)
+  const word = writeAt(world, follower, 5_000)
+  await world.run(50)
+  expect(resting(world)).toEqual([leader])
+  expect(await world.until(() => word?.told === 'applied', 2_200)).toBe(true)
+  await endWell(world)
+})
+
+test('and within eight seconds when nobody does', async () => {
+  const { world, leader } = await atRest()
+  world.pause(leader, 30_000)
+  expect(await world.until(() => world.leader() !== leader, 8_000)).toBe(true)
+  await endWell(world)
+})
+
+test('a read that nobody confirms gives up in its ordinary time', async () => {
+  const { world, leader, follower } = await atRest()
+  world.pause(leader, 30_000)
+  let isOver = false
+  void follower.process?.replica.read(5).then(() => {
+    isOver = true
+  })
+  expect(await world.until(() => isOver, 600)).toBe(true)
+})
+
+test('two rest while the third is off, and it is led as soon as it is back', async () => {
+  const { world, leader, follower } = await atRest()
+  world.crash(follower, forGood)
+  await writeThrough(world, leader)
+  await comesToRest(world)
+  world.start(follower)
+  expect(await world.until(() => follower.process?.leader === BigInt(leader.id), 900)).toBe(true)
+  await endWell(world)
+})
+
+test('a follower whose word has not arrived keeps its leader awake', async () => {
+  const { world, leader, follower } = await atRest()
+  world.network.censor = (message) => (message.type === 'MsgProp' ? null : message)
+  writeAt(world, follower, 0)
+  await world.run(50)
+  const isWrong = () =>
+    resting(world).includes(follower) || follower.process?.leader !== BigInt(leader.id)
+  expect(await world.until(isWrong, 20_000)).toBe(false)
+  await endWell(world)
+})
+
+test('an acknowledgement that was lost is given again', async () => {
+  const { world, leader } = await atRest()
+  world.network.censor = (message) => (message.type === 'MsgAppResp' ? null : message)
+  const word = writeAt(world, leader, 5_000)
+  await world.run(100)
+  world.network.censor = (message) => message
+  expect(await world.until(() => word?.told === 'applied', 500)).toBe(true)
+})
