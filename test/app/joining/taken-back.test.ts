@@ -70,6 +70,7 @@ test('a device that cannot join says so, and is taken out at once', async () => 
     message: expect.stringMatching('taken back'),
   })
   expect(await present(host)).toEqual(['Laptop'])
+  await until('it has given up', async () => (await newcomer.pairing.state()).state !== 'joining')
   expect(await newcomer.pairing.state()).toMatchObject({
     state: 'failed',
     detail: expect.stringMatching('cannot join'),
