@@ -1,6 +1,6 @@
 /** The local API of a real headless device, asked well and badly. */
 
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -73,19 +73,6 @@ async function newNote(body: string): Promise<Written> {
   expect(status).toBe(201)
   return written
 }
-
-test('api.json is the owner’s alone, and names what runs', () => {
-  const file = join(device.dataDir, 'api.json')
-  expect(statSync(file).mode & 0o777).toBe(0o600)
-  expect(statSync(device.dataDir).mode & 0o777).toBe(0o700)
-  expect(device.apiFile()).toMatchObject({
-    version: 1,
-    api: device.ready.api,
-    peer: device.ready.peer,
-    pid: device.pid,
-  })
-  expect(device.apiFile().token).toMatch(/^[0-9a-f]{64}$/)
-})
 
 test('some notes go out alone, out of the trash too; one that is not there is named', async () => {
   const [wanted, trashed] = [await newNote('Only this'), await newNote('And this')]
@@ -502,28 +489,3 @@ test('the window’s socket wants the token as a subprotocol, and no foreign Ori
   expect(await windowSocket(['quire.window.v1'])).toBe(401)
   expect(await windowSocket(['quire.window.v1', 'quire.token.wrong'])).toBe(401)
 })
-
-test('a second start on the same data directory is refused by name, and the first goes on', async () => {
-  const second = new HeadlessDevice('Second', device.dataDir)
-  await expect(second.start()).rejects.toThrow(/in use/i)
-  expect(second.errors).toContain(device.dataDir)
-  expect((await device.call('GET', '/v1/status')).status).toBe(200)
-})
-
-test('a port that is taken is named, in one line, and the directory is free again', async () => {
-  const dir = join(folder, 'no-port')
-  const port = new URL(device.ready.api).port
-  const second = new HeadlessDevice('Second', dir, ['--api-port', port])
-  await expect(second.start()).rejects.toThrow('ended (1)')
-  expect(second.errors).toMatch(new RegExp(`^The local API cannot listen on port ${port}: .*\\n$`))
-  const third = await new HeadlessDevice('Third', dir).start()
-  expect(await third.end('SIGTERM')).toBe(0)
-})
-
-test('with --quiet-token the printed address has none, and api.json has it', async () => {
-  const quiet = new HeadlessDevice('Quiet', join(folder, 'quiet'), ['--quiet-token'])
-  await quiet.start()
-  expect(quiet.ready.open).toBe(`${quiet.ready.api}/`)
-  expect((await quiet.call('GET', '/v1/status')).status).toBe(200)
-  await quiet.end('SIGKILL')
-}, 30_000)

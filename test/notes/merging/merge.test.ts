@@ -5,10 +5,11 @@ import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/notes/editing/merging/tokens.ts'
 import { everyday } from './everyday.ts'
 import { lists } from './lists.ts'
+import { markup } from './markup.ts'
 import { tables } from './tables.ts'
 import { editedApart } from './texts.ts'
 
-test.each([...everyday, ...lists, ...tables])('$name', ({ base, one, other, is }) => {
+test.each([...everyday, ...markup, ...lists, ...tables])('$name', ({ base, one, other, is }) => {
   expect(is).toContain(merge(base, one, other).text)
   expect(is).toContain(merge(base, other, one).text)
 })

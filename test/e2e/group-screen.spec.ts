@@ -1,0 +1,137 @@
+import { expect, test } from '@playwright/test'
+import { type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { groups } from './support/worlds.ts'
+
+/** The screen of devices, in front of a main process that does what it is told. */
+
+let main: FakeMain
+
+test.beforeEach(async () => {
+  main = await startFakeMain(groups.allHere)
+})
+
+test.afterEach(() => main.close())
+
+test('a device is added by its code; a wrong one is said to be, and notes of its own are asked about', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'hello' })
+  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
+  const asked: unknown[] = []
+  main.answers['devices/add'] = async (ask) => {
+    asked.push(ask)
+    if (ask.code !== '123456') {
+      return { ok: false, error: { kind: 'wrong-code', message: 'Not that code.' } }
+    }
+    if (!ask.bring)
+      return { ok: false, error: { kind: 'newcomer-has-notes', message: 'It has notes.' } }
+    main.setStatus(groups.catchingUp)
+    return { ok: true, value: { id: '44' } }
+  }
+  await page.goto(main.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('000 000')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('Not that code.')).toBeVisible()
+  await page.keyboard.type('123 456')
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'Bring them along' }).click()
+  await expect(page.getByRole('dialog').getByText('812 of 1,204 notes')).toBeVisible()
+  main.setStatus({
+    members: groups.catchingUp.members.map((member) => ({
+      ...member,
+      role: 'voter',
+      holds: 1_204,
+    })),
+  })
+  await expect(page.getByRole('heading', { name: 'Pi in the cupboard is in' })).toBeVisible()
+  expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '123456', bring: true })
+})
+
+test('the fourth of four devices is a copy with everything on it, and never late', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'hello' })
+  main.setStatus(groups.fourDevices)
+  await page.goto(main.open)
+  await expect(page.getByText('catching up')).toBeHidden()
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const card = page.locator('.member-card', { hasText: 'Pi in the cupboard' })
+  await expect(card).toContainText('copy')
+  await expect(card).toContainText('Awake, holds 1,204 of 1,204 notes')
+  const lead = page.getByRole('button', { name: 'Let Pi in the cupboard lead' })
+  await expect(lead).toHaveAttribute('title', /steps in when another device leaves/)
+})
+
+test('with five devices it is said who votes and why, and a person can have it otherwise', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'hello' })
+  main.setStatus(groups.fiveDevices)
+  await page.goto(main.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await expect(page.getByText('Desktop votes because it is always on')).toBeVisible()
+  await page.getByRole('button', { name: 'Let Pi in the cupboard vote' }).click()
+  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
+  const asleep = page.getByRole('button', { name: 'Let Old laptop vote' })
+  await expect(asleep).toHaveAttribute('aria-disabled', 'true')
+  const most = page.getByLabel('How many vote')
+  await most.selectOption('5')
+  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/voters', ask: { most: 5 } })
+  await expect(most).toHaveValue('5')
+  // Who cannot be asked now is not asked.
+  main.setStatus({ cluster: { ...groups.fiveDevices.cluster, leaderId: null } })
+  await expect(most).toBeDisabled()
+})
+
+test('a key that lies open is said once: not over what is wrong, and never again once it was read', async ({
+  page,
+}) => {
+  main.setStatus({ caution: 'This system has no key ring.', trouble: 'The disk is full.' })
+  await page.goto(main.open)
+  await expect(page.getByText('The disk is full.')).toBeVisible()
+  await expect(page.getByText('no key ring')).toBeHidden()
+  main.setStatus({ trouble: null })
+  await expect(page.getByText('no key ring')).toBeVisible()
+  await page.getByRole('button', { name: 'Understood' }).click()
+  await expect(page.getByText('no key ring')).toBeHidden()
+  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: null })
+})
+
+test('a device that is being added shows how much of the notes is here', async ({ page }) => {
+  main.notes.add({ body: 'hello' })
+  main.setStatus(groups.alone)
+  await page.goto(main.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Show a code' }).click()
+  main.setPairing({ state: 'joining', code: null, detail: 'Desktop is adding this device.' })
+  const bar = page.getByRole('progressbar', { name: 'Your notes are coming in' })
+  await expect(bar).not.toHaveAttribute('value')
+  main.setPairing({ progress: { unit: 'bytes', done: 12_300_000, total: 23_000_000 } })
+  await expect(page.getByText('12.3 of 23.0 MB')).toBeVisible()
+  main.setPairing({ progress: { unit: 'changes', done: 1_204, total: 10_000 } })
+  await expect(page.getByText('1,204 of 10,000 changes')).toBeVisible()
+  await expect(bar).toHaveAttribute('value', '1204')
+  await expect(page.getByText('Stop showing it')).toBeHidden()
+  main.setStatus(groups.allHere)
+  main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })
+  await expect(page.getByText('in a group with Desktop now')).toBeVisible()
+  await expect(page.getByText('If your notes live on another device')).toBeHidden()
+  main.setStatus(groups.removed)
+  await expect(page.getByRole('button', { name: 'Show a code' })).toBeVisible()
+  await expect(page.getByText('in a group with Desktop now')).toBeHidden()
+  main.setStatus(groups.allHere)
+  await page.getByRole('button', { name: 'Understood' }).click()
+  await expect(page.getByText('in a group with Desktop now')).toBeHidden()
+})
+
+test('without a majority the actions that need one are greyed and say why', async ({ page }) => {
+  main.notes.add({ body: 'hello' })
+  main.setStatus(groups.noMajority)
+  await page.goto(main.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const rename = page.getByRole('button', { name: 'Rename Desktop' })
+  await expect(rename).toHaveAttribute('aria-disabled', 'true')
+  await expect(rename).toHaveAttribute('title', /awake/)
+})

@@ -1,0 +1,56 @@
+/** What a headless device says when it starts, and when it cannot. */
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { HeadlessDevice } from '../support/headless-device.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'quire-api-'))
+const device = new HeadlessDevice('Laptop', join(folder, 'data'))
+
+beforeAll(async () => {
+  await device.start()
+})
+
+afterAll(async () => {
+  await device.end('SIGKILL')
+  rmSync(folder, { recursive: true, force: true })
+})
+
+test('a second start on the same data directory is refused by name, and the first goes on', async () => {
+  const second = new HeadlessDevice('Second', device.dataDir)
+  await expect(second.start()).rejects.toThrow(/in use/i)
+  expect(second.errors).toContain(device.dataDir)
+  expect((await device.call('GET', '/v1/status')).status).toBe(200)
+})
+
+test('a port that is taken is named, in one line, and the directory is free again', async () => {
+  const dir = join(folder, 'no-port')
+  const port = new URL(device.ready.api).port
+  const second = new HeadlessDevice('Second', dir, ['--api-port', port])
+  await expect(second.start()).rejects.toThrow('ended (1)')
+  expect(second.errors).toMatch(new RegExp(`^The local API cannot listen on port ${port}: .*\\n$`))
+  const third = await new HeadlessDevice('Third', dir).start()
+  expect(await third.end('SIGTERM')).toBe(0)
+})
+
+test('with --quiet-token the printed address has none, and api.json has it', async () => {
+  const quiet = new HeadlessDevice('Quiet', join(folder, 'quiet'), ['--quiet-token'])
+  await quiet.start()
+  expect(quiet.ready.open).toBe(`${quiet.ready.api}/`)
+  expect((await quiet.call('GET', '/v1/status')).status).toBe(200)
+  await quiet.end('SIGKILL')
+}, 30_000)
+
+test('api.json is the owner’s alone, and names what runs', () => {
+  const file = join(device.dataDir, 'api.json')
+  expect(statSync(file).mode & 0o777).toBe(0o600)
+  expect(statSync(device.dataDir).mode & 0o777).toBe(0o700)
+  expect(device.apiFile()).toMatchObject({
+    version: 1,
+    api: device.ready.api,
+    peer: device.ready.peer,
+    pid: device.pid,
+  })
+  expect(device.apiFile().token).toMatch(/^[0-9a-f]{64}$/)
+})
