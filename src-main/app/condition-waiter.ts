@@ -5,7 +5,7 @@ interface Waiting {
   settle(held: boolean): void
 }
 
-/** Waiting for something to become true, by being told when it may have. */
+/** Waits for conditions without polling: the owner calls `check` whenever one may have become true. */
 export class ConditionWaiter {
   readonly #clock: Clock
   readonly #waiting = new Set<Waiting>()
@@ -14,7 +14,7 @@ export class ConditionWaiter {
     this.#clock = clock
   }
 
-  /** True as soon as it holds, false after `ms` or after `close`. */
+  /** Resolves to true as soon as the condition holds, to false after `ms` or on `close`. */
   until(holds: () => boolean, ms: number): Promise<boolean> {
     if (holds()) return Promise.resolve(true)
     return new Promise((resolve) => {
@@ -31,7 +31,6 @@ export class ConditionWaiter {
     })
   }
 
-  /** Something moved. */
   check(): void {
     for (const waiting of [...this.#waiting]) if (waiting.holds()) waiting.settle(true)
   }

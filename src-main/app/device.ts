@@ -41,25 +41,25 @@ import { type LongMerges, longMerges } from './writing/long-merges.ts'
 
 export interface DeviceOptions {
   readonly dataDir: string
-  /** As the person chose it just now; else the one from before, else `defaultName`. */
+  /** A name that the user has just chosen. Absent: the stored name, else `defaultName`. */
   readonly name?: string | undefined
   readonly defaultName?: string | undefined
-  /** Of the peer listener. Host null: every address of this machine; port 0: the one from before if it is free, else any. */
+  /** The peer listener's address. Host null: all addresses. Port 0: the previous port if it is free, else any. */
   readonly listen: { readonly host: string | null; readonly port: number }
   /** Multicast may be used to find others and be found. */
   readonly discovery: boolean
-  /** Where the key of this device is sealed; a file of its own mode when not given. */
+  /** Protects the device's private key. Default: a file that only its owner can read. */
   readonly vault?: Vault
-  /** The key that is sealed there is lost: all notes go on in a group of one, under a new key. */
+  /** The private key is lost: the device keeps its notes and founds a group of one with a new key. */
   readonly isKeyLost?: boolean
-  /** What the shell has to say of this machine: shown until it was read, and always to whoever looks for trouble. */
+  /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
   readonly caution?: string | null
   /**
-   * Called before the log is read, where the top of the list is known from last time: the device can be shown, and whatever
-   * else it is asked waits. It may still be refused.
+   * Called before the log is read if the list's first rows are cached, so that a window can open early. All other calls wait,
+   * and opening the device may still fail.
    */
   readonly early?: (device: Device) => void
-  /** The host's ports where they are not the real ones. The directory is locked all the same. */
+  /** Replacements for the real host ports. The directory is still locked. */
   readonly disk?: HostDisk
   readonly clock?: Clock
   readonly random?: Random
@@ -68,8 +68,8 @@ export interface DeviceOptions {
 }
 
 /**
- * in-use: another process works on the directory. locked: the vault does not give the key out. The others say what is wrong
- * with the directory; nothing was changed.
+ * in-use: another process uses the directory. locked: the vault does not release the key. The other kinds say what is wrong with
+ * the directory or the port; nothing was changed.
  */
 export interface DeviceRefused {
   readonly kind: 'in-use' | 'locked' | 'damaged' | 'newer' | 'older' | 'disk' | 'listen'
@@ -113,7 +113,7 @@ function isLock(value: unknown): value is Locked {
   return typeof value === 'object' && value !== null && 'ok' in value
 }
 
-/** The rest of `openDevice`, for whoever has seen to it that nobody else works on the directory. */
+/** The rest of `openDevice`. The caller must have exclusive access to the directory. */
 export async function openLocked(own: {
   readonly options: DeviceOptions
   readonly disk: HostDisk
@@ -170,7 +170,7 @@ export async function openLocked(own: {
   return opened.ok ? ok(install) : opened
 }
 
-/** Whoever is about to send something was woken by the clock, or asks it how much came from the other side. */
+/** Checks the directory lock at every timer and clock read: one of the two comes before every send. */
 export function checkedClock(clock: Clock, { check }: Pick<DirectoryLock, 'check'>): Clock {
   const checked = (call: () => void) => () => {
     check()
@@ -213,7 +213,7 @@ async function settingsOf(
   return ok(settings)
 }
 
-/** Who we are; at the first start a group of one. */
+/** Opens the identity. The first start creates one, for a group of one. */
 async function identityOf(
   own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean },
   name: string,
@@ -226,7 +226,7 @@ async function identityOf(
   const hasLog = await hasFiles(disk, 'wal')
   if (opened.value !== null && hasLog) return ok(opened.value)
   if (opened.value === null && hasLog) return fail(partMissing(identityFile, 'wal'))
-  // Without its log it may have promised what it no longer knows: no identity outlives the log that goes with it.
+  // Without its log a member could break its earlier votes and acknowledgements, so the identity must not be reused.
   for (const dir of ['snap', 'notes', 'outbox']) {
     if (await hasFiles(disk, dir)) return fail(partMissing('wal', dir))
   }
@@ -238,14 +238,14 @@ function identityRefusal({ kind, file, message }: IdentityRefused): DeviceRefuse
   return kind === 'newer' ? newer(file) : { kind, message: `${file}: ${message}.` }
 }
 
-/** Whether the vault keeps the key of this directory's device to itself. Changes nothing. */
+/** Whether the vault refuses to release this device's key. Changes nothing. */
 export async function isKeyLocked(dataDir: string, vault: Vault): Promise<boolean> {
   const disk = new NodeDisk(dataDir)
   try {
     const read = await readIdentity(disk, vault)
     return !read.ok && read.error.kind === 'locked'
   } catch (cause) {
-    if (cause instanceof DiskFailed) return false // opening it says so, in words
+    if (cause instanceof DiskFailed) return false // openDevice reports the failure
     throw cause
   } finally {
     await disk.close()
@@ -262,8 +262,8 @@ function partMissing(missing: string, present: string): DeviceRefused {
 }
 
 /**
- * The port from before is taken again when it is free: it is where the others look for us. Here it is only seen to be
- * free; it opens when there is somebody to open it for.
+ * Prefers the previous port, because the other members look for this device there. This only tests that the port is free: the
+ * listener opens later, when peers need it.
  */
 async function withPort(
   options: DeviceOptions,

@@ -1,4 +1,4 @@
-/** The parts of a device, put together. Over 300 lines, for it is the wiring: what each part does is in a file of its own. */
+/** Wires the parts of a device together. Over 300 lines, all of it wiring: each part has a file of its own. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { type DeviceId, newEpoch } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
@@ -37,32 +37,32 @@ export interface InstallPorts {
   readonly random: Random
   readonly log: Log
   readonly longMerges: LongMerges | null
-  /** Its port is known, and nobody listens yet. */
+  /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly settings: DeviceSettings
   /** Whether others are looked for, and found, by multicast. */
   readonly discovery: boolean
-  /** Who it was when it was opened. */
+  /** The device's id at startup. */
   readonly id: DeviceId
-  /** What the top of the list showed last; null: not known. */
+  /** The cached first rows of the note list; null: no cache. */
   readonly firstRows: readonly FirstRow[] | null
   /** A name that the person chose just now. */
   readonly wantedName: string | null
   readonly vault: Vault
-  /** What the shell has to say of this machine; null: nothing. */
+  /** The shell's warning about this machine, if any. */
   readonly caution: string | null
-  /** Lets go of the directory, last of all. */
+  /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
 
 const nameWaitMs = 60_000
-/** A window that is about to open has the processor to itself for so long, unless somebody waits for the log. */
+/** Reading the log is delayed by at most this long, to leave the CPU to a window that is opening. */
 const aloneMsMax = 1_000
 
 /**
- * The device behind every shell, over whichever membership it has now. What can be asked of it is in the classes of `api/`:
- * shapes are parsed before they come there (handlers.ts, serve), meaning is judged there, and a refusal says so as data.
+ * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. Callers (handlers.ts,
+ * serve) validate the shape of a request; the API checks its meaning and returns refusals as values.
  */
 export class Install {
   readonly #ports: InstallPorts
@@ -80,7 +80,7 @@ export class Install {
   #settings: DeviceSettings
   #savingSettings: Promise<void> = Promise.resolve()
   #cutOff: string | null = null
-  /** Somebody waits for the log. */
+  /** Ends the delay in `show`. */
   #asked: () => void = () => undefined
   #isClosed = false
 
@@ -145,7 +145,7 @@ export class Install {
     this.group = new GroupApi({ ...access, dataDir, memberships, neighbourhood, name, port })
   }
 
-  /** The window comes before the log: resolves when it has the first rows, when anything else is asked, or after a while. */
+  /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
   async show(early: (device: Install) => void): Promise<void> {
     const asked = new Promise<void>((resolve) => {
       this.#asked = resolve
@@ -156,7 +156,7 @@ export class Install {
     stopClock()
   }
 
-  /** Opens the membership that the directory holds, and begins. `isKeyLost`: the key is one that nobody knows. */
+  /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverRefused>> {
     this.#cutOff = cutOffWords(await this.#contents.cutOff())
     const opened = isKeyLost
@@ -180,7 +180,7 @@ export class Install {
     return this.#memberships.opening
   }
 
-  /** Resolves when this device has read its log: until then only the first rows can be asked for. Null: it has. */
+  /** Resolves when the log has been read; until then only the first rows are available. Null: already read. */
   whenOpen(): Promise<void> | null {
     this.#asked()
     return this.#opening
@@ -195,7 +195,7 @@ export class Install {
     return this.#ports.log
   }
 
-  /** Names this device for ever, whichever group it is in. */
+  /** The id of this install, which stays the same when it changes groups. */
   get install(): string {
     return this.#settings.install
   }
@@ -205,14 +205,14 @@ export class Install {
     return this.#settings.apiPort
   }
 
-  /** Resolves when the next start will know it. */
+  /** Resolves when the port is saved for the next start. */
   async apiListens(port: number): Promise<void> {
     if (port === this.#settings.apiPort) return
     this.#keep({ apiPort: port })
     await this.#savingSettings
   }
 
-  /** Leadership goes to another device, everything is made durable, the directory is let go of. */
+  /** Transfers leadership, flushes everything and unlocks the directory. */
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -229,20 +229,20 @@ export class Install {
     if (this.#opening === null) void this.#memberships.current.sleeping()
   }
 
-  /** Before any answer: ends a process whose directory was taken over while it was stopped. */
+  /** Call before any response: ends the process if another one took the directory while this one was suspended. */
   checkOwner(): void {
-    this.#ports.clock.now() // asking for the time checks it
+    this.#ports.clock.now() // the clock checks the lock (`checkedClock`)
   }
 
   woke(): void {
-    if (this.#opening !== null) return // it has not met anybody yet
+    if (this.#opening !== null) return // there are no connections yet
     this.#memberships.current.woke()
     this.#neighbourhood.renew()
   }
 
   /**
-   * Every event from now on, or those of the given names: what nobody hears is not made. The answer stops. A listener must
-   * not throw and must not wait.
+   * Subscribes to all events, or to those in `names`, and returns the function that unsubscribes. Events without a listener are
+   * not computed. A listener must not throw or block.
    */
   hear(
     listener: (event: DeviceEvent) => void,
@@ -256,13 +256,12 @@ export class Install {
     return this.#status()
   }
 
-  /** The person has read what the shell had to say of this machine. */
   dismissCaution(): void {
     this.#keep({ isCautionRead: true })
     this.#events.status()
   }
 
-  /** A window or page is gone: what it had open is closed, and what it was sending is given up. */
+  /** Closes the window's notes and cancels its uploads. */
   windowGone(window: WindowId): void {
     this.transfer.windowGone(window)
     this.files.windowGone(window)
@@ -319,7 +318,7 @@ export class Install {
     if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })
   }
 
-  /** Settings are small and change rarely: written one after the other, whole. */
+  /** Settings are small and rarely change, so each change rewrites the whole file, in order. */
   #keep(change: Partial<DeviceSettings>): void {
     this.#settings = { ...this.#settings, ...change }
     const settings = this.#settings
@@ -336,7 +335,7 @@ export class Install {
     this.#neighbourhood.announce()
   }
 
-  /** Waits for the group where it has to: the name is replicated like everything else. */
+  /** Waits for a leader, because device names are replicated. */
   async #takeName(name: string): Promise<void> {
     const member = this.#memberships.current
     const isReady = () =>
@@ -357,5 +356,5 @@ function cutOffWords(names: readonly string[]): string | null {
     : `${all} were being added when Quire stopped, and are not here. Add them again.`
 }
 
-/** Nobody reads more in one sentence. */
+/** Keeps the sentence readable. */
 const cutOffNamesMax = 5

@@ -1,6 +1,6 @@
 /**
- * Over 300 lines: joining, recovering and erasing are three ways from one membership to the next, and share every step of it
- * and the moment in which nobody may read or write.
+ * Over 300 lines: joining, recovering and erasing each replace one membership with another. They share all steps, and the lock
+ * that blocks reads and writes during the switch.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
@@ -53,12 +53,11 @@ export interface MembershipsPorts {
   readonly longMerges: LongMerges | null
   readonly listener: PeerListener
   readonly channel: ChannelOf
-  /** Where keys are sealed. */
   readonly vault: Vault
   readonly notices: readonly string[]
   name(): string
   isPresenceOn(): boolean
-  /** Under which ids this device was removed. */
+  /** The ids under which this device was removed from a group. */
   removals(): readonly KeptRemoval[]
   readonly events: Omit<MemberEvents, 'removed'> & {
     removed(removal: KeptRemoval): void
@@ -73,7 +72,7 @@ export interface Joining {
   readonly host: string
   /** The new key, with which this device was paired. */
   readonly credential: Credential
-  /** Answered when nothing has come in for so long, and then it goes on behind that. */
+  /** `join` returns after this long without progress; the join continues in the background. */
   readonly idleMs: number
   progressed(progress: JoiningProgress): void
 }
@@ -83,24 +82,24 @@ export interface Entering {
   readonly member: Member
   /** Name of the device that adds this one. */
   readonly host: string
-  /** It took over, or is gone again; the error is for a person. */
+  /** Resolves when the new membership has taken over or was abandoned. The error is a message for the user. */
   readonly ended: Promise<Outcome<null, string>>
 }
 
-/** A joining is looked at this often at least; mostly it is told. */
+/** Fallback interval for checking a join; normally an event ends the wait. */
 const enteringLookMs = 60_000
 
-/** The membership that is, and the one that takes its place when this device joins another group. */
+/** The current membership, and the one that replaces it when this device joins another group. */
 export class Memberships {
   readonly #ports: MembershipsPorts
   readonly #doors: SharedListener
   #member: Member | null = null
   #entering: Entering | null = null
   #parent: Parent | null = null
-  /** Nobody may read or write before the log is read; null: it is. */
+  /** Blocks reads and writes until the log is read; null afterwards. */
   #opening: Promise<void> | null
   #hasOpened: () => void = () => undefined
-  /** While one takes the other's place nobody may read or write. */
+  /** Blocks reads and writes while one membership replaces another. */
   #switching: Promise<void> | null = null
   #isClosed = false
 
@@ -112,7 +111,7 @@ export class Memberships {
     })
   }
 
-  /** The membership as it is now, perhaps about to be replaced: for what only looks. */
+  /** For read-only use: this membership may be about to be replaced. */
   get current(): Member {
     assert(this.#member !== null, 'a membership is open')
     return this.#member
@@ -131,12 +130,12 @@ export class Memberships {
     return this.current
   }
 
-  /** Resolves when what was agreed to before this start can be read and written; null: it can. */
+  /** Resolves when the entries committed before this start are applied; null afterwards. */
   get opening(): Promise<void> | null {
     return this.#opening
   }
 
-  /** From now on everybody reads and writes. */
+  /** Unblocks reads and writes. */
   begin(): void {
     this.#opening = null
     this.#hasOpened()
@@ -158,8 +157,8 @@ export class Memberships {
   }
 
   /**
-   * For a device whose key is lost: what lies here is read under a key that nobody knows, and goes on in a new group of one.
-   * With others to agree with, the old membership never speaks: they would not believe it.
+   * For a device whose key is lost: opens the data with a substitute key and moves it to a new group of one. If the old group
+   * has other voters, the old membership stays offline, because they would reject the key.
    */
   async openWithoutKey(identity: Identity): Promise<Outcome<null, RecoverRefused>> {
     const opened = await this.#open(this.#ports.disk, identity, { kind: 'found' })
@@ -168,7 +167,7 @@ export class Memberships {
     this.#member = before
     const isSilent = !before.isAlone()
     await before.start(isSilent ? { index: 0, by: null } : null)
-    // Alone, it leads itself, and agrees to the end of its log.
+    // A sole voter elects itself and commits its whole log.
     const isWhole = () => isSilent || before.machine.index >= before.filesExtent.last
     if (!(await before.conditions.until(isWhole, replayMs))) {
       await before.close()
@@ -181,9 +180,9 @@ export class Memberships {
   }
 
   /**
-   * Joins: the new membership grows beside the old one, and takes over only when the group has agreed that it heard from
-   * it. Until then nothing of the old one is touched. The error is for a person; where nobody answered the joining goes on
-   * behind it (`entering`), also after a restart.
+   * The new membership catches up beside the old one, which is not touched until the group has committed a command from the new
+   * one. The error is a message for the user. If the group does not answer, the join continues in the background (`entering`),
+   * also after a restart.
    */
   async join({ idleMs, progressed, ...joining }: Joining): Promise<Outcome<null, string>> {
     const { disk, clock } = this.#ports
@@ -193,7 +192,7 @@ export class Memberships {
       const isOver = await arrival({ clock, over: ended, idleMs, look, tell: progressed })
       return isOver ? ended : fail(notAnswered(host))
     } catch (error) {
-      await forgetJoining(disk).catch(() => undefined) // the next start does
+      await forgetJoining(disk).catch(() => undefined) // the next start cleans up
       return fail(`This device cannot join: ${error instanceof Error ? error.message : error}.`)
     }
   }
@@ -220,7 +219,7 @@ export class Memberships {
     return this.#enter(opened.value, kept)
   }
 
-  /** A joining that was cut short goes on; what only the old membership's place was missing for is finished first. */
+  /** Resumes an interrupted join. If only the takeover was missing, waits for it. */
   async #resume(): Promise<void> {
     const { disk, vault, log } = this.#ports
     const kept = await readInvitation(disk)
@@ -253,7 +252,7 @@ export class Memberships {
     return this.#entering
   }
 
-  /** Waits, however long it takes, until the group has heard from the new membership or has taken it back. */
+  /** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
   async #entered(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
     const { disk, log } = this.#ports
     const { host } = kept
@@ -269,14 +268,14 @@ export class Memberships {
     await keepInvitation(disk, { ...kept, isHeard: true })
     if (this.#isClosed) return fail('This device is closing; it goes on at the next start.')
     log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
-    // Also where the group was told of no notes: a word may have been typed since.
+    // Even if this device had no notes when it paired: the user may have written one since.
     const parent = await readParent(diskUnder(disk, joiningDir))
     const bring = (before: Member) => bringAlong(before, joining, parent)
     await this.#switch(this.#takeOver(joining, { bring, aside: this.current.selfId }))
     return ok(null)
   }
 
-  /** The membership that is stays the one. */
+  /** Abandons a join; the current membership stays. */
   async leaveOff(): Promise<void> {
     const entering = this.#entering
     this.#entering = null
@@ -285,8 +284,8 @@ export class Memberships {
   }
 
   /**
-   * Founds a new group of one with all that this device holds, what is pending here included. The old membership is set
-   * aside whole, which is the backup: nothing of it was changed. Answers where it lies, in the data directory.
+   * Founds a new group of one with all of this device's data, pending edits included. The old membership is moved aside
+   * unchanged, as a backup. Returns the backup's path within the data directory.
    */
   async recover(): Promise<Outcome<{ readonly backup: string }, string>> {
     const { clock, random, listener, name } = this.#ports
@@ -307,7 +306,7 @@ export class Memberships {
       const bring = async (): Promise<void> => {
         try {
           await bringPending(from, founding)
-          // What the group agreed to meanwhile would be in neither the copy nor what is pending.
+          // An entry committed meanwhile would be missing from both the copy and the pending commands.
           if (!isStillLast(from, before)) throw new Error(stillMoving)
         } catch (error) {
           await founding.close()
@@ -324,7 +323,7 @@ export class Memberships {
     return ok({ backup: asideDir(aside) })
   }
 
-  /** Wipes all that there is of the old membership and of those before it, and founds a new group of one without notes. */
+  /** Deletes the data of this membership and of all earlier ones, and founds an empty group of one. */
   async erase(): Promise<Outcome<null, string>> {
     const { random, name } = this.#ports
     const before = this.current
@@ -342,7 +341,7 @@ export class Memberships {
     return ok(null)
   }
 
-  /** A group of one beside the membership that is; `prepare` writes what it begins with. */
+  /** Founds a group of one beside the current membership; `prepare` writes its initial files. */
   async #beside(
     solo: Omit<Identity, 'bootCounter'>,
     prepare: (disk: Disk, identity: Identity) => Promise<void>,
@@ -359,16 +358,19 @@ export class Memberships {
     return opened.value
   }
 
-  /** Nobody reads or writes until it is done, well or not. */
+  /** Blocks reads and writes until `switching` settles. */
   async #switch(switching: Promise<void>): Promise<void> {
     const done = switching.finally(() => {
       this.#switching = null
     })
-    this.#switching = done.catch(() => undefined) // whoever began it is told
+    this.#switching = done.catch(() => undefined) // the caller gets the error
     await done
   }
 
-  /** What was to take the old membership's place did not come about. Once that is closed the next start goes on, one way or the other. */
+  /**
+   * After a failed switch: returns to the old membership. If that is closed already, the next start finishes or undoes the
+   * switch.
+   */
   async #goOnWith(before: Member, error: unknown): Promise<string> {
     const why = error instanceof Error ? error.message : String(error)
     this.#ports.log.error(`app: ${why}`)
@@ -376,7 +378,7 @@ export class Memberships {
       return `It was interrupted (${why}). Quit Quire and start it again: it finishes by itself.`
     }
     before.isLeaving = false
-    await forgetJoining(this.#ports.disk).catch(() => undefined) // the next start does
+    await forgetJoining(this.#ports.disk).catch(() => undefined) // the next start cleans up
     return `${why} Nothing was changed.`
   }
 
@@ -387,7 +389,7 @@ export class Memberships {
     await this.current.close()
   }
 
-  /** In its first turn it closes the old membership to writers, so that no word gets in behind what is brought along. */
+  /** Blocks writes to the old membership before the first `await`, so that no edit arrives after the notes were copied. */
   async #takeOver(
     joining: Member,
     how: {

@@ -1,2 +1,2 @@
-/** Of the app; the same as in package.json, which a test holds it to. Told to the other members in every hello. */
+/** Must equal the version in package.json; a test checks it. Sent to the other members in every hello. */
 export const appVersion = '0.1.0'

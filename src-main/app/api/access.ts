@@ -5,14 +5,14 @@ import type { Member } from '../member/member.ts'
 import { Writes, woken } from '../writing/writes.ts'
 import type { Refused } from './device-api.ts'
 
-/** Over what every part of the API works. */
+/** What every API class needs. */
 export interface Access {
   readonly clock: Clock
-  /** The membership that this device has; waits while another one takes its place. */
+  /** The current membership; waits while it is being opened or replaced. */
   member(): Promise<Member>
 }
 
-/** Why this device takes nothing in now; null: go on. */
+/** Why this device refuses writes now; null: they are allowed. */
 export function refusalOf(member: Member): Refused | null {
   if (member.isLeaving) {
     return {
@@ -28,12 +28,12 @@ export function refusalOf(member: Member): Refused | null {
     }
   }
   const { trouble } = member
-  // Behind by a version it goes on taking edits in: they wait in the outbox.
+  // An outdated app still accepts edits: they wait in the outbox.
   if (trouble === null || trouble.kind === 'outdated') return null
   return { kind: 'stopped', message: trouble.message }
 }
 
-/** `by`: the window that wishes for what is written, and may undo it. */
+/** `by`: the requesting window, which may undo the writes. */
 export function writesOf(member: Member, clock: Clock, by?: WindowId): Writes {
   const { documents, texts } = member
   return new Writes({
@@ -45,7 +45,7 @@ export function writesOf(member: Member, clock: Clock, by?: WindowId): Writes {
   })
 }
 
-/** Reads a text that is not in memory. Null, and not a promise of it, where there is nothing to wait for. */
+/** Loads a note's text. Returns null synchronously if it is already in memory. */
 export function awakened(member: Member, id: NoteId): Promise<Refused | null> | null {
   const wake = (wanted: NoteId) => member.texts.wake(wanted)
   return woken({ wake, refusal: () => refusalOf(member) }, id)

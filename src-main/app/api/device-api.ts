@@ -1,4 +1,4 @@
-/** What is said to a device and what it answers, beside the shapes that windows share (src-shared/ipc). */
+/** Request and response types of a device, other than those shared with windows (src-shared/ipc). */
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type {
   Events,
@@ -17,7 +17,7 @@ import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { UploadPiece } from '../transfer/uploads.ts'
 
-/** Its steps were made at an older version: first it must take in what it missed. */
+/** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {
   readonly kind: 'behind'
   readonly missed: UpdatesFrom
@@ -34,9 +34,9 @@ export const waitMsMax = 60_000
 export interface ListNotes {
   readonly query: string | null
   readonly tag: string | null
-  /** Absent or null: in any, and in none. */
+  /** Absent or null: no filter by notebook. */
   readonly notebook?: string | null
-  /** Null: those that are not in the trash. */
+  /** Null is the same as false. */
   readonly trashed: boolean | null
   /** 1 to `listLimitMax`. */
   readonly limit: number
@@ -60,7 +60,6 @@ export interface ListVersions {
   readonly cursor: string | null
 }
 
-/** In one page for a window. */
 export const historyPageVersions = 500
 
 export interface ResolveReview {
@@ -72,7 +71,7 @@ export interface ResolveReview {
 }
 
 export interface ReadNote {
-  /** True asks a majority first, so that nothing acknowledged anywhere before can be missing. */
+  /** True confirms the read with a majority, so that it includes every write committed before. */
   readonly linearizable: boolean
 }
 
@@ -83,11 +82,11 @@ export interface NoteDetail {
   /** What the screen shows while edits are pending here; null when none are. */
   readonly draft: string | null
   readonly pending: number
-  /** Those that its text, as the screen shows it, mentions. */
+  /** The attachments that the text on the screen links to. */
   readonly files: readonly FileFacts[]
 }
 
-/** With the text whichever fields are said. */
+/** A new text, and optionally fields to set with it. */
 export interface PutText extends Partial<FieldValues> {
   readonly body: string
   readonly baseRev: number | null
@@ -99,9 +98,9 @@ export interface ChangeText {
 }
 
 export interface EditNote extends Partial<FieldValues> {
-  /** Undefined leaves it; null takes the given title away. */
+  /** Undefined keeps the title; null removes an explicit one. */
   readonly title?: string | null
-  /** Additions and removals, or the whole list, which is sent as such. */
+  /** Additions and removals, or the whole list, which is converted to them. */
   readonly tags?: TagsEdit | readonly string[]
   /** For a note that was written elsewhere before. ISO 8601 UTC. */
   readonly createdAt?: string
@@ -126,19 +125,19 @@ export interface ImportedFile {
 }
 
 export interface ZipFrom {
-  /** Its name, or "". */
+  /** The zip's file name, or "". */
   readonly source: string
-  /** Refused as `to-confirm` before, where it unpacks to far more than its size, and wanted all the same. */
+  /** The user confirmed the import after a `to-confirm` refusal (the zip unpacks to far more than its size). */
   readonly isConfirmed: boolean
 }
 
-/** Of a zip, or of a file beside notes. */
+/** A piece of a zip or of an attachment. */
 export interface ImportPiece extends ImportRun, UploadPiece {
   readonly confirmed?: boolean | undefined
 }
 
 export interface AddDevice {
-  /** Either is given: one of `nearby`'s, or "HOST:PORT". */
+  /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
   readonly ref: string | null
   readonly address: string | null
   readonly code: string
@@ -176,7 +175,7 @@ export type DeviceEvent =
   | { readonly name: 'pairing'; readonly event: Events['pairing'] }
   | { readonly name: 'presence'; readonly event: Events['presence'] }
   | { readonly name: 'files'; readonly event: Events['files'] }
-  /** For those windows only: they have the note open. */
+  /** Only for `windows`, which have the note open. */
   | { readonly name: 'note'; readonly event: Events['note']; readonly windows: readonly WindowId[] }
   /** A committed change of a note was applied here. */
   | { readonly name: 'applied'; readonly event: { readonly id: NoteId; readonly rev: number } }

@@ -20,14 +20,14 @@ export interface DeviceEventsPorts {
 }
 
 /**
- * Between two events of a kind, in ms: what comes in between is joined to the next. Every keystroke changes how its note and
- * the group stand, twice; drawn each time, that would take the processor from the keystrokes.
+ * Minimum time between two events of a kind, in ms; changes in between are batched. Each keystroke changes the status of its
+ * note and of the group twice, and rendering every change would slow down typing.
  */
 export const listGapMs = 200
-/** Cursors are followed with the eye. */
+/** Shorter, so that cursors move smoothly. */
 const cursorGapMs = 50
 
-/** Tells windows and scripts what happened: steps of a text at once, what is only drawn now and then. */
+/** Sends events to windows and scripts: text steps at once, display updates throttled. */
 export class DeviceEvents {
   readonly #ports: DeviceEventsPorts
   readonly #listeners = new Map<(event: DeviceEvent) => void, EventNames | null>()
@@ -35,7 +35,7 @@ export class DeviceEvents {
   readonly #notes: Coalesced
   readonly #presence: Coalesced
   readonly #files: Coalesced
-  /** Before that the log is being read, and what it says is older than what was shown last. */
+  /** False during log replay, whose events would be older than the cached rows on the screen. */
   #hasBegun = false
   #changed = new Set<NoteId>()
   #toldStatus = ''
@@ -61,7 +61,7 @@ export class DeviceEvents {
     if (this.#isHeard('files')) this.#files.ask()
   }
 
-  /** `names` null: everything. Lists of notes and statuses are made only while somebody hears them. */
+  /** `names` null: all events. Note lists and statuses are computed only while they have a listener. */
   hear(listener: (event: DeviceEvent) => void, names: EventNames | null = null): () => void {
     this.#listeners.set(listener, names)
     return () => {
@@ -115,7 +115,7 @@ export class DeviceEvents {
     for (const member of status.members) this.#tellMember(member)
   }
 
-  /** What comes and goes with every edit is not news of a member. */
+  /** Ignores fields that change with every edit. */
   #tellMember(member: MemberStatus): void {
     const { id, name, role, online, isLeader, removed } = member
     const text = JSON.stringify([name, role, online, isLeader, removed])

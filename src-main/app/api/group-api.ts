@@ -20,22 +20,22 @@ import type { Memberships } from '../memberships.ts'
 import { type Access, refusalOf } from './access.ts'
 import type { Refused } from './device-api.ts'
 
-/** Before a device founds a group with its copy it looks so long whether the old one agrees on a leader after all. */
+/** Before a recovery, the device waits this long in case the old group still elects a leader. */
 export const recoverLookMs = 3_000
 
 export interface GroupApiPorts extends Access {
   readonly dataDir: string
   readonly memberships: Memberships
   readonly neighbourhood: Neighbourhood
-  /** Of this device. */
+  /** This device's name. */
   name(): string
-  /** Where others reach this device; null: nowhere. */
+  /** The peer port; null: not listening. */
   port(): number | null
 }
 
 type Asked = Promise<Outcome<null, Refused>>
 
-/** What can be asked of a device about those in its group, and how it leaves them. */
+/** The API for managing the group's members, and for leaving the group. */
 export class GroupApi {
   readonly #ports: GroupApiPorts
 
@@ -43,7 +43,7 @@ export class GroupApi {
     this.#ports = ports
   }
 
-  /** A member is at this address, "HOST:PORT". The answer says what came of it; the address is kept. */
+  /** Tries to reach a member at "HOST:PORT", remembers the address, and describes the result. */
   reach(id: DeviceId, address: string): Promise<Outcome<{ readonly detail: string }, Refused>> {
     return this.#allowed((member) => member.reaching.at(id, address))
   }
@@ -71,7 +71,7 @@ export class GroupApi {
     })
   }
 
-  /** Removes a member for ever; oneself: leaves. A copy takes a voter's place in the same change: the given one, or the one that can best. */
+  /** Removes a member, or this device, for ever. A learner replaces a voter in the same change: `successor`, or the best one. */
   remove(id: DeviceId, successor: DeviceId | null = null): Asked {
     return this.#allowed(({ group }) => group.remove(id, successor))
   }
@@ -80,17 +80,17 @@ export class GroupApi {
     return this.#allowed(({ group }) => group.lead(id))
   }
 
-  /** A copy votes from now on, where all places are taken in that of the voter that is on least. */
+  /** Promotes a learner. At the limit of voters, it replaces the voter with the least uptime. */
   letVote(id: DeviceId): Asked {
     return this.#allowed(({ group }) => group.letVote(id))
   }
 
-  /** How many may vote at most. */
+  /** Sets the maximum number of voters. */
   wishVoters(most: VotersMost): Asked {
     return this.#allowed(({ group }) => group.wishVoters(most))
   }
 
-  /** What was tried to reach the others, and what answered. Takes some seconds when somebody is missing. */
+  /** Diagnoses the connections to the other members. Takes some seconds if one is unreachable. */
   async doctor(): Promise<DoctorReport> {
     const { clock, neighbourhood, port } = this.#ports
     const member = await this.#ports.member()
@@ -107,7 +107,7 @@ export class GroupApi {
     return recovering(this.#view(member), name)
   }
 
-  /** Founds a new group of one with all that is here. Under its new id, `backup` says where the old files are. */
+  /** Founds a new group of one with this device's data, under a new id. `backup`: the path of the old files. */
   async recover(confirm: string): Promise<Outcome<{ readonly backup: string }, Refused>> {
     const member = await this.#ports.member()
     const refused = refusalToRecover(member)

@@ -5,7 +5,7 @@ import { describeIssues } from '../../../src-shared/ipc/shapes.ts'
 import type { Device } from '../device.ts'
 import { historyPageVersions, type Refused, type Written } from './device-api.ts'
 
-/** Thrown to the carrier for an ask of the wrong shape where the answer has no room for a refusal: a bug in the window, or worse. */
+/** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */
 export class MalformedAsk extends Error {
   override readonly name = 'MalformedAsk'
 }
@@ -124,7 +124,7 @@ export type Handlers = {
   readonly [N in CallName]: (ask: unknown, window: WindowId) => Promise<Calls[N]['answer']>
 }
 
-/** Every call over the device: parse at the gate, ask, answer. */
+/** One handler per call: validates the request, then passes it to the device. */
 export function handlers(device: Device): Handlers {
   const answers = answersOf(device)
   const gated = Object.entries(calls).map(([name, { ask: shape, mayRefuse }]) => {
@@ -160,7 +160,7 @@ async function quietly(
   return written.ok ? ok(null) : written
 }
 
-/** All are tried; the first refusal is what is told. */
+/** Tries all writes, and returns the first refusal. */
 async function each<T>(
   ids: readonly T[],
   write: (id: T) => Promise<Outcome<Written, Refused>>,

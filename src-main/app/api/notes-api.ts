@@ -29,18 +29,18 @@ import type {
   Written,
 } from './device-api.ts'
 
-/** A linearizable read waits for a majority so long, in ticks of 100 ms. */
+/** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30
 
 export interface NotesPorts extends Access {
   readonly files: FileApi
-  /** While the log is still read, what the top of the list showed last; null: ask the membership. */
+  /** The cached first rows while the log is being read; null: ask the membership. */
   firstRows(): readonly FirstRow[] | null
 }
 
 type Writing = Promise<Outcome<Written, Refused>>
 
-/** What can be asked of a device about notes as they are now. */
+/** The API for reading and writing current notes. */
 export class NotesApi {
   readonly #ports: NotesPorts
 
@@ -48,7 +48,7 @@ export class NotesApi {
     this.#ports = ports
   }
 
-  /** The top of the list, pinned notes first; before the log is read, as it stood when it was written down last. */
+  /** The top of the list, pinned notes first. Comes from the cache until the log is read. */
   async first(): Promise<readonly FirstRow[]> {
     return this.#ports.firstRows() ?? (await this.#ports.member()).view.first()
   }
@@ -89,7 +89,7 @@ export class NotesApi {
     const { id, title = null, body = '', tags = [], createdAt, updatedAt } = note
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
     const writes = await this.#writes()
-    // Nobody edits a note before it is begun.
+    // The default for `createdAt` must not be later than `updatedAt`.
     const isOlder = updatedAt !== undefined && updatedAt < this.#ports.clock.wall()
     const begun = createdAt ?? (isOlder ? updatedAt : undefined)
     const facts = {
@@ -104,7 +104,7 @@ export class NotesApi {
     return id === undefined ? writes.create(facts, wait) : writes.createOnce(facts, wait, id)
   }
 
-  /** A text that was left for this device, under an id of its own: taken twice it is one note. Answers when it is durable. */
+  /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */
   async takeText(id: NoteId, body: string): Promise<Outcome<null, Refused>> {
     const member = await this.#ports.member()
     const refused = refusalOf(member)

@@ -28,20 +28,20 @@ export interface PairingPorts {
   readonly memberships: Memberships
   readonly neighbourhood: Neighbourhood
   name(): string
-  /** Somebody guesses codes here; remembered through restarts. */
+  /** Whether code guessing was detected on this device; survives restarts. */
   isGuessedAt(): boolean
   guessedAt(isGuessedAt: boolean): void
-  /** Whoever looks at the pairing is told. */
+  /** Emits the `pairing` event. */
   tell(state: PairingState): void
 }
 
-/** How a device comes into a group, asked on either side, and when others may reach this one at all. */
+/** The API for both sides of pairing. Also decides when the peer port is open. */
 export class PairingApi {
   readonly #ports: PairingPorts
   readonly #newcomer: Newcomer
   readonly #hosting: Hosting
   readonly #listening: Listening
-  /** Devices that are being let in. */
+  /** The number of `add` calls in progress. */
   #adding = 0
 
   constructor(ports: PairingPorts) {
@@ -86,34 +86,34 @@ export class PairingApi {
     this.#listening = new Listening({ clock, log, listener, channel, wanted, moved: announce })
   }
 
-  /** A joining that a restart has cut off goes on, and the port is opened for whoever has a reason to come. */
+  /** Resumes an interrupted join, and opens the peer port if it is needed. */
   async start(): Promise<void> {
     this.#newcomer.resume()
     await this.#listening.look()
   }
 
-  /** No code is good any more. */
+  /** Invalidates all pairing codes. */
   stop(): void {
     this.#hosting.close()
     this.#newcomer.close()
   }
 
-  /** The last: members are told goodbye through the port. */
+  /** Call last: the goodbye messages to members need the port. */
   closePort(): Promise<void> {
     return this.#listening.close()
   }
 
-  /** Whether others have a reason to reach this device may be another thing now. */
+  /** Checks again whether the peer port should be open. */
   look(): void {
     void this.#listening.look()
   }
 
-  /** Of the listener, where it is open. */
+  /** Null while the listener is closed. */
   get port(): number | null {
     return this.#listening.isOpen ? this.#ports.listener.port : null
   }
 
-  /** What this device says of itself in the network. Who does not listen is silent too. */
+  /** This device's discovery announcement; null while it is not listening. */
   announced(): Pick<Announcement, 'name' | 'state'> | null {
     if (!this.#listening.isOpen) return null
     const isHost = this.#hosting.isWaiting
@@ -147,7 +147,7 @@ export class PairingApi {
     return this.state()
   }
 
-  /** Shows a code on a member, for a new device that cannot be reached; `answer` lets in who typed it. */
+  /** Shows a code on a member, for a new device that cannot be reached; `answer` admits the device that entered it. */
   async host(): Promise<Outcome<PairingState, Refused>> {
     const refused = refusalOf(await this.#ports.memberships.settled())
     if (refused !== null) return fail(refused)
@@ -159,7 +159,7 @@ export class PairingApi {
     return this.#hosting.answer(isWelcome)
   }
 
-  /** Pairs with the device at `ref` (from `nearby`) or at an address, and has it added. Resolves once it is a member by committed change. */
+  /** Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. */
   async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const member = await this.#ports.memberships.settled()
     const refused = refusalOf(member)
@@ -175,7 +175,7 @@ export class PairingApi {
     }
   }
 
-  /** Who is on its way into another group would leave a newcomer behind. A joining that nobody answers gives way. */
+  /** A device that is joining another group would leave the new member behind. An unanswered join is abandoned instead. */
   async #whyNotAdd(): Promise<Refused | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
@@ -208,7 +208,7 @@ export class PairingApi {
     }
   }
 
-  /** A code is for whoever reads it, the port else for the members; a group of one has none to wait for. */
+  /** The credential to listen with: the pairing's while a code is shown, else the member's. Null: no peer is expected. */
   #wanted(): Credential | null {
     if (this.#newcomer.credential !== null) return this.#newcomer.credential
     const { current, entering } = this.#ports.memberships

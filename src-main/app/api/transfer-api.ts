@@ -11,7 +11,7 @@ import type { ImportedFile, ImportPiece, Refused, ZipFrom } from './device-api.t
 
 type AttachedPiece = ImportPiece & { readonly path: string }
 
-/** Many notes and files at once, in and out. */
+/** The API for import and export. */
 export class TransferApi {
   readonly #access: Access
   readonly #importing: Importing
@@ -34,7 +34,7 @@ export class TransferApi {
     })
   }
 
-  /** The bytes of a zip of the named notes, else of all that are not in the trash, as they are read. */
+  /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
     const { texts, view, attachments } = await this.#access.member()
     const { out } = attachments
@@ -63,7 +63,7 @@ export class TransferApi {
     return this.#importing.files(run, files, by)
   }
 
-  /** Of a zip. Null: go on. */
+  /** Takes a piece of a zip. Null: more pieces are expected. */
   importPiece(
     piece: ImportPiece,
     window: WindowId,
@@ -71,7 +71,7 @@ export class TransferApi {
     return this.#uploads.add(piece, window)
   }
 
-  /** Of a file beside notes. Null: go on. */
+  /** Takes a piece of an attachment. Null: more pieces are expected. */
   attachPiece(
     piece: AttachedPiece,
     window: WindowId,

@@ -4,7 +4,7 @@ import type { HistoryPage, PastText, Review, WindowId } from '../../../src-share
 import { type Access, noSuchNote, writesOf } from './access.ts'
 import type { ListVersions, Refused, ResolveReview, Wait, Written } from './device-api.ts'
 
-/** What can be asked of a device about how a note was before, and about merges that somebody should look at. */
+/** The API for a note's history and for reviews of merges. */
 export class VersionsApi {
   readonly #access: Access
 
@@ -31,7 +31,7 @@ export class VersionsApi {
     return writes.putText(id, { body: version.value.text, baseRev: null }, wait)
   }
 
-  /** Has the versions before one forgotten, for ever and on every device. */
+  /** Forgets the versions before `before`, for ever and on every device. */
   async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, Refused>> {
     const member = await this.#access.member()
     const wanted = await member.past.toForget(id, before)
@@ -43,7 +43,7 @@ export class VersionsApi {
     return (await this.#access.member()).past.reviews(id)
   }
 
-  /** `by`: the window that wishes for it, and may undo it. */
+  /** `by`: the requesting window, which may undo the change. */
   async resolve(
     id: NoteId,
     ask: ResolveReview,

@@ -15,13 +15,13 @@ import type { Behind, Refused } from './device-api.ts'
 export interface WindowsApiPorts extends Access {
   /** The membership as it is, without waiting. */
   current(): Member
-  /** Of this run of the process: what a window knows of a document is good for one run. */
+  /** Identifies this run of the process: a window's document versions are valid for one run only. */
   readonly epoch: string
   isPresenceOn(): boolean
   turnPresence(on: boolean): void
 }
 
-/** What only windows and pages ask: each is a collaboration client of this device's text. */
+/** The API for windows and browser pages only: each is a collaborative-editing client of this device's documents. */
 export class WindowsApi {
   readonly #ports: WindowsApiPorts
 
@@ -53,12 +53,12 @@ export class WindowsApi {
     const refused = refusalOf(member)
     if (refused !== null) return fail(refused)
     const waking = awakened(member, ask.id)
-    // Without a wait nothing can have changed since it was asked whether this device takes something in.
+    // The refusal needs a second check only after an `await`.
     const unread = waking === null ? null : ((await waking) ?? refusalOf(member))
     if (unread !== null) return fail(unread)
     const pushed = member.documents.push(ask, window)
     if (pushed.ok) {
-      // The window keeps its steps until it is answered; then nobody but this device has them.
+      // The window drops its steps when it gets the response, so they must be durable first.
       const kept = await isKept(member, ask.id)
       return kept.ok ? pushed : kept
     }
@@ -101,7 +101,7 @@ export class WindowsApi {
     return { on: this.#ports.isPresenceOn(), present }
   }
 
-  /** Where the window is; null: nowhere any more. */
+  /** Sets the window's note and cursors; null: it has no note open. */
   tellPresence(where: WindowPlace | null, window: WindowId): void {
     this.#ports.current().presence.tell(window, where)
   }

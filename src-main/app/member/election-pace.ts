@@ -1,29 +1,28 @@
 import { electionTicks } from './raft-settings.ts'
 
-/** However slow the way, a leader that is gone is missed after so many ticks at least. */
+/** Upper limit of the election timeout, however slow the network is. */
 export const electionTicksMax = 100
-/** An election asks twice, and its winner is heard again a round trip later; and one more for who is late. */
+/** Round trips: the pre-vote, the vote, the winner's first message, and one as a margin. */
 const tripsWaited = 4
 const doublingsMax = 4
 
 export interface PaceFacts {
   readonly leaderId: string | null
-  /** Elections that this member has begun, ever. */
+  /** Total number of elections that this member has started. */
   readonly campaigns: number
-  /** To each other voter that there is a link to, in ms; null: not measured yet. */
+  /** Round-trip time to each other connected voter, in ms; null: not measured yet. */
   readonly trips: readonly { readonly id: string; readonly ms: number | null }[]
   /** Voters, this member included. */
   readonly voters: number
 }
 
 /**
- * How long a member waits for its leader, and for the votes of the others: as long as round trips take here
- * and now. On a quiet network that is what it always was. Each member decides for itself: too short costs an election that
- * nobody wins, too long a moment without a leader, and neither costs a note.
+ * Adapts the election timeout to the measured round-trip times; a fast network keeps the default. Each member decides alone,
+ * because safety does not depend on it: too short a timeout costs a failed election, too long a one a moment without a leader.
  */
 export class ElectionPace {
   readonly #tickMs: number
-  /** Those that are not counted: before a leader was known last, or with too few voters there. */
+  /** Campaigns that cause no backoff: those before the last known leader, or without a reachable majority. */
   #campaignsWon = 0
 
   constructor(tickMs: number) {
@@ -34,10 +33,10 @@ export class ElectionPace {
   ticks(facts: PaceFacts): number {
     const { leaderId, campaigns, trips, voters } = facts
     const sorted = trips.map(({ ms }) => ms ?? 0).sort((a, b) => a - b)
-    // With this many answers an election is won; whoever is slower does not hold it up.
+    // This many votes from others win an election, so slower voters do not matter.
     const answers = Math.floor(voters / 2)
     const majorityMs = answers === 0 ? 0 : sorted[answers - 1]
-    // Who cannot win for want of voters is ready as soon as they are back.
+    // No backoff while a majority is unreachable, so that the election is quick when the voters return.
     if (leaderId !== null || majorityMs === undefined) this.#campaignsWon = campaigns
     const leaderMs = trips.find(({ id }) => id === leaderId)?.ms ?? 0
     const ms = Math.max(

@@ -1,4 +1,4 @@
-/** The parts of a membership that deal with the other members, each with what it needs of the others. */
+/** Creates and wires the parts of a membership that deal with the other members. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { votersWish } from '../../../src-shared/members/table.ts'
 import { isPassing } from '../../disk/durable.ts'
@@ -253,7 +253,7 @@ async function receiveSnapshot(
   }
 }
 
-/** What the leader knows of those that this device may not have met. */
+/** Takes the leader's uptime figures, which also cover members that this device has not met. */
 function hearHours(member: Member, inside: Inside, { rows }: StatusTable): void {
   for (const { id, hours, silence } of rows) {
     if (id === member.selfId) continue
@@ -268,7 +268,7 @@ export function rolesOf(member: Member): ReturnType<Roster['roles']> {
   return member.roster.roles(status)
 }
 
-/** The others hold something else: nothing is built on what is here until that is settled. */
+/** Records the result of a state comparison. A difference blocks writes until it is resolved. */
 export function takeVerdict(
   member: Member,
   { options, health, handOver }: Inside,

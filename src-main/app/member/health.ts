@@ -10,10 +10,10 @@ import {
 
 type DiskRefusal = 'full' | 'read-only' | null
 
-/** What is wrong with a membership, if anything is: one trouble, and what lasts is not forgotten for what passes. */
+/** A membership's current trouble, if any. A temporary trouble never replaces a lasting one. */
 export class Health {
   #trouble: Trouble | null = null
-  /** Why the disk takes nothing from these just now. */
+  /** Why the disk currently refuses writes to the log and to the outbox. */
   readonly #refusing: Record<'log' | 'outbox', DiskRefusal> = { log: null, outbox: null }
 
   get trouble(): Trouble | null {
@@ -32,7 +32,7 @@ export class Health {
     this.#trouble = worst === null ? null : diskTroubles[worst]
   }
 
-  /** The state was compared with the others'. False: it changes nothing. */
+  /** Takes the result of a state comparison. False: the trouble is unchanged. */
   judged(
     verdict: Exclude<HashesVerdict, { kind: 'alone' }>,
     nameOf: (id: DeviceId) => string,

@@ -9,7 +9,7 @@ import type { StateRepair } from '../state/state-repair.ts'
 import type { Health } from './health.ts'
 import type { MemberOptions, Removal } from './member-options.ts'
 
-/** What the parts may do to the member that they are of, beside what everybody may. */
+/** The internals of a `Member` that only its own parts may use. */
 export interface Inside {
   readonly options: MemberOptions
   readonly files: Recovery
@@ -17,17 +17,17 @@ export interface Inside {
   readonly replicaEvents: ReplicaEvents
   firstRows(): FirstRows
   mending(): StateRepair
-  /** The files of the notes know the state as it was; from then on they are told what changes. */
+  /** The note store has been reconciled with the state, and now gets each change. */
   isStoreBased(): boolean
   membersChanged(removed: readonly DeviceId[], confState: ConfState): void
   readonly health: Health
-  /** Edits may leave this device. */
+  /** Whether pending edits may be proposed. */
   mayLeave(): boolean
-  /** Why the disk takes nothing from these; null: it does again. */
+  /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
   blocked(room: 'log' | 'outbox', why: 'full' | 'read-only' | null): void
   compared(verdict: HashesVerdict): void
   handOver(): Promise<void>
-  /** Its removal, once the log has it and nothing waits for its vote. */
+  /** This member's removal, once it is applied and no joint configuration needs the member's vote. */
   buried(): Removal | null
   refused(bye: Bye, known: boolean): void
 }

@@ -8,7 +8,7 @@ import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
 import { isDifference, outdated } from './trouble.ts'
 
-/** Whoever has to know what the machine applies: documents, history, files, the list, windows. Everything in here is quick. */
+/** Passes applied entries on to documents, history, store, list and windows. Every handler must be quick. */
 export function machineEvents(member: Member, inside: Inside): MachineEvents {
   const { machine } = member
   const { events, log } = inside.options
@@ -21,7 +21,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
     },
     members: (change, confState) => {
       inside.membersChanged(change.removed, confState)
-      // How many devices there are is a part of what each note shows.
+      // Each note's badge shows the number of devices.
       if (change.added.length + change.removed.length > 0) allNotesChanged()
     },
     restored: (metadata) => {
@@ -48,7 +48,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
   }
 }
 
-/** All of them, when the state has just been read or replaced: then no text rests yet. */
+/** All notes. Only valid right after the state was loaded or replaced, when every text is in memory. */
 export function awakeNotes({ state }: StateMachine): readonly Note[] {
   return Array.from(state.notes.values(), awake)
 }

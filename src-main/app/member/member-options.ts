@@ -13,35 +13,34 @@ import type { SnapshotLimits } from '../../replica/snapshots.ts'
 import type { TextLimits } from '../state/sleeping-texts.ts'
 import type { LongMerges } from '../writing/long-merges.ts'
 
-/** What a membership is made with, and what it tells. */
 export interface MemberOptions {
-  /** Where this membership lives. */
+  /** The membership's directory. */
   readonly disk: Disk
-  /** The bytes of files: of this device, whatever group it is in. */
+  /** The contents of attachments. They belong to the device and outlive a membership. */
   readonly contents: Contents
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
   readonly version: string
   readonly identity: Identity
-  /** Of ours: what a founder enters itself with. */
+  /** This device's addresses, for a founder's member record. */
   readonly addresses: () => readonly string[]
-  /** How it begins where there is no log yet: alone, or with those who invited it. */
+  /** How to start without a log: found a group of one, or join the given members. */
   readonly beginning:
     | { readonly kind: 'found' }
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
-  /** Makes the way to the other members; called once. */
+  /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
-  /** Null: long merges are made like all others. */
+  /** Null: long merges run on the main thread. */
   readonly longMerges: LongMerges | null
-  /** What is open here may be told to the others, and what they tell may be shown. */
+  /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents
-  /** Above every version that a window may remember. */
+  /** Document versions start above this, so that none repeats a version that a window remembers. */
   readonly versionFloor: number
-  /** What the shell has to say to whoever looks for trouble. */
+  /** The shell's warnings, for the diagnostics. */
   readonly notices: readonly string[]
-  /** The real ones when not given. */
+  /** Default: the production limits. */
   readonly limits?: MemberLimits
 }
 
@@ -54,17 +53,17 @@ export type NetworkWiring = Pick<
 /** The network as a member uses it: the real one, or the simulator's. */
 export type MemberNetwork = Omit<PeerNetwork, 'cut'>
 
-/** How fast time goes and when files and texts are tidied up. Smaller than the real ones only in tests. */
+/** Timing and cleanup thresholds. Only tests lower them. */
 export interface MemberLimits {
   readonly tickMs: number
-  /** What counts as an hour where it is counted who is on. */
+  /** Length of an hour in the uptime statistics. */
   readonly hourMs: number
-  /** How long the files of notes wait for a pause. */
+  /** How long the store delays writing note files while edits keep coming. */
   readonly putOffMs: number
   readonly segmentBytes: number
   readonly outboxGarbageBytes: number
   readonly snapshots: SnapshotLimits
-  /** Null: the real ones. */
+  /** Null: the production limits. */
   readonly texts: TextLimits | null
 }
 
@@ -75,16 +74,16 @@ export interface MemberEvents {
   status(): void
   stepped(steps: UpdatesFrom, windows: readonly WindowId[]): void
   applied(id: NoteId, rev: number): void
-  /** What others have open, or where their cursors are, has changed. */
+  /** Another device's open notes or cursors changed. */
   presence(): void
-  /** Files have other names, or their bytes are on other devices too. */
+  /** The names of attachments changed, or which devices hold them. */
   files(): void
   /** This device was removed; it must not act in this group any more. */
   removed(removal: Removal): void
 }
 
 export interface Removal {
-  /** Of the entry that removed us; 0: not known. */
+  /** Log index of the removal; 0: unknown. */
   readonly index: number
   readonly by: DeviceId | null
 }

@@ -23,13 +23,13 @@ export interface StatusAbout {
   readonly dataDir: string
   readonly parent: Parent | null
   readonly caution: string | null
-  /** Files whose addition was cut off when this device stopped, in words; null: none was. */
+  /** A message about attachments whose upload was interrupted when the device stopped, if any. */
   readonly cutOff: string | null
-  /** Members that are awake and cannot be reached. */
+  /** Whether the member is running but unreachable. */
   isApart(id: DeviceId): boolean
 }
 
-/** All that a window shows of the group; every number is one that this device knows, and null where it knows none. */
+/** The group's status for a window. Unknown numbers are null, never estimated. */
 export function statusOf(about: StatusAbout): Status {
   const { member, name, version, caution, cutOff } = about
   const basic = member.replica.basicStatus()
@@ -149,7 +149,7 @@ function holdsOf(member: Member, isSelf: boolean, matchIndex: number | null): nu
   return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
 }
 
-/** Who holds newer forms of commands back, where somebody does. */
+/** The command format that each member reads; shows which member holds back a newer one. */
 function formatsOf({ machine }: Member): string {
   const members = currentMembers(machine.state.members)
   return members.map(({ name, reads }) => `${name} ${reads ?? 1}`).join(', ')

@@ -1,6 +1,6 @@
 /**
- * One membership: this device in one group. It begins in the order of the constructor, and `close` is the same upside down. Over
- * 300 lines, for it is one life: how it begins, what happens in it, how it ends. Its parts are put together beside it.
+ * One membership: this device in one group. `close` stops the parts in the reverse order of their creation. Over 300 lines, to
+ * keep the whole life cycle in one place. group-parts.ts and note-parts.ts create the parts.
  */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { hasSpoken } from '../../../src-shared/members/table.ts'
@@ -77,7 +77,7 @@ import type { Ticker } from './ticker.ts'
 import { makeTicker } from './ticks.ts'
 import { clone, forgetful, haltedBy, isDifference, isLeftBehind, type Trouble } from './trouble.ts'
 
-/** How long a start waits for what was agreed before to be applied; then it shows what it has. */
+/** How long a start waits for the committed log to be replayed, before it shows the state reached so far. */
 export const replayMs = 30_000
 /** How long a leader that closes waits for its successor. */
 export const handOverMs = 1_000
@@ -89,11 +89,11 @@ export class Member {
   readonly changes: GroupChanges
   readonly machine: StateMachine
   readonly machineEvents: MachineEvents
-  /** Another membership takes over: nothing more is taken in here. */
+  /** Another membership is taking over, so writes are refused. */
   isLeaving = false
   readonly replica: Replica
   readonly network: MemberNetwork
-  /** Where a module asks the other members, and registers what it answers them. */
+  /** Requests to and from the other members. */
   readonly peers: Peers
   readonly holdings: Holdings
   readonly roster: Roster
@@ -125,9 +125,9 @@ export class Member {
   #leader: DeviceId | null = null
   #mayLeave = false
   #removal: Removal | null = null
-  /** It was told of its removal by a member, or told to stop: nobody needs to hear from it any more [E8]. */
+  /** Stays offline: a member confirmed this device's removal [E8], or it must not take part for another reason. */
   #isSilent = false
-  /** The files of the notes know the state as it was; from then on they are told what changes. */
+  /** The note store has been reconciled with the state, and now gets each change. */
   #isStoreBased = false
   #isJoint = false
   #isClosed = false
@@ -202,14 +202,14 @@ export class Member {
   }
 
   /**
-   * Begins to take part; resolves when what was agreed before is applied. With a removal that it was told of, only what is
-   * here is shown, and nothing is said to anybody.
+   * Resolves when the committed log is replayed. With a confirmed `removal` the member only shows its local data, and stays
+   * offline.
    */
   async start(removal: Removal | null = null): Promise<void> {
     this.#removal = removal ?? this.#removal
     this.#isSilent = removal !== null
     if (this.#files.isForgetful) return this.#standStill()
-    // What the outbox let go of is shown from the first moment: the log may not have known yet that it is agreed [R2].
+    // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
     this.replica.learnAgreed(this.#files.agreed)
     const agreed = this.replica.basicStatus()?.hardState.commit ?? 0
     this.replica.start()
@@ -232,7 +232,7 @@ export class Member {
     this.#lookAround()
   }
 
-  /** It promised what it no longer knows: it is read, and says nothing to anybody. */
+  /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   #standStill(): void {
     this.#health.fell(forgetful)
     this.#isSilent = true
@@ -262,12 +262,12 @@ export class Member {
     return this.#removal !== null
   }
 
-  /** The group agreed to what this device said: it counts on it from then on. */
+  /** The group has committed a command from this device, and counts on the device from then on. */
   get isHeard(): boolean {
     return hasSpoken(this.machine.state.members.get(this.selfId))
   }
 
-  /** The others do not count on this identity any more: its files are a copy, or have lost something. */
+  /** The group rejects this identity: its files are a copy, or have lost data. */
   get isDisowned(): boolean {
     return isLeftBehind(this.trouble)
   }
@@ -276,12 +276,12 @@ export class Member {
     return this.#isSilent
   }
 
-  /** Who removed this device, by name where it is known; null: it is a member. */
+  /** Null while this device is a member. */
   get removal(): Removal | null {
     return this.#removal
   }
 
-  /** How far the files of this device reach. */
+  /** The log indices that the log, the snapshot and the note store cover. */
   get filesExtent() {
     const { storage, store } = this.#files
     return {
@@ -296,12 +296,12 @@ export class Member {
     return [...this.#options.notices, ...this.#files.notices]
   }
 
-  /** What of this device's own edits could not be read at this start; null when none are missed. */
+  /** A message about pending edits that were unreadable at this start, if any. */
   get loss(): string | null {
     return this.#files.loss
   }
 
-  /** A member said that this device is removed: it falls silent, and stays readable. */
+  /** A member confirmed this device's removal: go offline, and stay readable. */
   retire(removal: Removal): void {
     if (this.#isSilent) return
     this.#isSilent = true
@@ -311,8 +311,8 @@ export class Member {
   }
 
   /**
-   * The log says that this device is removed. It takes nothing in any more, but goes on answering until a member says so:
-   * those who stay may not know it yet, and be too few to agree on anything without us [E8].
+   * The log says that this device is removed. It refuses writes, but keeps answering until a member confirms the removal: the
+   * remaining members may not know of the commit yet, and may lack a quorum without this device [E8].
    */
   #bury(removal: Removal): void {
     if (this.#removal === null) {
@@ -328,7 +328,7 @@ export class Member {
     return this.#isClosed
   }
 
-  /** Nothing of this membership may be trusted to go on: it stops for good, and says why. */
+  /** Stops the member after a fatal error, and reports the reason. */
   halt(error: unknown): void {
     if (this.trouble?.kind === 'halted' || this.#isClosed) return
     const trouble = haltedBy(error)
@@ -338,9 +338,9 @@ export class Member {
     this.#options.events.status()
   }
 
-  /** The machine goes to sleep: what was typed is made durable, leadership goes to somebody who stays awake. */
+  /** Before system sleep: flushes edits and transfers leadership. */
   async sleeping(): Promise<void> {
-    await this.documents.flush().catch(() => undefined) // the courier has told what went wrong
+    await this.documents.flush().catch(() => undefined) // the courier has reported the error
     await this.#handOver()
   }
 
@@ -350,10 +350,10 @@ export class Member {
     this.network.wake()
   }
 
-  /** Leadership first, then everything in the reverse order of the start. */
+  /** Transfers leadership, then stops the parts in reverse order. */
   async close(): Promise<void> {
     if (this.#isClosed) return
-    await this.documents.flush().catch(() => undefined) // what could not be saved has been told
+    await this.documents.flush().catch(() => undefined) // the courier has reported the error
     await this.#handOver()
     this.#isClosed = true
     this.#fallSilent()
@@ -371,7 +371,7 @@ export class Member {
 
   // ---- what happens ------------------------------------------------------------------------------------------------
 
-  /** Everybody else who hears of what is agreed. */
+  /** All other voters and learners. */
   others(): readonly DeviceId[] {
     return othersIn(this.replica.confState, this.selfId)
   }
@@ -385,9 +385,9 @@ export class Member {
     const wasJoint = this.#isJoint
     this.#isJoint = confState.votersOutgoing.length > 0
     if (removed.length === 0 && !wasJoint) return this.network.membersChanged()
-    // Not within the apply that tells of it: who asked for it is answered first, and the others hear of the commit.
+    // Wait a tick before dropping links, so that the requester gets its answer and the others learn of the commit.
     clock.after(this.#tickMs, () => {
-      // Who goes may have led, and its last word to the others may be lost with it.
+      // The removed member may have been the leader, and its last commit index may not have reached the others.
       for (const id of this.others()) this.agreement.met(id)
       this.network.membersChanged()
     })
@@ -416,7 +416,7 @@ export class Member {
     this.#options.events.status()
   }
 
-  /** Edits leave this device while there is a leader, and no doubt about what they are made on. */
+  /** Edits are proposed only while there is a leader and the local state is not in doubt. */
   #letLeave(isNewLeader = false): void {
     const isSure = this.comparing.isFirstDone || this.isAlone()
     const mayLeave = this.#leader !== null && isSure && !isDifference(this.trouble)
@@ -424,14 +424,14 @@ export class Member {
     this.#mayLeave = mayLeave
   }
 
-  /** Nobody else has a voice in what is agreed. */
+  /** Whether this member is the only voter. */
   isAlone(): boolean {
     return isAloneIn(this.replica.confState, this.selfId)
   }
 
   #compared(verdict: HashesVerdict): void {
     takeVerdict(this, this.#inside, verdict)
-    // Not before the verdict is taken in: what leaves now may be made on what is in doubt.
+    // Only after the verdict: pending edits may be based on a damaged state.
     this.#letLeave()
   }
 

@@ -1,4 +1,4 @@
-/** The parts of a membership that deal with notes, each with what it needs of the others. */
+/** Creates and wires the parts of a membership that deal with notes. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { History } from '../../history/history.ts'
 import { Attachments } from '../attachments/attachments.ts'
@@ -76,7 +76,7 @@ export function makeFormatNotice(member: Member, inside: Inside): FormatNotice {
     clock: inside.options.clock,
     own: () => member.machine.state.members.get(member.selfId),
     isLed: () => member.leaderId !== null && !member.isRemoved,
-    // Refused or lost: it is said again.
+    // A refused or lost proposal is retried.
     propose: (entry) => void member.replica.propose(entry),
   })
 }
@@ -143,7 +143,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     propose: (entry) => member.replica.propose(entry),
     changed: () => {
       events.files()
-      // Where their files are is a part of where they are safe.
+      // A note's badge also depends on which devices hold its attachments.
       events.notes(member.attachments.links.noteIds)
     },
   })
@@ -170,7 +170,7 @@ export function makeFirstRows(member: Member, inside: Inside): FirstRows {
   })
 }
 
-/** When nothing more happens. What one of them cannot write keeps none of the others from it. */
+/** The last step of closing. A failure in one file does not stop the others from closing. */
 export async function closeFiles(member: Member, inside: Inside): Promise<void> {
   const { disk, log } = inside.options
   const { journal, store, outbox, acquaintances, hints, hours } = inside.files

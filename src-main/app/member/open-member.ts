@@ -15,7 +15,7 @@ export interface MemberParts {
   readonly raw: RawNode
 }
 
-/** `watched`: the simulator looks at the parts before they are put together. */
+/** `watched` lets the simulator observe the parts before they are wired. */
 export async function openMember(
   options: MemberOptions,
   watched: (parts: MemberParts) => MemberParts = (parts) => parts,
@@ -39,7 +39,7 @@ export async function openMember(
   return ok(member)
 }
 
-/** What a founder enters itself with. */
+/** The founder's member record, for the first configuration entry. */
 function ownContext({ identity, addresses }: MemberOptions): Uint8Array {
   const { nodeId: id, name, credential } = identity
   const { pin } = credential

@@ -5,17 +5,14 @@ import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { AskFailed, AskRefused } from '../../net/network.ts'
 
 export interface PeersPorts {
-  /** The other members that there is a link to. */
+  /** The other members that are connected. */
   online(): readonly DeviceId[]
   ask(to: DeviceId, name: string, body: unknown, ms: number): Promise<Outcome<unknown, AskFailed>>
 }
 
 export type Answer = Outcome<unknown, AskRefused>
 
-/**
- * The other members, as every module of this one sees them: who is there, what they are asked, and what they are answered.
- * The module that answers a question registers it here by name; nobody else has to know of it.
- */
+/** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
 export class Peers {
   readonly online: PeersPorts['online']
   readonly ask: PeersPorts['ask']
@@ -26,7 +23,7 @@ export class Peers {
     this.ask = ask
   }
 
-  /** From now on `answer` is given to this question. What does not have the shape is refused before. */
+  /** Registers a handler. A request that does not match `shape` is refused before the handler runs. */
   on<Body>(
     name: string,
     shape: z.ZodType<Body>,
@@ -39,7 +36,7 @@ export class Peers {
     })
   }
 
-  /** A question of another member, or our own. */
+  /** Handles a request from another member, or from this one. */
   async answer(from: DeviceId, name: string, body: unknown): Promise<Answer> {
     const answer = this.#answers.get(name)
     if (answer !== undefined) return answer(body, from)

@@ -5,26 +5,25 @@ import type { MemoryStorage } from '../../raft/log/memory-storage.ts'
 import { RawNode } from '../../raft/raw-node.ts'
 import type { Log } from '../../replica/ports.ts'
 
-/** Raft counts in these, in ms. */
+/** Length of one raft tick, in ms. */
 export const tickMs = 100
 /** An election after 1 to 2 s of silence; five heartbeats fit into the shorter. */
 export const electionTicks = 10
 export const heartbeatTicks = 2
-/** Of entries, on the wire, in one append. */
+/** Encoded size of the entries in one append message. */
 export const appendBytesMax = 256 * 1024
 export const committedBytesMax = 1024 * 1024
-/** What a leader takes in before it is committed: the longest command of several devices at once. */
+/** Limit of a leader's uncommitted entries: enough for the largest command from several devices at once. */
 export const uncommittedBytesMax = 64 * 1024 * 1024
 export const appendsInFlightMax = 256
 export const bytesInFlightMax = 4 * 1024 * 1024
 
 /**
- * Said when a write is done whose entries a write after it covered already. With a disk that works beside raft that is one
- * keystroke in ten, and nothing to know: it would push all else out of the log files.
+ * Raft logs this when a write completes whose entries a later write already covered. With asynchronous storage writes that is
+ * harmless and happens on one keystroke in ten, so it would flood the log files.
  */
 const overtaken = /^entry at index \d+ missing from unstable log; ignoring$/
 
-/** Where raft says what it does, without what it says of every tenth keystroke. */
 export function raftLog(log: Log): Log {
   return { ...log, info: (line) => (overtaken.test(line) ? undefined : log.info(line)) }
 }
@@ -32,11 +31,11 @@ export function raftLog(log: Log): Log {
 export interface RaftOptions {
   readonly id: DeviceId
   readonly storage: MemoryStorage
-  /** Of the state that was restored. */
+  /** Applied index of the restored state. */
   readonly applied: number
   readonly random: Random
   readonly log: Log
-  /** What a founder says of itself; null: it joins, or has a log already. */
+  /** The founder's encoded member record, used only on an empty log; null when joining. */
   readonly founder: Uint8Array | null
 }
 

@@ -1,13 +1,13 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { heartbeatTicks } from './raft-settings.ts'
 
-/** At rest a tick lasts so many times as long: a heartbeat every 2 s. */
+/** At rest a tick is this many times longer, which gives a heartbeat every 2 s. */
 export const restSlowdown = 10
 /** Ticks without work after which a leader lets its group rest. */
 export const quietTicks = 30
-/** A follower's count began a little later than its leader's, and its clock may be slower. */
+/** Lower than the leader's: a follower starts counting later, and its clock may be slower. */
 const followerQuietTicks = quietTicks / 2
-/** A follower that has missed so many heartbeats at rest counts the ordinary timeout again. */
+/** A resting follower wakes after this many missed heartbeats, and uses the normal election timeout again. */
 const heartbeatsMissedMax = 2
 
 export interface TickerPorts {
@@ -15,15 +15,15 @@ export interface TickerPorts {
   readonly tickMs: number
   tick(): void
   isLeader(): boolean
-  /** Nothing waits here; and on a leader, every member in reach has acknowledged the whole log. */
+  /** Nothing is pending here; on a leader, every connected member has also acknowledged the whole log. */
   isIdle(): boolean
-  /** `heartbeatMs` is to be told to all other members. */
+  /** Sends `heartbeatMs` to all other members. */
   announce(): void
 }
 
 /**
- * Gives a member its ticks, ten times slower while the group rests [E19]. Raft counts as ever, so heartbeats and election
- * timeouts stretch alike. Members that disagree about it cost at most a pre-vote, which wakes them all.
+ * Ticks a member, ten times slower while the group rests [E19]. Raft only counts ticks, so heartbeats and election timeouts
+ * stretch alike. If members disagree about resting, the cost is at most one pre-vote, which wakes them all.
  */
 export class Ticker {
   readonly #ports: TickerPorts
@@ -40,12 +40,12 @@ export class Ticker {
     return this.#isResting
   }
 
-  /** How many ordinary ticks one lasts now. */
+  /** Current length of a tick, in normal ticks. */
   get slowdown(): number {
     return this.#isResting ? restSlowdown : 1
   }
 
-  /** How often this member expects its leader to be heard. */
+  /** The heartbeat interval that this member expects. */
   get heartbeatMs(): number {
     return heartbeatTicks * this.#ports.tickMs * this.slowdown
   }
@@ -63,7 +63,7 @@ export class Ticker {
     this.#stopClock = null
   }
 
-  /** There is work, or a link came or went. */
+  /** Called when there is work, or a link opens or closes. */
   wake(): void {
     this.#quiet = 0
     if (this.#isResting) this.#switchTo('awake')
@@ -73,7 +73,7 @@ export class Ticker {
     this.#leaderHeardAt = this.#ports.clock.now()
   }
 
-  /** Another member's `heartbeatMs`. Anybody can wake the group; only its leader can let it rest. */
+  /** Takes another member's `heartbeatMs`. Any member can wake the group; only the leader can let it rest. */
   told(heartbeatMs: number, isByLeader: boolean): void {
     const { tickMs, isIdle, announce } = this.#ports
     if (heartbeatMs <= heartbeatTicks * tickMs) {

@@ -1,4 +1,4 @@
-/** What a member does at each tick, and when it has nothing to do. */
+/** What a member does at each tick, and when it counts as idle. */
 
 import { ElectionPace } from './election-pace.ts'
 import { rolesOf } from './group-parts.ts'
@@ -8,7 +8,7 @@ import { makeFormatNotice } from './note-parts.ts'
 import { electionTicks } from './raft-settings.ts'
 import { Ticker } from './ticker.ts'
 
-/** Nothing was heard of a leader for so many ticks: there is none. */
+/** After this many ticks without a report, the leader counts as gone. */
 const silenceTicks = 2 * electionTicks
 
 export function makeTicker(member: Member, inside: Inside): Ticker {
@@ -33,7 +33,7 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
     report()
     if (isLeader()) member.changes.settleRoles()
     if (holdings.tick(silenceTicks)) events.status()
-    // A learner never starts an election, and would believe in a leader that is gone for ever.
+    // A learner never starts an election, so without this it would never forget a dead leader.
     if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()
     member.steady.tick()
     member.comparing.tick(member.ticker.slowdown)
@@ -59,17 +59,17 @@ function hasNothingWaiting({ leaderId, trouble, courier, attachments }: Member):
   return leaderId !== null && trouble === null && pending === 0
 }
 
-/** A member that is asleep keeps nobody awake: its link wakes the group when it comes back. */
+/** Ignores offline members: a reconnection wakes the group. */
 function haveAllCaughtUp(member: Member): boolean {
   const roles = rolesOf(member)
   if (roles?.commit !== member.replica.logEnd.index) return false
   return roles.members.every(({ id, match, joined }) => {
-    if (joined === 'silent') return false // The time that it has to answer is counted in ticks.
+    if (joined === 'silent') return false // A new member's deadline is counted in ticks.
     return match === roles.commit || !member.network.isOnline(id)
   })
 }
 
-/** How long an election takes with the ways that lead to the other voters now. */
+/** The election timeout for the current round-trip times to the other voters. */
 function electionTick(member: Member, pace: ElectionPace): number {
   const { replica, network, selfId, leaderId } = member
   const { voters } = replica.confState

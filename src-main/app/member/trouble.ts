@@ -2,12 +2,12 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 
-/** Why this device takes no part, or takes nothing in; `message` is for a person. */
+/** Why this device has stopped or refuses writes; `message` is for the user. */
 export interface Trouble {
   /**
-   * halted: for good. outdated: until it is updated. full, read-only: until the disk has space. clone: its data runs twice.
-   * forgetful: it lost what it had told the others that it has.
-   * differs: the others agree on something else. disputed: another holds something else, and nothing tells who is right.
+   * halted: a fatal error. outdated: the app needs an update. full, read-only: the disk refuses writes. clone: the data is an
+   * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
+   * disputed: the states differ, and none has a majority.
    */
   readonly kind:
     | 'halted'
@@ -19,7 +19,7 @@ export interface Trouble {
     | 'differs'
     | 'disputed'
   readonly message: string
-  /** Of a halt: what was thrown. */
+  /** For `halted`: the error that was thrown. */
   readonly cause?: unknown
 }
 
@@ -65,17 +65,17 @@ export const diskTroubles: Readonly<Record<'full' | 'read-only', Trouble>> = {
   },
 }
 
-/** A trouble that stays: a disk that has space again does not end it. */
+/** Whether the trouble remains when the disk accepts writes again. */
 export function isLasting(trouble: Trouble | null): boolean {
   return trouble !== null && trouble.kind !== 'full' && trouble.kind !== 'read-only'
 }
 
-/** The others go on without this device, under its old name. Where they are lost for good, it can begin anew with what it has. */
+/** The group no longer accepts this identity. If the other devices are lost, this one can still recover with its copy. */
 export function isLeftBehind(trouble: Trouble | null): boolean {
   return trouble?.kind === 'clone' || trouble?.kind === 'forgetful'
 }
 
-/** What this device holds is not what others hold: it is shown and exported, and nothing is built on it. */
+/** The local state differs from another member's: reading and exporting work, writing does not. */
 export function isDifference(trouble: Trouble | null): boolean {
   return trouble?.kind === 'differs' || trouble?.kind === 'disputed'
 }

@@ -14,16 +14,15 @@ export interface PastFetcherPorts {
 }
 
 export const pastAsk = 'history/read'
-/** Of a file, in one answer. As base64 it stays well within a frame. */
+/** Bytes of a history file per response. As base64 they fit well within a frame. */
 export const pieceBytesMax = 256 * 1024
 export const pieceMs = 10_000
-/** After a start, when there is time, and after a snapshot came in. */
+/** Delay of the first scan: after a start, and after a snapshot was installed. */
 export const firstLookMs = 30_000
 export const snapshotLookMs = 1_000
-/** Until the next look when somebody had something, and when nobody had. */
+/** Delay of the next scan: after one that fetched something, and after one that did not. */
 export const nextLookMs = 200
 export const idleLookMs = 60_000
-/** Notes in one look. */
 export const notesPerLook = 64
 
 const askShape = z.strictObject({ id: z.string().refine(isNoteId), from: z.int().min(0) })
@@ -32,7 +31,7 @@ const answerShape = z.union([
   z.strictObject({ bytes: z.base64(), size: z.int().min(0).max(fetchedBytesMax) }),
 ])
 
-/** The past of notes that came here in a snapshot, from whoever has it: one note at a time, on the side. */
+/** A snapshot carries no history, so this fetches it from other members, one note at a time, in the background. */
 export class PastFetcher {
   readonly #ports: PastFetcherPorts
   #cancel: () => void = () => undefined
@@ -44,7 +43,7 @@ export class PastFetcher {
     ports.peers.on(pastAsk, askShape, (asked) => this.#answer(asked))
   }
 
-  /** Soon where everything is missing, as after joining; else when there is time. */
+  /** Starts early if all history is missing, as after joining. */
   begin(): void {
     this.#ports.history
       .isFresh()
@@ -62,7 +61,7 @@ export class PastFetcher {
     this.#cancel()
   }
 
-  /** One note, for a person who looks at it now. True: its whole past is here. */
+  /** Fetches one note's history now. True: it is complete. */
   async fetch(id: NoteId): Promise<boolean> {
     for (const from of this.#ports.peers.online()) {
       const bytes = await this.#read(from, id)
@@ -98,7 +97,7 @@ export class PastFetcher {
     }
   }
 
-  /** Piece by piece, at most `fetchedBytesMax`; null: it has none, or says something odd. */
+  /** Reads in pieces, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const pieces: Buffer[] = []
     for (let have = 0; ; ) {

@@ -16,14 +16,14 @@ import type { PastFetcher } from './past-fetcher.ts'
 import { reviewsOf } from './reviews.ts'
 
 export interface PastViewPorts {
-  /** With its text. */
+  /** Loads the note's text if needed. */
   note(id: NoteId): Promise<Note | undefined>
   readonly documents: Documents
   readonly history: History
   readonly fetcher: Pick<PastFetcher, 'fetch'>
 }
 
-/** The past of notes, as it is asked for. What is not on this device is asked of the others there and then. */
+/** Answers queries about a note's history. Fetches missing history from other members on demand. */
 export class PastView {
   readonly #ports: PastViewPorts
 
@@ -59,7 +59,7 @@ export class PastView {
     return ok({ ...version, text })
   }
 
-  /** The wish that has the versions before one forgotten; it names the text that the past begins with then. */
+  /** The wish that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
   async toForget(id: NoteId, before: number): Promise<Outcome<Wish, Refused>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
@@ -86,7 +86,7 @@ export class PastView {
     return ok(reviews)
   }
 
-  /** With the texts that the note's receipts speak of, as far as anybody here has them. */
+  /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
   async forReview(note: Note): Promise<NotePast> {
     const past = await this.#ports.history.read(note)
     const isKnown = note.receipts.every(
@@ -115,7 +115,7 @@ function noSuchVersion(rev: number, newest: number): Refused {
   return { kind: 'not-found', message: `There is no revision ${rev}; the newest is ${newest}.` }
 }
 
-/** Of a note that the group has not agreed to yet. */
+/** The history of a note whose creation is still pending. */
 const none: HistoryPage = {
   versions: [],
   cursor: null,

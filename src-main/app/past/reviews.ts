@@ -1,4 +1,4 @@
-/** Merges as a person reviews them: each place as both made it and as it is now, and the text that a choice comes to. */
+/** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { MergedPlace, PlaceChoice, Review } from '../../../src-shared/ipc/contract.ts'
@@ -19,21 +19,21 @@ import {
 import { changesBetween, type NotePast, pastWith, textAt } from '../../history/past.ts'
 import type { Refused } from '../api/device-api.ts'
 
-/** Of the line around a place, on either side, in UTF-16 units. */
+/** Context shown on each side of a conflict, within its line, in UTF-16 units. */
 export const contextLengthMax = 60
 
-/** A place on the screen, and what both made of it. */
+/** A conflict's range in the current text, and what each side wrote there. */
 interface Met extends Span {
   readonly mine: string
   readonly theirs: string
 }
 
-/** What a receipt is called: the revision that the merge made; a note has one of a title at most. */
+/** The revision that the merge made, or 'title': a note has at most one title receipt. */
 export function reviewId(receipt: Receipt): string {
   return receipt.kind === 'title' ? 'title' : String(receipt.rev)
 }
 
-/** Open ones, oldest first. `document` is the note as this device shows it. */
+/** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
 export function reviewsOf(past: NotePast, document: Document): readonly Review[] {
   const { note } = past
   return note.receipts.map((receipt) => {
@@ -74,7 +74,7 @@ function shown({ from, to, mine, theirs }: Met, text: string): MergedPlace {
   }
 }
 
-/** Null: it is not known here any more, or not yet, or was too long for the receipt. */
+/** Null: the history needed is not on this device, or the changes were too long for the receipt. */
 function metPlaces(
   past: NotePast,
   document: Document,
@@ -83,18 +83,18 @@ function metPlaces(
   const { base, over, rev, changes } = receipt
   const [text, theirText] = [textAt(past, base), textAt(past, over[1])]
   if (text === null || theirText === null || changes === null) return null
-  // Earlier versions of the app wrote some that belong to another text.
+  // Earlier versions of the app wrote some receipts whose changes do not fit the base text.
   if (misfit(changes, text) !== null) return null
   const mineText = splice(text, changes)
   const merged = merge(text, theirText, mineText)
-  // Another version of the app may have merged otherwise: then what is there stands around what was committed first.
+  // Another version of the app may have merged differently. Then map the ranges from the text that was committed first.
   const isSame = merged.text === textAt(past, rev)
   const since = changesSince(past, document, isSame ? rev : over[1])
   if (since === null) return null
   const found: Met[] = []
   for (const place of merged.places) {
     const now = since.reduce(placeAfter, isSame ? place.merged : place.committed)
-    if (now.from < (found.at(-1)?.to ?? 0)) continue // what came since has made two places into one
+    if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
     const mine = mineText.slice(place.own.from, place.own.to)
     const theirs = theirText.slice(place.committed.from, place.committed.to)
     found.push({ ...now, mine, theirs })
@@ -102,7 +102,7 @@ function metPlaces(
   return found
 }
 
-/** From a revision to what the screen shows. */
+/** The changes from `rev` to the text on the screen. */
 function changesSince(
   past: NotePast,
   { pending, note }: Document,
@@ -123,7 +123,7 @@ export interface Ask {
   readonly places?: readonly PlaceChoice[] | undefined
 }
 
-/** The document with the review ended as chosen. Any text that is chosen takes the place of what both made of it, and nothing else. */
+/** The document with the review resolved. A chosen text replaces only the range of its conflict. */
 export function withChoice(
   past: NotePast,
   document: Document,
@@ -140,7 +140,7 @@ export function withChoice(
   return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
 }
 
-/** Null: the places are not known here, or are not those that somebody chose for. */
+/** Null: the conflicts are unknown here, or their number differs from the number of choices. */
 function chosen(
   past: NotePast,
   document: Document,

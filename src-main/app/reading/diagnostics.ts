@@ -3,7 +3,7 @@ import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { snapshotEntries } from '../../replica/snapshots.ts'
 import type { Member } from '../member/member.ts'
 
-/** What a person who helps another one asks for first. */
+/** The first facts needed for troubleshooting. */
 export function diagnosticsOf(member: Member): Diagnostics {
   const { machine, comparing, courier, filesExtent } = member
   const { index } = machine
@@ -34,7 +34,7 @@ function diskOf({ trouble }: Member): Diagnostics['disk'] {
   }
 }
 
-/** The same as lines of the details that a window shows. */
+/** The diagnostics as labelled lines for a window. */
 export function diagnosticLines(diagnostics: Diagnostics): readonly [string, string][] {
   const { disk, log, snapshot, store, outbox, stateHash } = diagnostics
   const { compared } = stateHash

@@ -7,7 +7,7 @@ import { isPassing } from '../../disk/durable.ts'
 import type { Log } from '../../replica/ports.ts'
 import { writeListFile } from '../../store/list-file.ts'
 
-/** After a change the file is behind for so long, in ms. */
+/** Delay between a change and rewriting the file, in ms. */
 export const behindMs = 2_000
 
 export interface FirstRowsPorts {
@@ -15,17 +15,17 @@ export interface FirstRowsPorts {
   readonly dir: string
   readonly clock: Clock
   readonly log: Log
-  /** As they stand now, of these notes or of all. */
+  /** The current first rows, among the given notes or among all. */
   rows(among?: Iterable<NoteId>): readonly FirstRow[]
 }
 
-/** Writes down what the top of the list shows, behind everything else, so that the next start can show it at once. */
+/** Caches the top of the note list on disk, in the background, so that the next start can show it at once. */
 export class FirstRows {
   readonly #ports: FirstRowsPorts
   #cancel: (() => void) | null = null
   #writing: Promise<void> = Promise.resolve()
   #isStopped = true
-  /** As written last; then only notes that changed since can have come in. */
+  /** The rows written last. */
   #shown: readonly FirstRow[] = []
   #changed = new Set<NoteId>()
 
@@ -33,13 +33,13 @@ export class FirstRows {
     this.#ports = ports
   }
 
-  /** All that was agreed to is applied: what is shown from now on is true. */
+  /** Call once the log is replayed; earlier rows would be stale. */
   start(): void {
     this.#isStopped = false
     this.replaced()
   }
 
-  /** All notes may be other ones. */
+  /** The whole state was replaced. */
   replaced(): void {
     this.#shown = []
     this.#arm()
@@ -56,7 +56,7 @@ export class FirstRows {
     this.#cancel = this.#ports.clock.after(behindMs, () => this.#write())
   }
 
-  /** Nothing is written any more when it resolves; what changed last is. */
+  /** Writes any outstanding change, then stops. */
   async close(): Promise<void> {
     if (this.#cancel !== null) this.#write()
     this.#isStopped = true
@@ -75,7 +75,7 @@ export class FirstRows {
       .catch((cause: unknown) => this.#failed(cause))
   }
 
-  /** A look at every note would be felt by whoever types, so it is taken only where a row may have come up from below. */
+  /** A scan of all notes would delay typing, so it runs only if an unchanged note may have moved up into the first rows. */
   #rows(): readonly FirstRow[] {
     const { rows } = this.#ports
     const lowest = this.#shown[firstRowsMax - 1]
@@ -85,7 +85,7 @@ export class FirstRows {
     return last !== undefined && inListOrder(last, lowest) <= 0 ? known : rows()
   }
 
-  /** The next start waits for its log, as the first one did. */
+  /** Not fatal: without the cache, the next start waits for its log. */
   #failed(cause: unknown): void {
     if (isPassing(cause)) return
     if (!(cause instanceof DiskFailed)) throw cause

@@ -3,13 +3,13 @@ import type { Durability } from '../../../src-shared/ipc/contract.ts'
 import type { StatusRow, StatusTable } from '../../net/network.ts'
 
 /**
- * What this device knows of what the others hold, from acknowledged indices and nothing else. A leader knows it first
- * hand; the others are told beside the heartbeats. When no leader is heard for an election timeout it is unknown, and
- * said to be; but what was once known to be held stays a fact, for a durable log does not shrink.
+ * How much of the log each member holds, from acknowledged indices only. The leader knows this and reports it to the others.
+ * When its reports stop, current progress becomes unknown. Entries once known to be held still count, because a committed log
+ * does not shrink.
  */
 export class Holdings {
   readonly #selfId: DeviceId
-  /** The committed prefix that each member was ever heard to hold: a floor that stays true without a leader. */
+  /** The highest committed index that each member has acknowledged. Stays valid without a leader. */
   readonly #floor = new Map<DeviceId, number>()
   readonly #lost = new Set<DeviceId>()
   #rows: ReadonlyMap<DeviceId, StatusRow> | null = null
@@ -21,7 +21,7 @@ export class Holdings {
     this.#selfId = selfId
   }
 
-  /** What the leader says, ourselves included when we lead. Answers the lowest match that rose, from and to; null: nothing moved. */
+  /** Takes a leader's report, our own included. Returns the index range that gained a holder, if any. */
   hear(table: StatusTable): { readonly from: number; readonly to: number } | null {
     if (table.term < this.#term) return null
     this.#term = table.term
@@ -42,13 +42,13 @@ export class Holdings {
     return to === 0 ? null : { from, to }
   }
 
-  /** Its log is not what it was: what it was heard to hold is not counted any more. */
+  /** The member has lost log entries, so its acknowledgements no longer count. */
   lost(id: DeviceId): void {
     this.#lost.add(id)
     this.#floor.delete(id)
   }
 
-  /** 100 ms have passed. True when what was known has just become unknown. */
+  /** True when the leader's last report has just expired. */
   tick(unknownAfterTicks: number): boolean {
     this.#ticksSince++
     if (this.#rows === null || this.#ticksSince < unknownAfterTicks) return false
@@ -56,7 +56,7 @@ export class Holdings {
     return true
   }
 
-  /** True now and then while no leader is heard: each time after so many ticks of silence. */
+  /** True once every `everyTicks` ticks while no leader reports. */
   isSilent(everyTicks: number): boolean {
     return this.#ticksSince > 0 && this.#ticksSince % everyTicks === 0
   }
@@ -66,14 +66,14 @@ export class Holdings {
     this.#rows = null
   }
 
-  /** What the leader says of a member now; null: unknown. */
+  /** The member's row in the leader's current report; null: unknown. */
   row(id: DeviceId): StatusRow | null {
     return this.#rows?.get(id) ?? null
   }
 
   /**
-   * The highest index that a member holds; null: unknown. A new leader counts from 0 until it hears a member, and that says
-   * nothing of one that is asleep: it holds what it was heard to hold.
+   * The highest index that a member holds; null: unknown. A new leader reports 0 until the member answers, so for an offline
+   * member the last known index is used.
    */
   held(id: DeviceId): number | null {
     const row = this.row(id)
@@ -81,7 +81,7 @@ export class Holdings {
     return row.match > 0 || row.online ? row.match : (this.#floor.get(id) ?? null)
   }
 
-  /** How far the leader said that the group agrees; 0: it has not been heard. */
+  /** The commit index in the leader's last report; 0: no report yet. */
   get commit(): number {
     return this.#commit
   }
@@ -90,7 +90,7 @@ export class Holdings {
     return this.#rows !== null
   }
 
-  /** True when it is known to hold the log up to `index`; a claim that stays true when the leader is gone. */
+  /** Whether the member is known to hold the log up to `index`. Stays true when the leader is gone. */
   holds(id: DeviceId, index: number, appliedHere: number): boolean {
     // Applied here means durable here: raft hands out for applying only what our own disk has.
     if (id === this.#selfId && index <= appliedHere) return true
@@ -98,7 +98,7 @@ export class Holdings {
   }
 }
 
-/** The rung of a note whose last command stands at `index`, among these members. */
+/** The durability (badge) of a note whose last command is at `index`. */
 export function durabilityOf(
   holdings: Holdings,
   note: {

@@ -1,7 +1,7 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 
-/** Outdated places kept before the order is rewritten, as a multiple of the notes there are. */
+/** Stale entries allowed before compaction, as a multiple of the number of notes. */
 const outdatedRatioMax = 2
 const outdatedMin = 1_024
 
@@ -11,8 +11,8 @@ interface Place {
 }
 
 /**
- * Notes in the order of their last command. Log indexes only grow, so a changed note goes to the end and its old place is
- * left behind; asking what lies beyond an index walks back from the end, and costs what lies beyond it.
+ * Notes ordered by the index of their last command. Indices only grow, so a changed note is appended and its old entry becomes
+ * stale. A query walks back from the end, so it costs only the entries after the given index.
  */
 export class NotesByIndex {
   readonly #index = new Map<NoteId, number>()
@@ -36,9 +36,9 @@ export class NotesByIndex {
     this.#tidy()
   }
 
-  /** All notes anew, in any order. */
+  /** `notes` may be in any order. */
   reset(notes: Iterable<Place>): void {
-    // Places only: a note that is replaced must not be held on to.
+    // Copy only id and index, so that replaced notes can be garbage-collected.
     const places = Array.from(notes, ({ id, index }) => ({ id, index }))
     this.#places = places.sort((a, b) => a.index - b.index)
     this.#index.clear()
@@ -65,7 +65,7 @@ export class NotesByIndex {
     return found
   }
 
-  /** How many notes a member holds completely that holds the log up to `index`. */
+  /** How many notes are up to date on a member that holds the log up to `index`. */
   heldAt(index: number): number {
     return this.total - this.between(index, Number.POSITIVE_INFINITY).length
   }

@@ -1,6 +1,6 @@
 /**
- * The notes as this device shows them: what the group agreed to, with what is pending here on top. Over 300 lines, because
- * list, page, search and export must lay the one over the other in the same way.
+ * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page,
+ * search and export must combine the two in the same way.
  */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
@@ -54,13 +54,13 @@ const sliceMs = 8
 export interface NotesGroup {
   readonly members: readonly DeviceId[]
   readonly applied: number
-  /** For people: as it stood a second ago. Absent: as it stands. */
+  /** If given, durability is reported as of a second ago, for display. */
   readonly steady?: Steady
 }
 
 export class NotesView {
   readonly #ports: NotesViewPorts
-  /** Title and preview of a text are looked for once. */
+  /** Cache of titles and previews. */
   readonly #heads = new WeakMap<Note, Head>()
   readonly searchIndex: SearchIndex
 
@@ -117,7 +117,7 @@ export class NotesView {
     })
   }
 
-  /** Title and preview of every text are looked for in turns with whatever else there is to do; then `all` is quick. */
+  /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
   async lookAhead(): Promise<void> {
     const { state, clock } = this.#ports
     let began = clock.now()
@@ -157,7 +157,7 @@ export class NotesView {
     return ok({ notes, cursor: null })
   }
 
-  /** The note is awake. */
+  /** The note's text must be in memory. */
   detail(id: NoteId): Omit<NoteDetail, 'files'> | null {
     const summary = this.summary(id)
     if (summary === null) return null
@@ -167,12 +167,12 @@ export class NotesView {
     return { summary, body, draft, pending: summary.pending }
   }
 
-  /** All notes are awake, here and where a page or an export is asked for by words. */
+  /** All texts must be in memory, as for `page` with a query and for `exported`. */
   search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
     return search(this.searchIndex.candidates(), ask, this.#ports.clock)
   }
 
-  /** As the screen shows them: those that are named, else all that are not in the trash. */
+  /** The named notes, or all outside the trash, with their pending edits. */
   *exported(named: readonly NoteId[] | null = null): Iterable<ExportedNote> {
     const { state, documents } = this.#ports
     const take = named === null ? exportedNote : chosenNote
@@ -183,7 +183,7 @@ export class NotesView {
     }
   }
 
-  /** What is not in the trash, by the files that it came from or would go out as. */
+  /** The notes outside the trash, each with its import origin and its export path. */
   files(): KnownNote[] {
     const { state, documents } = this.#ports
     const notes = this.all().flatMap(({ id, title, notebook, createdAt, trashed }) => {
@@ -200,7 +200,7 @@ export class NotesView {
     for (const { noteId } of this.#ports.documents.uncreated()) yield noteId
   }
 
-  /** Of every note as this device shows it, in no order. */
+  /** Unsorted; includes pending edits. */
   *#places(among = this.#ids()): Iterable<Place> {
     const { state, documents } = this.#ports
     for (const id of among) {
@@ -286,7 +286,7 @@ export class NotesView {
   }
 }
 
-/** What decides whether a note is in a page, and where. */
+/** The fields that a page is filtered and sorted by. */
 type Place = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
 
 /** Where the next page begins; null after an empty one. */

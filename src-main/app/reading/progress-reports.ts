@@ -5,35 +5,34 @@ import type { Hours } from '../group/hours.ts'
 import type { Holdings } from './holdings.ts'
 import type { NotesByIndex } from './notes-by-index.ts'
 
-/** A leader tells where everybody stands when it changed, and this often all the same, in ticks. */
+/** A leader reports progress on every change, and at least this often, in ticks. */
 export const statusTicks = 5
-/** Who does not lead says how much it is on when that changed, and this often all the same. */
+/** Other members report their uptime on every change, and at least this often. */
 export const hoursTicks = 50
 
 export interface ProgressReportsPorts {
   readonly selfId: DeviceId
-  /** How often this member expects a leader to be heard. */
+  /** The heartbeat interval that this member expects. */
   heartbeatMs(): number
   readonly holdings: Holdings
   readonly byIndex: NotesByIndex
   readonly hours: Pick<Hours, 'own' | 'of' | 'silence'>
   /** Null once stopped. */
   raft(): RaftStatus | null
-  /** The last index that is in the state here. */
   applied(): number
   present(): readonly DeviceId[]
   isOnline(id: DeviceId): boolean
-  /** How often a member was started, as it told us; null: it has not. */
+  /** The boot counter that the member reported, if any. */
   bootOf(id: DeviceId): number | null
   broadcast(table: StatusTable): void
-  /** A leader counts on this; it may be us. */
+  /** Called with every leader's report, our own included. */
   heard(table: StatusTable): void
   /** Notes that another member holds now. */
   notes(ids: Iterable<NoteId>): void
   status(): void
 }
 
-/** Where everybody's log stands: told by the leader beside its heartbeats, heard by all, counted in notes. */
+/** The leader broadcasts every member's log progress; each member works out from it which notes are held where. */
 export class ProgressReports {
   readonly #ports: ProgressReportsPorts
   #ticks = 0
@@ -43,7 +42,7 @@ export class ProgressReports {
     this.#ports = ports
   }
 
-  /** 100 ms have passed, and we lead. */
+  /** Called on the leader at each tick. */
   tell(): void {
     const table = this.#table()
     if (table === null) return
@@ -56,7 +55,7 @@ export class ProgressReports {
     this.#ports.broadcast(table)
   }
 
-  /** 100 ms have passed, and another member leads. All are told: any of them may lead next. */
+  /** Called on other members at each tick. Broadcasts, because any member may lead next. */
   tellHours(term: number): void {
     const hours = this.#ports.hours.own
     const text = JSON.stringify(hours)
@@ -73,12 +72,12 @@ export class ProgressReports {
     })
   }
 
-  /** The next report leaves whether or not it says anything new. */
+  /** Forces the next report, even if nothing changed. */
   hurry(): void {
     this.#told = ''
   }
 
-  /** What the leader says, ourselves included. */
+  /** Takes a leader's report, our own included. */
   hear(table: StatusTable): void {
     const { holdings, byIndex, notes, status } = this.#ports
     this.#ports.heard(table)
@@ -88,7 +87,7 @@ export class ProgressReports {
     if (moved !== null || !wasKnown) status()
   }
 
-  /** It holds the last change of every note, or all up to an index, as far as is known here. */
+  /** Whether the member is known to hold every change to a note, or every one up to `upTo`. */
   holdsAll(id: DeviceId, upTo = Number.POSITIVE_INFINITY): boolean {
     const { holdings, byIndex, applied } = this.#ports
     return holdings.holds(id, Math.min(byIndex.newest(), upTo), applied())

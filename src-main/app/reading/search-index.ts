@@ -6,7 +6,7 @@ import { ofItsOwn } from '../../../src-shared/notes/resting.ts'
 import { type Signature, signatureOf } from '../../../src-shared/notes/signature.ts'
 import { type SearchCandidate, searchSliceMs } from './search.ts'
 
-/** A longer text gets no signature, in UTF-16 units: it has nearly every run of letters, and would hold up a turn. */
+/** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedUnitsMax = 256 * 1024
 
 export interface SearchIndexPorts {
@@ -14,14 +14,14 @@ export interface SearchIndexPorts {
   ids(): Iterable<NoteId>
   /** Null: there is no such note any more. */
   summary(id: NoteId): NoteSummary | null
-  /** As the screen shows it; null: it is not in memory. */
+  /** The text with pending edits; null: not in memory. */
   text(id: NoteId): string | null
 }
 
 /**
- * All notes in the order of the list, each with the signature of its text. It begins with the first search. A note that
- * changes loses its signature and is read in full until it has a new one, so the index is never wrong while it is behind.
- * It is not stored: a start has every text in memory, and signs them in less time than it took to read them.
+ * All notes in list order, each with the signature of its text; built at the first search. A changed note is searched in full
+ * until it has a new signature, so results are never stale. The index is not stored: a start loads every text, and computing the
+ * signatures takes less time than that.
  */
 export class SearchIndex {
   readonly #ports: SearchIndexPorts
@@ -39,7 +39,7 @@ export class SearchIndex {
     if (this.#rows !== null) this.#changed.add(id)
   }
 
-  /** All notes may be other ones. */
+  /** The whole state was replaced. */
   replaced(): void {
     this.#rows = null
     this.#stopSigning()

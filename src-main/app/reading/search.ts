@@ -12,30 +12,29 @@ import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import { mayHold, runsOf, type Signature } from '../../../src-shared/notes/signature.ts'
 import { plainWords, preview, startBehindTitle } from '../../../src-shared/notes/title.ts'
 
-/** A note with what is searched in it. */
 export interface SearchCandidate extends Searchable {
   readonly id: NoteId
   readonly trashed: boolean
-  /** Of all that is searched in it; null: it has none, and is read. */
+  /** Covers all searchable fields; null: the note must be searched in full. */
   readonly signature: Signature | null
 }
 
-/** Other work gets a turn this often, in ms, and the whole gives up (answering what it has) after the second. */
+/** A search yields after each slice, and returns partial results when the budget is spent; in ms. */
 export const searchSliceMs = 8
 export const searchBudgetMs = 2_000
-/** Notes with a signature are short: a look at the clock would cost as much as reading one. */
+/** Notes with a signature are short: reading the clock costs as much as searching one. */
 const notesPerLook = 16
-/** In UTF-16 units. So little stands before a match that it is seen in a narrow list. */
+/** In UTF-16 units. Short, so that the match is visible in a narrow list. */
 const excerptBefore = 20
 const excerptMax = 160
-/** On either side of a match, marks and addresses included, there are words enough for an excerpt. */
+/** Source text taken on each side of a match: enough for an excerpt after markup and URLs are removed. */
 const nearby = 600
 
 export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
 /**
- * Notes of which all holds that is asked for, those named like it first, otherwise in the order given. Slices its work, so
- * that typing goes on beside it.
+ * Finds the notes that meet all conditions of the query: title matches first, otherwise in the order given. Works in time
+ * slices, so that it does not block typing.
  */
 export async function search(
   notes: Iterable<SearchCandidate>,
@@ -81,7 +80,7 @@ export async function search(
   return { hits, total: named.length + others.length, elsewhere, isComplete }
 }
 
-/** What the title does not show of why the note was found: the words around the first match behind it, tags, the notebook. */
+/** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
 function hit(note: SearchCandidate, words: readonly RegExp[]): SearchHit {
   const { id, title, tags, notebook } = note
   const excerpt = excerptOf(note, words)
@@ -109,7 +108,7 @@ function firstMatch(text: string, words: readonly RegExp[]): number | null {
   return found.length === 0 ? null : Math.min(...found)
 }
 
-/** What was found in a mark or in the address of a link, which are no words, is shown with them. */
+/** Shows plain text, unless the match is in markup or in a link's URL. */
 function excerptAround(text: string, at: number, words: readonly RegExp[]): string {
   const start = wordStart(text, Math.max(0, at - nearby), at)
   const near = text.slice(start, whole(text, at + nearby))
@@ -122,7 +121,7 @@ function excerptAround(text: string, at: number, words: readonly RegExp[]): stri
   return ''
 }
 
-/** The first word that begins at `from` or behind it; where none does before `at`, as in texts without spaces, `from`. */
+/** Start of the first word at or after `from`. Falls back to `from` if none starts before `at`, as in text without spaces. */
 function wordStart(text: string, from: number, at: number): number {
   if (from === 0) return 0
   const gap = text.slice(from - 1, at).search(/\s/u)

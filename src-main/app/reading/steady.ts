@@ -3,29 +3,27 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type OpenNote, waitingSince } from '../writing/open-note.ts'
 import type { NotesByIndex } from './notes-by-index.ts'
 
-/** What is younger is not told to people. */
+/** The displayed durability ignores changes younger than this. */
 export const steadyMs = 1_000
 
 export interface SteadyPorts {
   readonly clock: Clock
   readonly byIndex: NotesByIndex
-  /** The last index that is in the state here. */
   applied(): number
   /** Notes with something pending here. */
   pending(): Iterable<OpenNote>
-  /** How these stand may be another thing to say now. */
+  /** The badges of these notes may have changed. */
   notes(ids: Iterable<NoteId>): void
   status(): void
 }
 
 /**
- * How things stood a second ago. Every keystroke is for some milliseconds on this device alone, then on two, then on all:
- * told as it happens, badge and sentence would change several times in a second and be right about nothing. So people are
- * told how what is older than a second stands; scripts are told how it is.
+ * Keeps badges and the status sentence from flickering. Within milliseconds each keystroke is on one device, then on two, then
+ * on all. So windows show only the durability of changes that are at least a second old; scripts get the current values.
  */
 export class Steady {
   readonly #ports: SteadyPorts
-  /** The index at several times, the oldest a second old or more. */
+  /** Samples of the applied index, back to one that is at least a second old. */
   #passed: { readonly at: number; readonly index: number }[] = []
   #lookedAt = Number.NEGATIVE_INFINITY
 
@@ -33,27 +31,27 @@ export class Steady {
     this.#ports = ports
   }
 
-  /** The last index that was applied a second ago. Until a second has passed here, everything counts. */
+  /** The applied index a second ago; infinite during the first second. */
   get index(): number {
     const [oldest] = this.#passed
     if (oldest === undefined || oldest.at > this.#before) return Number.POSITIVE_INFINITY
     return oldest.index
   }
 
-  /** Something of the note has waited for the group for a second. */
+  /** Whether a command of the note has been pending for a second. */
   isWaiting(open: OpenNote): boolean {
     const since = waitingSince(open)
     return since !== null && since <= this.#before
   }
 
-  /** Notes of which something has waited for a second. */
+  /** The number of notes for which `isWaiting` is true. */
   get waiting(): number {
     let notes = 0
     for (const open of this.#ports.pending()) if (this.isWaiting(open)) notes++
     return notes
   }
 
-  /** 100 ms have passed: what became a second old meanwhile is told. */
+  /** Reports the notes whose changes became a second old since the last tick. */
   tick(): void {
     const { byIndex, clock, applied, notes, status } = this.#ports
     const before = this.index

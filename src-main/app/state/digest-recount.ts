@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** After the start, and from one time to the next, in ms. */
+/** Delay of the first check after a start, and the interval between checks, in ms. */
 export const firstRecountMs = 60_000
 export const recountEveryMs = 6 * 3_600_000
 /** Other work gets a turn this often, in ms. */
@@ -8,12 +8,12 @@ export const recountSliceMs = 5
 
 export interface DigestRecountPorts {
   readonly clock: Clock
-  /** One whole count of the state as it is now; false: it is not what its digest says. */
+  /** Recomputes the state's digest in steps; returns false if it does not match the stored digest. */
   recount(): Generator<undefined, boolean>
   failed(error: Error): void
 }
 
-/** The state in memory is counted again now and then, beside all else: memory and disks are not trusted for ever. */
+/** Verifies the state's digest periodically in the background, to detect corruption in memory or on disk. */
 export class DigestRecount {
   readonly #ports: DigestRecountPorts
   #stopClock: () => void

@@ -18,16 +18,16 @@ import type { FrozenState as Records, StateRecord } from '../../replica/ports.ts
 export interface Freezing {
   /** The clients that had a half-sent command at any time since this state was loaded. */
   readonly seriesSeen: ReadonlySet<DeviceId>
-  /** A note whose text rests, with that text. */
+  /** Loads the text of a resting note. */
   whole(note: RestingNote): Promise<Note>
 }
 
-/** Of a state that nobody lets rest. */
+/** For a state whose texts are all in memory. */
 export const allAwake: Freezing = { seriesSeen: new Set(), whole: async (note) => awake(note) }
 
 /**
- * The state as the journal wants it: everything, or only what changed after an index, so that a snapshot costs what
- * changed. A text that rests is read when its record's turn has come, and let go of with it.
+ * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. A resting text is
+ * loaded only while its record is written.
  */
 export function frozenRecords(frozen: FrozenNotesState, freezing = allAwake): Records {
   return { records: (since) => recordsSince(frozen, freezing, since) }
@@ -60,7 +60,7 @@ function* goneSince(
   }
 }
 
-/** A command that changed nothing is counted all the same, and leaves its trace in the table of numbers alone. */
+/** Index of the note's last command. A command that changed nothing shows only in `seqs`. */
 export function touchedAt(note: HeldNote): number {
   let index = note.index
   for (const last of Object.values(note.seqs)) index = Math.max(index, last.index)

@@ -35,43 +35,43 @@ export interface MachineEvents {
   applied(applied: Applied, at: LogPlace): void
   /** All entries that were committed together are applied. */
   settled(): void
-  /** A configuration took effect; the table is in the state already. */
+  /** A configuration took effect; the member table is already updated. */
   members(change: MemberChange, confState: ConfState, index: number): void
   /** The whole state was replaced by another member's, as of this index. */
   restored(metadata: SnapshotMetadata): void
-  /** An entry of a newer app was met: nothing more is applied here until this app is updated. */
+  /** An entry has a newer format: applying stops until the app is updated. */
   outdated(version: number, index: number): void
 }
 
-/** A state in the making. The machine goes on with the one it has until `finish`, which throws `SnapshotUnreadable`. */
+/** A restore in progress. The machine keeps its old state until `finish`, which may throw `SnapshotUnreadable`. */
 export interface Restoring {
   take(record: StateRecord): void
   finish(metadata: SnapshotMetadata): void
 }
 
-/** Where the texts are that rest. */
+/** Loads texts that are not in memory. */
 export interface RestingTexts {
-  /** Brings the note's text back into the state; null: it is there. */
+  /** Loads the note's text into the state; null: already loaded. */
   wake(id: NoteId): Promise<void> | null
-  /** The note as it is in a frozen state, with its text. The state of now is left alone. */
+  /** Returns a note of a frozen state with its text, without changing the current state. */
   whole(note: RestingNote): Promise<Note>
 }
 
 /**
- * The notes and the table of members behind the log. It adds nothing to `applyEntry` but the bookkeeping around it: what is
- * in here is the same on every member, so nothing of this device may get in.
+ * The replicated state machine: the notes and the member table. It only adds bookkeeping to `applyEntry`. The state must be the
+ * same on every member, so nothing specific to this device may enter it.
  *
- * An entry that this version cannot read must not be skipped and must not be guessed at. Applying then waits for ever,
- * while the member goes on storing and voting: the others lose nothing by our being old.
+ * An entry in a newer format is never skipped or guessed at. Applying stops, but the member keeps storing entries and voting, so
+ * that an outdated app does not hold up the group.
  */
 export class StateMachine implements Machine {
   readonly #events: MachineEvents
   #state: NotesState = newState()
   #index = 0
   readonly #hashes = new StateHashes()
-  /** The entry at the index is of a newer app, and not in the state. */
+  /** The entry at `#index` has a newer format and was not applied. */
   #isWaiting = false
-  /** Clients that had a half-sent command in this state at any time: a later snapshot says that it is gone. */
+  /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
   #seriesSeen = new Set<DeviceId>()
   #texts: RestingTexts = noneRests
   #released: () => void = () => undefined
@@ -89,17 +89,17 @@ export class StateMachine implements Machine {
     return this.#state
   }
 
-  /** Of the last entry that changed the state, or of the snapshot it came from. */
+  /** Index of the last applied entry, or of the restored snapshot. */
   get index(): number {
     return this.#index
   }
 
-  /** Whoever lets texts of this state rest brings them back when they are needed here. */
+  /** Sets the loader for resting texts. */
   restIn(texts: RestingTexts): void {
     this.#texts = texts
   }
 
-  /** The same note, with its text or without. */
+  /** Swaps a note for its resting or awake form. */
   exchange(note: HeldNote): void {
     exchangeNote(this.#state, note)
   }
@@ -108,7 +108,7 @@ export class StateMachine implements Machine {
     for (const entry of entries) {
       let applied = this.#take(entry)
       while (applied.kind === 'resting') {
-        // The disk may be slow, and whoever looks meanwhile finds all that came before, told to its end.
+        // Loading may be slow, so let readers see the full effect of the earlier entries meanwhile.
         this.#events.settled()
         await this.#texts.wake(applied.noteId)
         applied = this.#take(entry)
@@ -129,7 +129,7 @@ export class StateMachine implements Machine {
     this.#events.members(members, confState, entry.index)
   }
 
-  /** Step by step; answers whether the state is what it should be. Later applies do not disturb it. */
+  /** Verifies the digest in steps, on a frozen copy, so that applying can continue. */
   recount(): Generator<undefined, boolean> {
     return recount(freeze(this.#state))
   }
@@ -141,7 +141,7 @@ export class StateMachine implements Machine {
     })
   }
 
-  /** `isOwn`: this device wrote it, and `recount` is asked later whether it is what it was. */
+  /** `isOwn`: this device wrote the snapshot, so the digest check is left to a later `recount`. */
   async restore(
     metadata: SnapshotMetadata,
     records: AsyncIterable<StateRecord>,
@@ -152,7 +152,7 @@ export class StateMachine implements Machine {
     restoring.finish(metadata)
   }
 
-  /** The same for records that are handed over one by one. */
+  /** Like `restore`, but the caller pushes the records one by one. */
   restoring(isOwn = false): Restoring {
     const reading = snapshotReader(isOwn)
     let refused: SnapshotRefused | null = null
@@ -178,18 +178,18 @@ export class StateMachine implements Machine {
     this.#events.restored(metadata)
   }
 
-  /** Lets a member stop that waits for an update. */
+  /** Ends the wait for an update, so that the member can stop. */
   release(): void {
     this.#released()
   }
 
-  /** Hashes of the state that other devices can have too, the one of now as the last. */
+  /** Recent state hashes for comparison with other devices; the current one is last. */
   get hashes(): readonly StateHash[] {
     const now = { index: this.#index, hash: digestHex(this.#state.digest) }
     return this.#isWaiting || this.#index === 0 ? this.#hashes.all : [...this.#hashes.all, now]
   }
 
-  /** An entry of a newer app was met. */
+  /** Applying has stopped at an entry in a newer format. */
   get isWaiting(): boolean {
     return this.#isWaiting
   }
@@ -221,7 +221,7 @@ export class StateMachine implements Machine {
     const kept: DeviceId[] = []
     for (const { type, nodeId } of change.changes) {
       const id = String(nodeId)
-      if (!isDeviceId(id)) continue // a rejected change names nobody
+      if (!isDeviceId(id)) continue // a rejected change has no device id
       switch (type) {
         case 'ConfChangeAddNode':
         case 'ConfChangeAddLearnerNode':
@@ -242,7 +242,7 @@ export class StateMachine implements Machine {
   }
 }
 
-/** A snapshot whose bytes are whole and whose records are not ours to read: the member stops and says why. */
+/** The snapshot's bytes are intact, but its records cannot be decoded. The member halts. */
 export class SnapshotUnreadable extends Error {
   override readonly name = 'SnapshotUnreadable'
   readonly refused: SnapshotRefused
@@ -262,14 +262,14 @@ class Outdated extends Error {
   override readonly name = 'Outdated'
 }
 
-/** Of a state that nobody lets rest. */
+/** For a state whose texts are all in memory. */
 const noneRests: RestingTexts = { wake: () => null, whole: allAwake.whole }
 
 type Context =
   | { readonly kind: 'known'; readonly value: MemberContext }
   | { readonly kind: 'newer'; readonly version: number }
 
-/** A change that says nothing about its device, or what nobody can read, is about nobody: equally on every member. */
+/** A missing or malformed context refers to no device, so that all members apply the change alike. */
 function contextOf(change: ConfChangeV2): Context {
   const none: MemberContext = { id: '0', name: null, addresses: null, pin: null, by: '0' }
   const bytes = change.context

@@ -7,8 +7,8 @@ import type { Journal } from '../../replica/ports.ts'
 import type { StateMachine } from './machine.ts'
 
 /**
- * Reads what a log that ends before its mark still says, for looking at alone: whoever wrote it may have promised what it no
- * longer knows. False: this device is in no group, and nobody else has what is missing.
+ * Loads a log that has lost its end, for reading only: the member may have acknowledged the lost entries. False: the group has
+ * no other member, so no device has those entries.
  */
 export async function readForLooking(disk: Disk, machine: StateMachine): Promise<boolean> {
   const { index, records, entries } = await salvage(disk)
@@ -20,13 +20,13 @@ export async function readForLooking(disk: Disk, machine: StateMachine): Promise
       entry.type === 'EntryNormal'
         ? machine.apply([entry])
         : machine.applyConfChange(entry, decodedConfChange(entry), emptyConfState)
-    if (machine.isWaiting) break // for an update: then this is as far as can be read
+    if (machine.isWaiting) break // an entry in a newer format: nothing after it can be read
     await applying
   }
   return currentMembers(machine.state.members).length > 1
 }
 
-/** Of a membership that is only looked at: nothing is written, and nothing is sent to anybody. */
+/** The journal of a read-only membership: it refuses all writes and offers no snapshot. */
 export const closedJournal: Journal = {
   save: refuse,
   saveSnapshot: refuse,

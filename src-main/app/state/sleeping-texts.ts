@@ -15,11 +15,11 @@ import type { NoteStore } from '../../store/note-store.ts'
 import { touchedAt } from './frozen-records.ts'
 import type { RestingTexts, StateMachine } from './machine.ts'
 
-/** How often texts are looked for that nobody needs. */
+/** Interval between scans for unused texts. */
 export const lookMs = 30_000
-/** A text stays in memory so long after it was needed. */
+/** A text stays in memory this long after its last use. */
 export const idleMs = 300_000
-/** Up to so many UTF-16 units in all texts stay, however long nobody needed them. */
+/** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
 export const awakeUnitsMax = 1024 * 1024
 /** Other work gets a turn this often while texts are put to rest. */
 const sliceMs = 8
@@ -28,19 +28,19 @@ export interface SleepingTextsPorts {
   readonly machine: StateMachine
   readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
   readonly journal: Pick<Journal, 'openSnapshot'>
-  /** Of the newest snapshot that is durable here. */
+  /** Index of the newest durable snapshot. */
   snapshotIndex(): number
-  /** It is being edited here, or has something pending. */
+  /** The note is being edited here, or has pending commands. */
   isOpen(id: NoteId): boolean
-  /** A text can be read nowhere on this disk any more, or a rule was broken. */
+  /** No copy of a text is readable, or an assertion failed. */
   failed(error: unknown): void
   readonly clock: Clock
   readonly log: Log
-  /** The real ones when not given. */
+  /** Default: the production limits. */
   readonly limits?: TextLimits
 }
 
-/** When texts rest. Smaller than the real ones only in tests. */
+/** Eviction thresholds. Only tests lower them. */
 export interface TextLimits {
   readonly lookMs: number
   readonly idleMs: number
@@ -50,22 +50,21 @@ export interface TextLimits {
 const realLimits: TextLimits = { lookMs, idleMs, awakeUnitsMax }
 
 /**
- * Which texts are in memory. One that nobody needs rests on the disk, and is woken by whoever needs it.
+ * Evicts unused texts from memory (they rest), and loads them on demand (they wake).
  *
- * [E15] A text rests only where the disk has it twice: the newest snapshot holds this very note, and so does its own file. It
- * comes back only as the one that the note's chain speaks of. A file that says anything else is written anew from the snapshot;
- * where neither has it the member stops.
+ * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
+ * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
  */
 export class SleepingTexts implements RestingTexts {
   readonly #ports: SleepingTextsPorts
   readonly #limits: TextLimits
   readonly #usedAt = new Map<NoteId, number>()
   #allUsedAt = Number.NEGATIVE_INFINITY
-  /** What came back, for whoever holds the note as it was while its text rested: on the disk there may be a newer one by now. */
+  /** Loaded texts, for frozen states that still hold the resting note: the disk may have a newer version by now. */
   readonly #woken = new WeakMap<RestingNote, Note>()
   #stopClock: (() => void) | null = null
   #isLooking = false
-  /** Spares each letter of a search a look at all notes. */
+  /** Avoids a scan of all notes on each keystroke of a search. */
   #mayAnyRest = false
 
   constructor(ports: SleepingTextsPorts) {
@@ -80,7 +79,7 @@ export class SleepingTexts implements RestingTexts {
     })
   }
 
-  /** What is in memory stays there from now on. */
+  /** Stops evicting. */
   stop(): void {
     this.#stopClock?.()
     this.#stopClock = null
@@ -98,7 +97,7 @@ export class SleepingTexts implements RestingTexts {
     return awakeNote(this.#ports.machine.state, id)
   }
 
-  /** For whoever goes through all texts. Afterwards they stay for `idleMs` at least. */
+  /** Loads all texts. They stay for `idleMs` at least. */
   async wakeAll(): Promise<void> {
     for (;;) {
       this.#allUsedAt = this.#ports.clock.now()
@@ -106,7 +105,7 @@ export class SleepingTexts implements RestingTexts {
       const resting = [...this.#notes.values()].filter((note) => !isAwake(note)) as RestingNote[]
       this.#mayAnyRest = resting.length > 0
       if (!this.#mayAnyRest) return
-      // One file after the other would take seconds.
+      // Reading the note files one by one would take seconds.
       await this.#inSnapshot(resting, (note, found) => this.#takeBack(note, found))
       for (const note of resting) if (this.#notes.get(note.id) === note) await this.#wake(note)
     }
@@ -116,7 +115,7 @@ export class SleepingTexts implements RestingTexts {
     return this.#woken.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
   }
 
-  /** Lets texts rest that nobody needed for a while. */
+  /** Evicts texts that were not used for `idleMs`. */
   async rest(): Promise<void> {
     if (this.#isLooking) return
     this.#isLooking = true
@@ -158,7 +157,7 @@ export class SleepingTexts implements RestingTexts {
 
   async #wake(note: RestingNote): Promise<void> {
     const found = await this.#read(note)
-    // The whole state may have been replaced meanwhile, or another have been quicker.
+    // Meanwhile the state may have been replaced, or another caller may have loaded the text.
     if (this.#notes.get(note.id) !== note) return
     this.#takeBack(note, found ?? this.#lost(note))
   }
@@ -168,7 +167,7 @@ export class SleepingTexts implements RestingTexts {
     if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
   }
 
-  /** Null: neither has it. */
+  /** Null: neither the note's file nor the snapshot has the text. */
   async #read(note: RestingNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
@@ -201,7 +200,7 @@ export class SleepingTexts implements RestingTexts {
         await reader.close()
       }
     } catch (error) {
-      this.#ports.log.warn(`app: texts in the snapshot: ${String(error)}`) // their files may have them
+      this.#ports.log.warn(`app: texts in the snapshot: ${String(error)}`) // the note files may still have them
     }
   }
 

@@ -11,12 +11,12 @@ import {
   type StateHash,
 } from './state-hashes.ts'
 
-/** After the start, in ticks of 100 ms: the others have been met by then, where they are there. */
+/** Delay after a start, in ticks of 100 ms: enough to connect to the members that are online. */
 export const firstCompareTicks = 50
-/** While nobody could be asked, somebody who is there gave no answer, or a difference is not settled. */
+/** Retry interval while no member is online, a member did not answer, or a difference is unresolved. */
 export const compareAgainTicks = 600
 export const compareEveryTicks = 36_000
-/** An answer is made of what is in memory. */
+/** Short, because a member answers from memory. */
 const answerMs = 2_000
 
 export const hashesAsk = 'state/hashes'
@@ -24,7 +24,7 @@ export const differsAsk = 'state/differs'
 
 export interface StateComparisonPorts {
   readonly selfId: DeviceId
-  /** Of the app: another one may sum the state up in another way. */
+  /** The app's version: another version may compute the hash differently. */
   readonly version: string
   hashes(): readonly StateHash[]
   readonly peers: Peers
@@ -32,7 +32,7 @@ export interface StateComparisonPorts {
   judged(verdict: HashesVerdict): void
 }
 
-/** When the hash of the state was last compared, at which index, and with whom it agreed. */
+/** The last comparison: its time, index, result and the members concerned. */
 export interface Compared {
   readonly at: string
   readonly index: number
@@ -49,8 +49,8 @@ const answerShape = z.strictObject({
 })
 
 /**
- * The same log makes the same state on every device, unless memory, disk or a fault of ours changed one of them. So they
- * compare a hash of it: soon after each start, every hour, and at once when somebody finds a difference.
+ * The same log gives the same state on every device, unless bad memory, a bad disk or a bug changed it. So members compare state
+ * hashes: soon after each start, every hour, and at once when one of them finds a difference.
  */
 export class StateComparison {
   readonly #ports: StateComparisonPorts
@@ -70,7 +70,7 @@ export class StateComparison {
     })
   }
 
-  /** In this run, with whomever was there; until then nobody knows whether what is here can be built on. */
+  /** Whether a comparison has run since the start. Until then the local state is unverified. */
   get isFirstDone(): boolean {
     return this.#isFirstDone
   }
@@ -80,19 +80,19 @@ export class StateComparison {
     return this.#last
   }
 
-  /** 100 ms have passed. */
+  /** `ticks`: the time passed, in units of 100 ms. */
   tick(ticks = 1): void {
     this.#ticksLeft -= ticks
     if (this.#ticksLeft > 0 || this.#isUnderWay) return
     void this.compare()
   }
 
-  /** A member is there: who was not compared with is, soon. */
+  /** A member connected: compare soon, unless the last comparison included it. */
   met(id: DeviceId): void {
     if (this.#last?.with.includes(id) !== true) this.hurry()
   }
 
-  /** Something changed that makes a comparison worth while. */
+  /** Compares at the next tick. */
   hurry(): void {
     this.#ticksLeft = Math.min(this.#ticksLeft, 1)
   }
@@ -117,19 +117,19 @@ export class StateComparison {
     judged(verdict)
   }
 
-  /** They find the same difference when they compare, and would tell us again. */
+  /** Report each verdict once, or two members would keep triggering each other's comparison. */
   #isNews(kind: HashesVerdict['kind']): boolean {
     const isNews = this.#toldOf !== kind
     this.#toldOf = kind
     return isNews
   }
 
-  /** Who differs from us should find it out soon, not within the hour. An answer that is lost costs just that. */
+  /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */
   #tell(others: readonly DeviceId[]): void {
     for (const id of others) void this.#ports.peers.ask(id, differsAsk, null, answerMs)
   }
 
-  /** Null: it is not there any more, or runs another version. */
+  /** Null: the member gave no valid answer, or runs another version. */
   async #askOne(id: DeviceId): Promise<HashesOf | null> {
     const asked = await this.#ports.peers.ask(id, hashesAsk, null, answerMs)
     const answer = asked.ok ? answerShape.safeParse(asked.value) : null

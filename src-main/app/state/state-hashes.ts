@@ -1,37 +1,35 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { type Digest, digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 
-/** The hash of the state is remembered at every index that this divides, the newest so many of them, */
+/** The state hash is kept at the last `hashesKept` multiples of this index. */
 export const hashEvery = 128
 export const hashesKept = 64
-/** and at each of the newest so many: devices that agree on little are seldom further apart. */
+/** It is also kept at this many of the newest indices: members of a quiet group are seldom further apart. */
 export const newestKept = 64
 
-/** What the whole state amounted to when the entry at this index was the last one in it. */
+/** Hash of the whole state after the entry at `index`. */
 export interface StateHash {
   readonly index: number
   readonly hash: string
 }
 
-/** What one device says of itself. */
 export interface HashesOf {
   readonly id: DeviceId
-  /** At ever later indexes. */
+  /** Ascending by index. */
   readonly hashes: readonly StateHash[]
 }
 
-/** The sum of the state, as it stood at an index. */
 interface Kept {
   readonly index: number
   readonly digest: Digest
 }
 
-/** Hashes of the recent past, at indexes that are the same on every device, so that two of them have one in common. */
+/** Recent state hashes. All devices keep them at the same indices, so that two devices have one to compare. */
 export class StateHashes {
   #sparse: Kept[] = []
   #newest: Kept[] = []
 
-  /** The entry at `index` is in the state, and no later one. The digest is copied, for it goes on being changed. Told twice it counts once. */
+  /** Records the digest after the entry at `index`; idempotent. Copies the digest, because the state mutates it. */
   passed(index: number, digest: Digest): void {
     if (index === 0 || this.#newest.at(-1)?.index === index) return
     const kept = { index, digest: digest.slice() }
@@ -42,13 +40,13 @@ export class StateHashes {
     if (this.#sparse.length > hashesKept) this.#sparse.shift()
   }
 
-  /** The state was replaced: what it was before says nothing about it. */
+  /** Called when the state is replaced. */
   clear(): void {
     this.#sparse = []
     this.#newest = []
   }
 
-  /** At ever later indexes. */
+  /** Ascending by index. */
   get all(): readonly StateHash[] {
     const from = this.#newest[0]?.index ?? Number.POSITIVE_INFINITY
     const older = this.#sparse.filter(({ index }) => index < from)
@@ -60,9 +58,8 @@ export class StateHashes {
 }
 
 /**
- * alone: nobody had an index in common with us. agreed: all who had, and we, hold the same. outvoted: most of all who had
- * one hold something else. disputed: they differ, and neither side is more than half. confirmed: most hold what we hold,
- * and `others` do not.
+ * Only members that share an index with this device count. alone: there are none. agreed: all hashes match. outvoted: a majority
+ * has another hash. disputed: no hash has a majority. confirmed: this device's hash has a majority, and `others` differ.
  */
 export type HashesVerdict =
   | { readonly kind: 'alone' }
@@ -73,7 +70,7 @@ export type HashesVerdict =
       readonly others: readonly DeviceId[]
     }
 
-/** Compares at the index that most have in common, the newest of those. The voices are counted, our own among them. */
+/** Compares at the newest of the indices that most members share. Each device has one vote, this one included. */
 export function judgeHashes(own: HashesOf, answers: readonly HashesOf[]): HashesVerdict {
   let best: { index: number; heard: readonly HashesOf[] } | null = null
   for (const { index } of own.hashes) {

@@ -7,34 +7,34 @@ import type { ConditionWaiter } from '../condition-waiter.ts'
 import type { Answer, Peers } from '../member/peers.ts'
 
 export const sendAsk = 'state/send'
-/** The leader agrees on something new first, and takes a snapshot. */
+/** Request timeout: the leader must first commit an entry and take a snapshot. */
 export const sendMs = 60_000
-/** The whole state comes over a slow line. */
+/** Long enough to transfer the whole state over a slow link. */
 export const arrivalMs = 30 * 60_000
-/** What agrees on something takes no longer, where it can. */
+/** Long enough for a working group to commit an entry. */
 export const aheadMs = 5_000
-/** After an attempt that came to nothing, in ticks of 100 ms. */
+/** Delay after a failed attempt, in ticks of 100 ms. */
 export const mendAgainTicks = 300
 
 export interface StateRepairPorts {
   readonly selfId: DeviceId
-  /** Most of the others agree on something else than what is here. */
+  /** A majority has another state than this device. */
   isNeeded(): boolean
   /** Null: none is known. */
   leaderId(): DeviceId | null
-  /** As the leader: asks another member to lead. Resolves when it does, or did not in time. */
+  /** Transfers leadership. Resolves on success or timeout. */
   handOver(): Promise<void>
-  /** Of our log. */
+  /** Last index of the local log. */
   lastIndex(): number
-  /** Writes down what this device shows now, for a person who looks for something. */
+  /** Saves a copy of the notes as shown now, in case the user misses something after the repair. */
   setAside(): Promise<void>
-  /** True: what the leader appends is not taken in. */
+  /** While held, the replica ignores the leader's appends. */
   hold(isHeld: boolean): void
   readonly peers: Peers
   mended(): void
-  /** As the leader: what the group agreed to goes beyond `index`, also here; false: it did not in time. */
+  /** On the leader: gets the applied index beyond `index`; false on timeout. */
   reach(index: number, ms: number): Promise<boolean>
-  /** As the leader whose own state is not in doubt. */
+  /** This member leads, and its own state is not in doubt. */
   canSend(): boolean
   send(to: DeviceId): Promise<void>
   readonly conditions: ConditionWaiter
@@ -44,9 +44,9 @@ export interface StateRepairPorts {
 const askShape = z.strictObject({ above: z.int().nonnegative() })
 
 /**
- * A device whose state is not what the others agree on takes theirs. It lets nothing new into its log, so that it falls
- * behind; the leader sends it a snapshot that lies beyond the end of that log; and raft puts it in the place of log and state
- * as it does for any member that is far behind (paper §7). What is pending here is in the outbox, and not touched.
+ * Replaces an outvoted device's state with the leader's. The device ignores appends, so that it falls behind. The leader sends a
+ * snapshot beyond the end of the device's log, and raft installs it as for any member that is far behind (paper §7). Pending
+ * edits stay in the outbox.
  */
 export class StateRepair {
   readonly #ports: StateRepairPorts
@@ -60,7 +60,6 @@ export class StateRepair {
     ports.peers.on(sendAsk, askShape, ({ above }, from) => this.#send(above, from))
   }
 
-  /** 100 ms have passed. */
   tick(): void {
     if (this.#ticksLeft > 0) this.#ticksLeft -= 1
     const { isNeeded, leaderId, log } = this.#ports
@@ -85,14 +84,14 @@ export class StateRepair {
 
   async #send(above: number, to: DeviceId): Promise<Answer> {
     const { canSend, reach, send, conditions } = this.#ports
-    // Whoever asks has compared before us, perhaps by a moment: our own doubt may be about to end.
+    // The requester may have compared just before us, so the doubt about our own state may be about to end.
     if (!(await conditions.until(canSend, aheadMs))) return fail(notNow)
     if (!(await reach(above, aheadMs)) || !canSend()) return fail(notNow)
     await send(to)
     return ok(null)
   }
 
-  /** It may have been elected after the others were found to differ, and nobody sends a leader a snapshot. */
+  /** This member may have been elected after it was outvoted, and a leader cannot receive a snapshot. */
   #leadNoMore(): void {
     const { handOver, log } = this.#ports
     handOver()
@@ -111,7 +110,7 @@ export class StateRepair {
       const above = lastIndex()
       const asked = await peers.ask(leader, sendAsk, { above }, sendMs)
       if (!asked.ok) return log.warn(`app: not mended: ${asked.error.kind}`)
-      // An append that was under way when this began, or another leader: that snapshot will not be taken in.
+      // An append that was already in flight, or a change of leader, means that the snapshot will not be installed.
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
       await conditions.until(() => this.#restoredTo > above || isInVain(), arrivalMs)
       if (this.#restoredTo <= above) return log.warn('app: not mended: no snapshot was taken in')

@@ -27,8 +27,8 @@ import {
 import type { Refused } from '../api/device-api.ts'
 
 /**
- * Edits that were made at some revision and not on the screen: a script's. They are brought to what the screen shows, over
- * what the group did since and what is pending here, so that they merge and never overwrite.
+ * A script makes its edits against a revision, not against the screen. They are rebased over the later committed changes and the
+ * pending ones, so that they merge and never overwrite.
  */
 
 export const tooLarge: Refused = {
@@ -36,10 +36,10 @@ export const tooLarge: Refused = {
   message: `One edit adds at most ${bodyMaxInWords}, and a note holds at most ${mergedBodyMaxInWords}.`,
 }
 
-/** True: that revision came in just now, so that an edit which does not know of it was made beside it. */
+/** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
 export type IsLive = (rev: number) => boolean
 
-/** Who made the step, in the list of a document's updates. */
+/** The client name of a script's steps in a document's updates. */
 const byScript = 'script'
 
 /** The text at an earlier revision; null when the note does not remember it. */
@@ -76,7 +76,7 @@ export function withChangesAt(
   return pushedAt(document, { baseRev: ask.baseRev, isLive: ask.isLive, base, changes }, at)
 }
 
-/** The document with its text replaced: what differs from the text at `baseRev`, or from the screen's. */
+/** Replaces the text by applying its diff against the text at `baseRev`, or against the screen if that is null. */
 export function withTextAt(
   document: Document,
   ask: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
@@ -95,9 +95,8 @@ export function withTextAt(
 }
 
 /**
- * Who is answered 202 knows no newer revision than before, and what it sends next was made on what it sent then. That is
- * certain where all that is pending is added to the text at its base, and the new text has all of it: to take that as it is
- * takes nothing out, and says nothing twice.
+ * A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
+ * pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
  */
 function isMadeOnScreen({ note, pending, text }: Document, baseRev: number, body: string): boolean {
   if (pending.commands.length === 0 || baseRev !== (note?.rev ?? 0)) return false
@@ -127,20 +126,20 @@ function pushedAt(document: Document, edit: BasedEdit, at: string): Outcome<Docu
   return pushed(document, diff(document.text, text), { at, merged })
 }
 
-/** Other devices went on since its base, and not just now. */
+/** Whether another device changed the note after the edit's base, other than by live typing. */
 function wasApart({ note, client }: Document, { baseRev, isLive }: BasedEdit): boolean {
   const since = (note === null ? null : changesSince(note, baseRev)) ?? []
   return since.some((each) => each.client !== client && !isLive(each.rev))
 }
 
-/** Over the group's changes since, then over ours that are pending: each time as the later one of two. */
+/** Rebases the edit over the committed changes since its base, then over the pending ones. The edit counts as the later one. */
 function broughtToScreen(
   { note, pending }: Document,
   { baseRev, base, changes }: BasedEdit,
 ): Changes {
   const over: Changes[] = []
   if (note !== null) over.push(...(changesSince(note, baseRev) ?? []).map((each) => each.changes))
-  // After a restart without the others the screen may be further than what this device is sure of.
+  // After an offline restart, the pending commands may be based on a revision that is not applied yet.
   if (note !== null && note.rev < pending.base) over.push(diff(note.body, pending.baseText))
   for (const command of pending.commands) {
     if (command.kind === 'note.create') over.push(replacing(0, 0, 0, command.body))

@@ -3,15 +3,15 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 /** How often a full disk is tried again. */
 export const diskRetryMs = 1_000
 
-/** The time in which the disk takes nothing. */
+/** Tracks a period in which the disk refuses writes. */
 export class Blockage {
   readonly #clock: Clock
   readonly #told: (why: 'full' | 'read-only' | null) => void
-  /** Of the last attempt; null: it takes what it is given. */
+  /** Time of the last attempt; null: the disk accepts writes. */
   #triedAt: number | null = null
   readonly #waiting = new Set<() => void>()
 
-  /** `told` hears of its beginning and of its end. */
+  /** `told` is called when the blockage begins and ends. */
   constructor(clock: Clock, told: (why: 'full' | 'read-only' | null) => void) {
     this.#clock = clock
     this.#told = told
@@ -40,13 +40,13 @@ export class Blockage {
     this.#told(null)
   }
 
-  /** Resolves when it is over, or when nobody waits for that any more. */
+  /** Resolves when the blockage ends, or the courier stops. */
   over(): Promise<void> {
     if (!this.isOn) return Promise.resolve()
     return new Promise((resolve) => this.#waiting.add(resolve))
   }
 
-  /** Lets those go on who wait. */
+  /** Resolves the promises of `over`. */
   release(): void {
     const waiting = [...this.#waiting]
     this.#waiting.clear()

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** Runs a job soon after it is asked for: the first time at the end of this turn, then once in a gap however often it is asked. */
+/** Throttles a job: it runs soon after the first request, then at most once per `gapMs`. */
 export class Coalesced {
   readonly #clock: Clock
   readonly #gapMs: number

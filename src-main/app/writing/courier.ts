@@ -17,7 +17,7 @@ export interface CourierPorts {
   readonly clock: Clock
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
-  /** What is typed can(not) be saved: the disk is full or read-only; null: again it can. */
+  /** Reports why the disk refuses edits; null: it accepts them again. */
   blocked(why: 'full' | 'read-only' | null): void
   /** The disk failed for good. */
   failed(error: unknown): void
@@ -25,35 +25,35 @@ export interface CourierPorts {
   idle(open: OpenNote): void
 }
 
-/** Notes with something on its way at one time, and its bytes: what the way to the leader holds without dropping. */
+/** Limits of notes and bytes in flight, so that the link to the leader drops nothing. */
 export const flyingNotesMax = 256
 export const flyingBytesMax = 4 * 1024 * 1024
-/** Without an answer for so long a proposal counts as lost. Proposing it again does no harm: it is applied once. */
+/** An unanswered proposal is resent after this long. That is safe: a command is applied only once. */
 export const resendMs = 2_000
-/** On a slow way more of the same only makes it slower: what is on the way gets the time that it takes, up to a maximum. */
+/** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
 export const resendBytesPerMs = 32
 export const resendMsMax = 20_000
-/** The courier has gone home before the disk had space again. */
+/** The courier was stopped while the disk was still full. */
 export class Stopped extends Error {
   override readonly name = 'Stopped'
 }
 
 /**
- * From a note's queue to the log: into the outbox first, durably; then proposed, and proposed again until the note shows
- * it. The one place that may let a command leave this device.
+ * Writes a note's pending commands durably to the outbox, then proposes them until they are applied. No other module may send a
+ * note's command from this device.
  */
 export class Courier {
   readonly #ports: CourierPorts
   readonly #inFlight: number
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
-  /** Of those: bytes on their way, by note. */
+  /** Bytes in flight, by note. */
   readonly #flying = new Map<NoteId, number>()
   #flyingBytes = 0
-  /** Notes that wait for room, in order. */
+  /** Notes held back by the in-flight limits, in order. */
   readonly #waiting = new Set<NoteId>()
   #isLed = false
-  /** When something that was on its way was known to be lost, by the clock. */
+  /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
   readonly #blockage: Blockage
   #isStopped = false
@@ -64,7 +64,7 @@ export class Courier {
     this.#blockage = new Blockage(ports.clock, (why) => ports.blocked(why))
   }
 
-  /** Commands that no group has agreed to yet, and when the oldest was made. */
+  /** The number of pending commands, and when the oldest was made. */
   get sizes(): { readonly commands: number; readonly oldest: string | null } {
     let commands = 0
     let oldest: string | null = null
@@ -76,9 +76,9 @@ export class Courier {
     return { commands, oldest }
   }
 
-  /** True: the disk takes nothing, and something of the note's queue is in memory only. */
+  /** The disk refuses writes, and some of the note's pending commands are only in memory. */
   isUnsaved({ document, durable }: OpenNote): boolean {
-    // A command that is only marked as sent by now is the same one.
+    // Compare the commands only: marking them as sent does not make them unsaved.
     return this.#blockage.isOn && document.pending.commands !== durable?.commands
   }
 
@@ -86,14 +86,13 @@ export class Courier {
     return this.#pending.values()
   }
 
-  /** Notes with something pending. */
   get noteIds(): Iterable<NoteId> {
     return this.#pending.keys()
   }
 
   /**
-   * Hands the note's queue on as it is now. Resolves when it is durable, rejects when the disk is full or broken; the
-   * queue stays in memory and is tried again.
+   * Saves the note's queue and releases it for sending. Resolves when it is durable. Rejects when the disk is full or broken;
+   * the queue then stays in memory for a retry.
    */
   save(open: OpenNote): Promise<void> {
     open.stopBurst?.()
@@ -103,7 +102,7 @@ export class Courier {
     return this.keep(open)
   }
 
-  /** Makes the queue durable as it is now, and lets nothing more of it leave: somebody is still typing. Promises what `save` does. */
+  /** Like `save`, but releases no further commands for sending, because the user is still typing. */
   keep(open: OpenNote): Promise<void> {
     const { noteId, pending } = open.document
     if (pending.commands.length > 0) this.#pending.set(noteId, open)
@@ -114,10 +113,7 @@ export class Courier {
     return open.saving
   }
 
-  /**
-   * Resolves when the queue as it is now is durable, however long the disk is full; rejects when it never will be, or not by
-   * this courier.
-   */
+  /** Resolves when the current queue is durable, however long the disk is full. Rejects if the disk breaks or the courier stops. */
   async kept(open: OpenNote): Promise<void> {
     for (let { saving } = open; ; { saving } = open) {
       try {
@@ -127,18 +123,18 @@ export class Courier {
       }
       await this.#blockage.over()
       if (this.#isStopped) throw new Stopped()
-      if (open.saving === saving) return // nothing of it is pending any more
+      if (open.saving === saving) return // the note has nothing pending any more
     }
   }
 
-  /** The note's queue may have moved: other commands are first, or the same have another form. */
+  /** Called when commands may have left the note's queue, or were rebased. */
   moved(open: OpenNote): void {
     if (open.document.proposedSeq === 0) this.#land(open.document.noteId)
-    this.save(open).catch(() => undefined) // #put has told what went wrong
+    this.save(open).catch(() => undefined) // #put has reported the error
     this.#propose(open)
   }
 
-  /** A leader was elected, perhaps another one: what was on its way may have been lost with the old one. */
+  /** Allows or stops proposing. Resends everything, because proposals to the previous leader may be lost. */
   led(isLed: boolean): void {
     this.#isLed = isLed
     if (!isLed) return
@@ -146,12 +142,11 @@ export class Courier {
     this.#proposeWaiting()
   }
 
-  /** Something on the way to the leader was lost, perhaps what we proposed. */
+  /** A message to the leader was lost, perhaps a proposal. */
   lost(): void {
     this.#lostAt = this.#ports.clock.now()
   }
 
-  /** 100 ms have passed. */
   tick(): void {
     const now = this.#ports.clock.now()
     this.#ports.outbox.settle()
@@ -167,7 +162,7 @@ export class Courier {
     this.#proposeWaiting()
   }
 
-  /** Nothing leaves any more, and nothing more is written. */
+  /** Stops proposing and saving. */
   stop(): void {
     this.#isStopped = true
     for (const open of this.#pending.values()) open.stopBurst?.()
@@ -203,7 +198,7 @@ export class Courier {
 
   #saveAll(): void {
     for (const open of this.#pending.values()) {
-      this.save(open).catch(() => undefined) // #put has told what went wrong
+      this.save(open).catch(() => undefined) // #put has reported the error
     }
   }
 
@@ -242,12 +237,12 @@ export class Courier {
     this.#flyingBytes += bytes
   }
 
-  /** How many bytes left; null: nobody took them. */
+  /** Returns the bytes proposed; null: a proposal was refused. */
   #proposeAll(commands: readonly NoteCommand[]): number | null {
     let bytes = 0
     for (const command of commands) {
       const entries = encodeCommand(command)
-      if (!entries.ok) return null // longer than any command may be; the gate let none through
+      if (!entries.ok) return null // too long; validation should have refused the command
       for (const entry of entries.value) {
         if (!this.#ports.propose(entry).ok) return null
         bytes += entry.length
@@ -260,7 +255,7 @@ export class Courier {
     return this.#flying.size < flyingNotesMax && this.#flyingBytes < flyingBytesMax
   }
 
-  /** Nothing of the note is on its way. */
+  /** Stops counting the note as in flight. */
   #land(noteId: NoteId): void {
     this.#flyingBytes -= this.#flying.get(noteId) ?? 0
     this.#flying.delete(noteId)

@@ -1,8 +1,8 @@
 /**
- * The notes that are being edited on this device: one document for each, whoever edits it. Everything that changes one
- * goes through here, in three steps: the pure model takes it in, the windows are told, the courier carries it on.
+ * The notes being edited on this device: one document each, shared by all editors. Every change has three steps: the pure model
+ * applies it, the windows are notified, and the courier saves and sends it.
  *
- * Over 300 lines: each method is one way into the same table of open notes, and all keep the same three steps.
+ * Over 300 lines: all methods work on the same table of open notes, and follow the same three steps.
  */
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -52,26 +52,26 @@ import {
 
 export interface DocumentsPorts {
   readonly client: DeviceId
-  /** The applied state; to be read. */
+  /** The applied state; read-only. */
   readonly state: () => NotesState
   readonly courier: Courier
   readonly contact: GroupContact
   readonly clock: Clock
   readonly random: Random
-  /** Null: long ones are made in one turn as well. */
+  /** Null: long merges run on the main thread. */
   readonly longMerges: LongMerges | null
   /** Steps of a note's text, for the windows that have it open. */
   stepped(steps: UpdatesFrom, windows: readonly WindowId[]): void
   /** What the list shows of the note may have changed. */
   changed(id: NoteId): void
-  /** Something could not be taken by the group; the words are kept in a note of their own. */
+  /** The group refused an edit; its text is kept in a separate note. */
   gaveUp(id: NoteId, reason: string): void
 }
 
-/** The first keystroke leaves at once; what follows within this is one command. */
+/** The first keystroke is sent at once; those that follow within this time become one command. */
 export const burstMs = 50
 
-/** A window's open notes as another membership's documents take them over. */
+/** An open note, as passed on to the next membership. */
 export interface Handover {
   readonly noteId: NoteId
   readonly windows: readonly WindowId[]
@@ -84,7 +84,7 @@ export class Documents {
   readonly #open = new Map<NoteId, OpenNote>()
   /** Above every version that any window may remember [D3]. */
   #versionFloor: number
-  /** Changes applied in the run of entries that is under way. */
+  /** Changes applied in the current batch of entries. */
   #heard = new Map<NoteId, AppliedChange[]>()
 
   constructor(ports: DocumentsPorts, versionFloor: number) {
@@ -98,7 +98,7 @@ export class Documents {
     return floor
   }
 
-  /** What the outbox held when it was opened. */
+  /** Reopens the notes that the outbox held at startup. */
   resume(pending: readonly PendingNote[]): void {
     for (const each of pending) {
       const note = this.#agreed(each.noteId)
@@ -111,36 +111,35 @@ export class Documents {
     }
   }
 
-  /** True: another device's change came in just now, as it was made. */
+  /** See `GroupContact.isLive`. */
   isLive(id: NoteId, rev: number): boolean {
     return this.#ports.contact.isLive(id, rev)
   }
 
-  /** Of a note that is open or has something pending; undefined for any other. */
+  /** Undefined unless the note is open or has pending commands. */
   get(id: NoteId): Document | undefined {
     return this.#open.get(id)?.document
   }
 
-  /** True: something of the note has waited for the group for a while. */
+  /** Whether a command of the note has been pending for `steadyMs`. */
   isWaiting(id: NoteId, steady: Steady): boolean {
     const open = this.#open.get(id)
     return open !== undefined && steady.isWaiting(open)
   }
 
-  /** True: the disk is full, and what was written last into the note is in memory only. */
+  /** The disk refuses writes, and the note's latest edits are only in memory. */
   isUnsaved(id: NoteId): boolean {
     const open = this.#open.get(id)
     return open !== undefined && this.#ports.courier.isUnsaved(open)
   }
 
-  /** Those that the group has not agreed to as they are shown here. */
   *withPending(): Iterable<Document> {
     for (const { document } of this.#open.values()) {
       if (document.pending.commands.length > 0) yield document
     }
   }
 
-  /** Notes that only exist here yet. */
+  /** Notes whose creation is still pending. */
   *uncreated(): Iterable<Document> {
     for (const document of this.withPending()) if (document.note === null) yield document
   }
@@ -181,13 +180,13 @@ export class Documents {
     return ok({ version: open.document.version })
   }
 
-  /** Resolves when all that was typed into the note until now is durable; rejects when this device will not see to that. */
+  /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the courier stops. */
   async kept(id: NoteId): Promise<void> {
     const open = this.#open.get(id)
     if (open !== undefined) await this.#ports.courier.kept(open)
   }
 
-  /** Null: not known (any more); open it again. */
+  /** Null: the steps since `version` are unknown, and the window must reopen the note. */
   pull(id: NoteId, version: number): UpdatesFrom | null {
     const open = this.#open.get(id)
     const updates = open === undefined ? null : missedSince(open.document, version)
@@ -196,7 +195,7 @@ export class Documents {
 
   // ---- edits by name -----------------------------------------------------------------------------------------------
 
-  /** The note, opened if it was not, for which it has to be awake; null when there is none. Give it back with `letGo`. */
+  /** Opens the note if needed; its text must be in memory. Null: no such note. Release it with `letGo`. */
   find(id: NoteId): OpenNote | null {
     const known = this.#open.get(id)
     if (known !== undefined) return known
@@ -206,7 +205,7 @@ export class Documents {
     return this.#add(openDocument({ version: ++this.#versionFloor, ...opening }), null)
   }
 
-  /** `wanted`: the id that it had elsewhere; it gets another one where that was given already. */
+  /** `wanted`: the preferred id. If it is taken, the note gets a new one. */
   create(note: Omit<Creation, 'at'>, wanted: NoteId | null = null): Outcome<OpenNote, string> {
     const isFree = wanted !== null && !this.isGiven(wanted)
     const noteId = isFree ? wanted : newNoteId(this.#ports.random)
@@ -221,8 +220,8 @@ export class Documents {
   }
 
   /**
-   * Takes in a note of another group under its id. Where the note is here already the two texts become one, and where it
-   * was deleted for ever its words become a note of their own. Resolves when it is durable.
+   * Imports a note from another group under its id. If the note exists here, the texts are merged; if it was purged, the text
+   * becomes a new note. Resolves when it is durable.
    */
   async bring(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
     const { client, state, courier } = this.#ports
@@ -247,8 +246,8 @@ export class Documents {
   }
 
   /**
-   * Takes in what this device left pending under a former name in this group. Resolves when it is durable; false: the group
-   * has no such note, or none any more.
+   * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
+   * the group has no such note.
    */
   async adopt(left: PendingNote, before: DeviceId): Promise<boolean> {
     const { client, courier } = this.#ports
@@ -265,7 +264,7 @@ export class Documents {
     return true
   }
 
-  /** Takes in an edit of this device. Resolves when it is durable; rejects when the disk takes it not. */
+  /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
   edit(open: OpenNote, document: Document): Promise<void> {
     this.#take(open, document)
     return this.#ports.courier.save(open)
@@ -281,7 +280,7 @@ export class Documents {
 
   // ---- what the group decided --------------------------------------------------------------------------------------
 
-  /** One entry was applied. What it means for a document is taken in at the end of the run. */
+  /** Collects an applied entry; documents catch up at the end of the batch (`settle`). */
   applied(applied: Applied): void {
     switch (applied.kind) {
       case 'note':
@@ -301,7 +300,7 @@ export class Documents {
     }
   }
 
-  /** A run of entries is over. */
+  /** Called after each batch of applied entries. */
   settle(): void {
     if (this.#heard.size === 0) return
     const heard = this.#heard
@@ -312,10 +311,10 @@ export class Documents {
     }
   }
 
-  /** The whole state was replaced. `isSuspect`: what was here before it may not have been what the group agreed to. */
+  /** The whole state was replaced. `isSuspect`: the previous state may have been damaged. */
   restored(isSuspect = false): void {
     for (const open of [...this.#open.values()]) {
-      // Of no revision: then the way from the old text to the new one is their difference.
+      // Base -1 matches no revision, which forces a diff between the old text and the new one.
       const { document } = open
       if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
       this.#catchUp(open, [])
@@ -324,13 +323,13 @@ export class Documents {
 
   // ---- the end -----------------------------------------------------------------------------------------------------
 
-  /** Resolves when all that was typed is durable; rejects when the disk takes it not. */
+  /** Resolves when all edits are durable; rejects if a write fails. */
   async flush(): Promise<void> {
     const saving = [...this.#open.values()].map((open) => this.#ports.courier.save(open))
     await Promise.all(saving)
   }
 
-  /** What windows have open, for the documents of another membership. */
+  /** The notes that windows have open, for the next membership's `takeOver`. */
   handover(): readonly Handover[] {
     return [...this.#open.values()]
       .filter(({ windows }) => windows.size > 0)
@@ -339,7 +338,7 @@ export class Documents {
       })
   }
 
-  /** Goes on where another membership's documents stopped: what lies between the texts is one step. */
+  /** Reopens the previous membership's notes. Windows get any difference in the text as one step. */
   takeOver(handed: readonly Handover[]): void {
     for (const { noteId, windows, version, text } of handed) {
       const open = this.find(noteId)
@@ -358,12 +357,12 @@ export class Documents {
     return notes.has(id) || purged.has(id) || this.#open.has(id)
   }
 
-  /** As the group has it. What is open here never rests. */
+  /** The note in the applied state. An open note's text is always in memory. */
   #agreed(id: NoteId): Note | null {
     return awakeNote(this.#ports.state(), id) ?? null
   }
 
-  /** The document is another one: the windows are told the steps between. */
+  /** Replaces the document, and sends the new steps to its windows. */
   #take(open: OpenNote, document: Document): void {
     const before = open.document
     open.document = document
@@ -378,7 +377,7 @@ export class Documents {
     if (before !== document) this.#ports.changed(noteId)
   }
 
-  /** The last number that was made without knowing what comes in now. */
+  /** The highest seq of the commands that were made out of contact with the group. */
   #apartUpTo({ made }: OpenNote): number {
     return made.findLast(({ at }) => this.#ports.contact.madeApart(at))?.seq ?? noneApart
   }
@@ -394,19 +393,19 @@ export class Documents {
     this.#ports.courier.moved(open)
   }
 
-  /** Typing: the first step leaves at once, the next ones together. All are durable as soon as the disk can. */
+  /** Sends the first keystroke at once and batches the next ones. Saving is never delayed. */
   #gather(open: OpenNote): void {
     const { clock, courier } = this.#ports
     const wait = open.savedAt + burstMs - clock.now()
     const isBurst = open.stopBurst !== null || wait > 0
     if (isBurst) open.stopBurst ??= clock.after(wait, () => this.#flushBurst(open))
     const saving = isBurst ? courier.keep(open) : courier.save(open)
-    saving.catch(() => undefined) // the courier has told what went wrong
+    saving.catch(() => undefined) // the courier has reported the error
   }
 
   #flushBurst(open: OpenNote): void {
     if (open.stopBurst === null) return
-    this.#ports.courier.save(open).catch(() => undefined) // the courier has told what went wrong
+    this.#ports.courier.save(open).catch(() => undefined) // the courier has reported the error
   }
 
   #appliedTo({ command, result, change }: Extract<Applied, { kind: 'note' }>): void {
@@ -451,7 +450,7 @@ export class Documents {
     renumberWaiters(open, pending)
   }
 
-  /** Until it is merged the note stays as it is here; when somebody wrote into it meanwhile the merge is made again. */
+  /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */
   async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
     const { document, heard } = merging
     open.late = []
@@ -459,14 +458,14 @@ export class Documents {
     const { late } = open
     open.late = null
     if (this.#open.get(document.noteId) !== open) return
-    // What only left for the group again is the same.
+    // A resend replaces the document object, but is no edit.
     const isSame =
       open.document.pending === document.pending && open.document.version === document.version
     if (isSame) this.#advanced(open, merged)
     this.#catchUp(open, isSame ? late : [...heard, ...late])
   }
 
-  /** Purged: by us, and then it is done; or by others, and then our words become a note of their own. */
+  /** Handles a purged note. If another device purged it, the text of pending edits becomes a new note. */
   #bury(open: OpenNote): void {
     const { document } = open
     const purged = this.#ports.state().purged.get(document.noteId)
@@ -483,7 +482,7 @@ export class Documents {
     this.#moved(open, { ...document, note: null, pending: { ...document.pending, commands: [] } })
   }
 
-  /** Null when it was done before. */
+  /** Null: the rescued note exists already. */
   #rescue(pending: PendingNote): OpenNote | null {
     const { noteId } = pending
     if (this.#open.has(noteId) || this.#ports.state().notes.has(noteId)) return null

@@ -6,22 +6,20 @@ import {
   encodeCommand,
 } from '../../../src-shared/notes/replicated/command-codec.ts'
 
-/** Without an answer for so long it is said again. */
 export const formatRetryMs = 5_000
 
 export interface FormatNoticePorts {
   readonly selfId: DeviceId
   readonly clock: Clock
-  /** As the log has this device; undefined: it is not in it (yet). */
+  /** This device's entry in the member table, if it has one yet. */
   own(): MemberEntry | undefined
-  /** Somebody leads, so that a proposal has a chance. */
   isLed(): boolean
   propose(entry: Uint8Array): void
 }
 
 /**
- * Says in the log which version of the commands' format this device reads, whenever the log does not say so: after it
- * joined, and after its app became another one. Who proposes a newer format must know that everybody reads it.
+ * Records in the log which command format this device reads: after it joins, and after the app's version changes. A member may
+ * propose a newer format only when it knows that all members read it.
  */
 export class FormatNotice {
   readonly #ports: FormatNoticePorts

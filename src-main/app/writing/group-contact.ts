@@ -1,13 +1,13 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 
-/** What waited longer was made apart from whatever came meanwhile, and what came longer ago was there to be seen. */
+/** An edit that was pending longer, or a change that arrived longer ago, does not count as live typing. */
 export const liveMs = 5_000
-/** A process that was not seen for so long slept, or was stopped: its group went on without it. */
+/** A longer gap between ticks means that the process slept or was suspended. */
 export const sleptMs = 1_000
-/** After a break: what was agreed to meanwhile is still coming in. */
+/** For this long after contact returns, incoming changes count as backlog. */
 export const catchingUpMs = 1_000
-/** Arrivals that are remembered; beyond it the oldest count as seen. */
+/** How many arrivals are remembered; older ones count as not live. */
 export const arrivalsMax = 4_096
 
 interface Arrival {
@@ -18,13 +18,12 @@ interface Arrival {
 }
 
 /**
- * Whether this device was in touch with its group while somebody else's edit was made: then two people type side by side and
- * see it; else they were apart, and a merge on one line is worth a receipt. It decides nothing that others could see
- * differently: the receipt travels in the command.
+ * Tells live typing from edits that were made apart, by whether this device was in contact with its group. Only edits made apart
+ * get a receipt when they meet on one line. Members cannot disagree about it, because the receipt is part of the command.
  */
 export class GroupContact {
   readonly #clock: Clock
-  /** By the clock: in touch without a break since then; null: apart. */
+  /** Start of the current unbroken contact; null: no contact. */
   #since: number | null = null
   #seenAt: number
   #gapMs = 0
@@ -41,23 +40,23 @@ export class GroupContact {
     else this.#since ??= this.#clock.now()
   }
 
-  /** The machine slept, or the process was stopped: somebody who knows says so. */
+  /** Called after system sleep, which breaks the contact. */
   woke(): void {
     if (this.#since !== null) this.#since = this.#clock.now()
   }
 
-  /** Often: a gap is a sleep. */
+  /** Must be called regularly: a gap counts as sleep. */
   tick(): void {
     this.#look()
   }
 
-  /** From now on ticks are so many ms apart on purpose. */
+  /** Ticks are now `ms` apart on purpose, because the group rests. */
   allowGap(ms: number): void {
     this.#look()
     this.#gapMs = ms
   }
 
-  /** What was made here at that time, and still waits, knew nothing of what comes in now. */
+  /** Whether a pending edit made at `at` counts as made apart from the changes that arrive now. */
   madeApart(at: number): boolean {
     const now = this.#look()
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
@@ -71,7 +70,7 @@ export class GroupContact {
     if (this.#arrivals.length > 2 * arrivalsMax) this.#arrivals.splice(0, arrivalsMax)
   }
 
-  /** True: it came just now, as it was made; an edit that does not know of it yet was made beside it. */
+  /** Whether the change arrived recently and not as backlog. An edit that does not include it then counts as live typing. */
   isLive(noteId: NoteId, rev: number): boolean {
     const now = this.#look()
     const arrival = this.#arrivals.findLast((each) => each.noteId === noteId && each.rev === rev)

@@ -4,7 +4,7 @@ import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { AppliedChange, Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Log } from '../../replica/ports.ts'
 
-/** What `advance` is asked: a document, the note that it is brought to, and what is known of the way. */
+/** The arguments of `advance`. */
 export interface Merging {
   readonly document: Document
   readonly note: Note
@@ -12,12 +12,12 @@ export interface Merging {
   readonly apartUpTo: number
 }
 
-/** Answers what `advance` answers, while everything else goes on. */
+/** `advance`, without blocking the main thread. */
 export type LongMerges = (merging: Merging) => Promise<Document>
 
 /**
- * Merges in a thread of its own: a megabyte in which both sides changed every line takes seconds, and no other call would be
- * answered for so long. One after the other; the thread ends with the last. Where there can be no thread it is done here.
+ * Merges in a worker thread: a megabyte in which both sides changed every line takes seconds, and would block all calls. Merges
+ * run one at a time, and the thread ends after the last. If the thread fails, the main thread merges.
  */
 export function longMerges(log: Pick<Log, 'debug' | 'warn'>): LongMerges {
   let worker: Worker | null = null
@@ -26,7 +26,7 @@ export function longMerges(log: Pick<Log, 'debug' | 'warn'>): LongMerges {
 
   const begun = (thread: Worker): Worker => {
     thread.unref()
-    thread.on('error', () => undefined) // who waits for an answer is told
+    thread.on('error', () => undefined) // answerOf reports the error
     return thread.once('exit', () => {
       if (worker === thread) worker = null
     })
@@ -53,7 +53,7 @@ export function longMerges(log: Pick<Log, 'debug' | 'warn'>): LongMerges {
     last = answer.catch(() => undefined)
     try {
       const document = await answer
-      // The one text that the state has, and not a second copy of it.
+      // Share the state's string instead of keeping the worker's copy.
       const { pending, text } = document
       const agreed = { ...pending, baseText: merging.note.body }
       const isAgreed = text === merging.note.body

@@ -1,4 +1,4 @@
-/** A thread that merges, and nothing else: `long-merges.ts` starts it from this very module, which the build keeps in a file of its own. */
+/** The worker thread of `long-merges.ts`. It starts from this module's URL, so the build keeps the module in a separate file. */
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import type { Merging } from './long-merges.ts'

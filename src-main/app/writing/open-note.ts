@@ -3,40 +3,40 @@ import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
 
-/** Somebody who wants to know when what was pending at this moment is agreed to. */
+/** A caller that waits for its pending commands to be applied. */
 export interface Waiter {
-  /** The last of its commands. An unsent one may be renumbered downwards without a word; upwards it is told (`renumberWaiters`). */
+  /** Seq of its last command. `renumberWaiters` updates it if that command gets a higher seq, but not for a lower one. */
   seq: number
   settle(fate: Fate): void
 }
 
 export type Fate =
   | { readonly kind: 'applied'; readonly rev: number; readonly index: number }
-  /** The note was purged by somebody else; its words went into a note of their own, if there were any. */
+  /** Another device purged the note; any pending text went into a new note. */
   | { readonly kind: 'gone' }
   | { readonly kind: 'refused'; readonly reason: string }
   /** This device is not a member any more. */
   | { readonly kind: 'removed' }
 
-/** A note that a window has open, or of which something is pending here. */
+/** A note that a window has open, or that has pending commands. */
 export interface OpenNote {
   document: Document
   readonly windows: Set<WindowId>
   readonly waiters: Set<Waiter>
   /** The newest pending note that the outbox is known to hold; null: nothing yet. */
   durable: PendingNote | null
-  /** The last one that was handed to the outbox. */
+  /** The last pending note that was passed to the outbox. */
   handed: PendingNote
-  /** Resolves when what was handed is durable; rejects when the disk refused it. */
+  /** Resolves when `handed` is durable; rejects if the write fails. */
   saving: Promise<void>
-  /** By the clock: when it was last handed on, and when last proposed. */
+  /** Monotonic times of the last `Courier.save` and the last proposal. */
   savedAt: number
   proposedAt: number
-  /** Up to which number its commands were made at which time, by the clock; both ascend. */
+  /** When the pending commands up to each seq were made; ascending in seq and time. */
   made: readonly Made[]
-  /** Changes that came in while a long merge is under way; null: none is. */
+  /** Changes applied during a long merge; null: no such merge is running. */
   late: readonly AppliedChange[] | null
-  /** A burst of typing is being gathered; the answer ends it without saving. */
+  /** Set while keystrokes are being batched; cancels the batch's timer without saving. */
   stopBurst: (() => void) | null
 }
 
@@ -46,8 +46,8 @@ export interface Made {
 }
 
 /**
- * Numbers that this device had given before its disk forgot that they were counted turn out to be taken (see `markSent`):
- * what is pending got higher ones, and whoever waits for it waits for those.
+ * After a power cut the group may know seqs that the outbox has lost (see `markSent`). The pending commands then get higher
+ * seqs, and their waiters must follow.
  */
 export function renumberWaiters({ document, waiters }: OpenNote, before: PendingNote): void {
   const { commands } = document.pending
@@ -59,13 +59,13 @@ export function renumberWaiters({ document, waiters }: OpenNote, before: Pending
   for (const waiter of waiters) if (waiter.seq >= first.seq - shift) waiter.seq += shift
 }
 
-/** Since when something of it has been pending, by the clock; null: nothing is. */
+/** Monotonic time of the oldest pending command, if any. */
 export function waitingSince({ document, made }: OpenNote): number | null {
   if (document.pending.commands.length === 0) return null
   return made[0]?.at ?? Number.NEGATIVE_INFINITY
 }
 
-/** Nothing holds it open any more. */
+/** Whether the note can be closed. */
 export function isIdle({ document, windows, waiters, stopBurst }: OpenNote): boolean {
   const isEmpty = document.pending.commands.length === 0
   return isEmpty && windows.size === 0 && waiters.size === 0 && stopBurst === null
@@ -87,7 +87,7 @@ export function newlyOpen(document: Document, durable: PendingNote | null): Open
   }
 }
 
-/** Keeps when what was added to the queue was made. */
+/** Records the time of newly queued commands. */
 export function noteWhenMade(open: OpenNote, now: number): void {
   const first = open.document.pending.commands[0]?.seq ?? Number.POSITIVE_INFINITY
   const last = lastSeqOf(open.document)
@@ -100,7 +100,7 @@ export function lastSeqOf({ pending }: Document): number {
   return pending.commands.at(-1)?.seq ?? 0
 }
 
-/** Tells those whose command is in the note. */
+/** Settles the waiters whose commands are applied. */
 export function answerWaiters({ waiters, document }: OpenNote): void {
   const { note, client, pending } = document
   if (waiters.size === 0 || note === null) return

@@ -14,17 +14,16 @@ import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.
 import type { Answer, Peers } from '../member/peers.ts'
 import { Coalesced } from './coalesce.ts'
 
-/** The name under which one member tells another what it has open. */
 export const presenceAsk = 'presence'
-/** Windows of one device that are told of, and cursors in each. */
+/** Limits per message: windows, and cursors per window. */
 export const presentNotesMax = 4
 export const cursorsMax = 8
-/** One device is told at most ten times a second. */
+/** At most ten messages a second to each member. */
 export const presenceGapMs = 100
-/** What is still so is said again, and what was not said again has ended. */
+/** Presence expires unless its sender renews it. */
 export const presenceRenewMs = 5_000
 export const presenceExpireMs = 12_000
-/** A window moves the cursors of others with its text by itself: where they stand in a text that moved is only said to be sure. */
+/** Can be slow: a window maps remote cursors through edits by itself, so this update is only a correction. */
 export const presenceMovedMs = 250
 const answerMs = 5_000
 
@@ -46,7 +45,7 @@ export interface PresencePorts {
   isOn(): boolean
   readonly peers: Peers
   document(id: NoteId): Document | undefined
-  /** What others have open, or where their cursors are, has changed. */
+  /** Another device's open notes or cursors changed. */
   changed(): void
 }
 
@@ -67,13 +66,13 @@ interface Heard {
 }
 
 /**
- * Who has which note open, and where the cursors are. It is talk, not record: nothing of it is written or agreed to, it
- * ends by itself, and it gives way to everything else. To each member at most one word is on its way; until that was
- * answered only the newest is kept, so a slow link hears less of it and no queue grows.
+ * Exchanges open notes and cursors. Presence is ephemeral: it is never stored or replicated through raft, expires by itself, and
+ * has low priority. At most one message is in flight to each member, and the next carries only the newest state, so no queue
+ * grows on a slow link.
  */
 export class PresenceExchange {
   readonly #ports: PresencePorts
-  /** The window that spoke last is the last. */
+  /** In order of last update. */
   readonly #own = new Map<WindowId, Place>()
   readonly #heard = new Map<DeviceId, Heard>()
   readonly #speaking = new Set<DeviceId>()
@@ -91,7 +90,7 @@ export class PresenceExchange {
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
 
-  /** A window says where it is; null: nowhere any more. */
+  /** Sets a window's note and cursors; null: it has no note open. */
   tell(window: WindowId, where: WindowPlace | null): void {
     const document = where === null ? undefined : this.#ports.document(where.id)
     const agreed =
@@ -104,7 +103,6 @@ export class PresenceExchange {
     this.#speakSoon()
   }
 
-  /** Another member says where it is. */
   #heardOf(from: DeviceId, said: z.infer<typeof shape>): Answer {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
     const places = said.places.map(({ note, rev, cursors }) => ({
@@ -118,7 +116,7 @@ export class PresenceExchange {
     return ok(null)
   }
 
-  /** What the others have open. Cursors are known for notes that are open here, at the version that is given with them. */
+  /** The notes that other devices have open. Cursors are given only for notes open here, and refer to `version`. */
   present(): readonly Omit<Present, 'name'>[] {
     const all: Omit<Present, 'name'>[] = []
     for (const [id, { places }] of this.#heard) {
@@ -132,20 +130,20 @@ export class PresenceExchange {
     return all
   }
 
-  /** The text of a note moved on: a cursor that was ahead of it may have its place now. */
+  /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
   moved(note: NoteId): void {
     const isIn = (place: Place): boolean => place.note === note && place.cursors.length > 0
     if ([...this.#heard.values()].some(({ places }) => places.some(isIn))) this.#moved.ask()
   }
 
-  /** A member came: it is told at once; or went, and with it what it had open. */
+  /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   met(id: DeviceId, online: boolean): void {
     if (online) {
       if (this.#own.size > 0) this.#speakSoon()
     } else if (this.#heard.delete(id)) this.#ports.changed()
   }
 
-  /** Switched on or off: off says goodbye, forgets what was heard and hears no more. */
+  /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
   turned(): void {
     if (!this.#ports.isOn()) this.#heard.clear()
     this.#speakSoon()
@@ -193,7 +191,7 @@ export class PresenceExchange {
     for (const id of owed) {
       this.#owed.delete(id)
       this.#speaking.add(id)
-      // Whatever came of it: what is owed by then is said next, and what was lost is said again before it expires.
+      // A failure needs no retry: the renewal repeats the message before it expires.
       void this.#ports.peers.ask(id, presenceAsk, body, answerMs).then(() => {
         this.#speaking.delete(id)
         if (this.#owed.has(id)) this.#schedule()

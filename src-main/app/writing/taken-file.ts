@@ -10,13 +10,13 @@ import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Refused } from '../api/device-api.ts'
 import { withTextAt } from './based-edit.ts'
 
-/** A file that a note came from, as it is now. */
+/** The current content of a file that a note was imported from. */
 export interface TakenFile {
   readonly source: string
   readonly path: string
   readonly bom: boolean
   readonly text: string
-  /** What was taken in before; null: not known. */
+  /** The file's text at the previous import; null: unknown. */
   readonly base: string | null
 }
 
@@ -30,7 +30,7 @@ export function withFileText(
   return withTextAt(document, { baseRev: null, body, isLive: () => true }, at)
 }
 
-/** Where in the note's past the file's text is found again. `after`: the document with it. */
+/** Records how to rebuild the file's text from the note's history. `after`: the document after the import. */
 export function takenAt(document: Document, after: Document, file: TakenFile): Taken {
   const { source, text } = file
   const taken = { source, text: textHash(text) }

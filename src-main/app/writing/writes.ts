@@ -1,6 +1,6 @@
 /**
- * Over 300 lines: every kind of write goes the same way here, from what is asked to what is answered, and the refusals of all
- * of them stand in one place.
+ * Over 300 lines: every kind of write takes the same path from request to response, and all their refusals are defined here, in
+ * one place.
  */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
@@ -31,19 +31,19 @@ import { type TakenFile, takenAt, withFileText } from './taken-file.ts'
 export interface WritesPorts {
   readonly documents: Documents
   readonly clock: Clock
-  /** Brings the note's text into memory; null: it is there. Rejects with `DiskFailed` when it can be read nowhere. */
+  /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
   wake(id: NoteId): Promise<void> | null
-  /** Why nothing may be written now; null: go on. */
+  /** Why writes are refused now; null: they are allowed. */
   refusal(): Refused | null
-  /** The window that wishes for these writes: it knows its own steps by that, and can undo them. */
+  /** The requesting window. The steps carry its id, so that it can undo them. */
   readonly by?: WindowId
 }
 
 type Result = Outcome<Written, Refused>
 
 /**
- * Writes by name, as a script or a menu makes them: each becomes a command in the note's queue. Saved means durable in
- * this device's outbox; applied means committed and in the note as this device has it.
+ * Writes from a script or a menu, addressed by note id: each becomes a command in the note's queue. Saved means durable in this
+ * device's outbox; applied means committed and in this device's state.
  */
 export class Writes {
   readonly #ports: WritesPorts
@@ -52,7 +52,7 @@ export class Writes {
     this.#ports = ports
   }
 
-  /** `id`: the one that it had in another group, where it is free here. */
+  /** `id`: the preferred id, used if it is free. */
   async create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null = null): Promise<Result> {
     const refused = this.#ports.refusal()
     if (refused !== null) return fail(refused)
@@ -61,12 +61,12 @@ export class Writes {
     return this.#submit(created.value, created.value.document, wait)
   }
 
-  /** With an id that the asker chose for it: asked again, it is the same note. */
+  /** Idempotent: the caller chooses the id, so a retry creates no second note. */
   async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
     return this.#ports.documents.isGiven(id) ? this.#again(id) : this.create(note, wait, id)
   }
 
-  /** It was made before, and whoever made it did not hear the answer. */
+  /** Answers a retry by a caller that missed the first response. */
   async #again(id: NoteId): Promise<Result> {
     const { documents } = this.#ports
     const rev = documents.get(id)?.note?.rev ?? 0
@@ -89,7 +89,7 @@ export class Writes {
     return this.#edit(id, wait, (document, at) => withChangesAt(document, { isLive, ...ask }, at))
   }
 
-  /** What changed in the file that the note came from, merged with what was written here. */
+  /** Merges the changes in an imported file with the edits made to its note. */
   takeFile(id: NoteId, file: TakenFile, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) => {
       const after = withFileText(document, file, at)
@@ -159,7 +159,7 @@ export class Writes {
       await documents.edit(open, document)
     } catch {
       open.waiters.delete(waiting.waiter)
-      return fail(notSaved) // whoever failed to save has told everybody what went wrong
+      return fail(notSaved) // the courier has reported the error
     }
     const fate = await waiting.fate(wait.ms)
     open.waiters.delete(waiting.waiter)
@@ -182,7 +182,7 @@ export class Writes {
       },
     }
     if (seq === 0)
-      known = { kind: 'applied', rev: 0, index: 0 } // it never left, and is gone
+      known = { kind: 'applied', rev: 0, index: 0 } // the note was purged before it was ever sent
     else open.waiters.add(waiter)
     const fate = (ms: number): Promise<Fate | null> => {
       if (known !== null || ms <= 0) return Promise.resolve(known)
@@ -198,7 +198,7 @@ export class Writes {
   }
 }
 
-/** Brings the text of a note into memory, or answers why that is not possible. Null at once: it is there. */
+/** Loads a note's text, or resolves to the reason why it cannot. Returns null synchronously if it is loaded. */
 export function woken(
   { wake, refusal }: Pick<WritesPorts, 'wake' | 'refusal'>,
   id: NoteId,
@@ -214,7 +214,7 @@ export function woken(
   )
 }
 
-/** All or none: what cannot be wished for takes the others with it. */
+/** Atomic: if one wish is refused, none is applied. */
 function withWishes(
   document: Document,
   wishes: readonly Wish[],
@@ -238,7 +238,7 @@ function wishesOf(document: Document, ask: EditNote): readonly Wish[] {
     const edit = 'add' in ask.tags ? ask.tags : retagged(document, ask.tags)
     wishes.push({ kind: 'tags', ...edit })
   }
-  // Last: each of the others makes it edited now.
+  // Dates come last, because every other wish sets `updatedAt` to now.
   const { createdAt, updatedAt } = ask
   if ((createdAt ?? updatedAt) !== undefined) {
     const dates = {
@@ -258,7 +258,7 @@ function retagged(document: Document, after: readonly string[]): TagsEdit {
   }
 }
 
-/** A write that changes nothing: the note as it is. */
+/** The response to a write that changes nothing. */
 function standing(document: Document): Written {
   const { noteId, note } = document
   return { state: 'applied', id: noteId, rev: note?.rev ?? 0, index: note?.index ?? 0 }
