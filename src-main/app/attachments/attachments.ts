@@ -1,7 +1,4 @@
-/**
- * The files of one membership: their names in the log, their bytes on this device and on the others, and what texts mean by
- * them. What is asked of a device about files is answered here.
- */
+/** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -32,7 +29,7 @@ import { Naming, type NamingPorts } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 
 export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose'> {
-  /** Of the membership. */
+  /** The membership's directory. */
   readonly disk: Disk
   readonly contents: Contents
   readonly clock: Clock
@@ -43,16 +40,14 @@ export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose'>
   readonly pipes: FetcherPorts['pipes']
   state(): Pick<NotesState, 'files' | 'members' | 'notes'>
   applied(): number
-  /** Who is in the group. */
   memberIds(): readonly DeviceId[]
-  /** Names, or who has which bytes, are other ones now. */
+  /** Called when file names or their holders change. */
   changed(): void
 }
 
 export class Attachments {
   readonly #ports: AttachmentsPorts
   readonly naming: Naming
-  /** What each note shows. */
   readonly links: NoteLinks
   readonly #fetcher: Fetcher
   readonly #holders: Holders
@@ -86,14 +81,14 @@ export class Attachments {
     })
   }
 
-  /** The state is as it was when this device stopped. */
+  /** Call after the state has been restored from disk. */
   async start(): Promise<void> {
     await this.naming.open()
     this.#here = await this.#ports.contents.hashes()
     this.renamed()
   }
 
-  /** There is somebody to ask. */
+  /** Call when a peer may have become available to fetch from. */
   meet(): void {
     this.#fetcher.start()
   }
@@ -102,7 +97,7 @@ export class Attachments {
     this.#fetcher.close()
   }
 
-  /** 100 ms have passed. */
+  /** Call once per tick. */
   tick(): void {
     this.naming.tick()
     this.#holders.tick()
@@ -115,27 +110,27 @@ export class Attachments {
     return this.#holders.isAnyLacking
   }
 
-  /** Whether a member has all that the note shows; null: it shows no file. */
+  /** Returns a test for whether a member holds every file that the note links to; null if the note links to none. */
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
     const files = this.links.filesOf(note)
     if (files.length === 0) return null
     return (member) => files.every((file) => this.#holders.has(member, file))
   }
 
-  /** The log changed a note. */
+  /** Call after a command has been applied to a note. */
   wrote(note: Note): void {
     this.links.applied(note)
     this.#fetcher.giveWay()
   }
 
-  /** The log said something about files. */
+  /** Call after a file command has been applied. */
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
     for (const { state, hash } of result.changed) if (state === 'purged') void this.#free(hash)
     this.#renamed(result.index)
   }
 
-  /** The state is another one, at a start or from a snapshot: files may have been deleted for ever in between. */
+  /** Call after the whole state was replaced (at start, or by a snapshot): files may have been purged meanwhile. */
   renamed(): void {
     let newest = 0
     for (const { state, hash, changedAt } of this.#ports.state().files.values()) {
@@ -145,7 +140,7 @@ export class Attachments {
     this.#renamed(newest)
   }
 
-  /** The last change is that of this place in the log. */
+  /** `index`: log index of the latest file change. */
   #renamed(index: number): void {
     this.#names = null
     this.#holders.named(index)
@@ -158,13 +153,11 @@ export class Attachments {
     return this.#names
   }
 
-  /** The file at an address; null: there is none. */
   at(address: string): FileRecord | null {
     const record = this.#ports.state().files.get(folded(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
 
-  /** One of the files with these bytes; null: there is none. */
   withHash(hash: string): FileRecord | null {
     for (const record of this.#ports.state().files.values()) {
       if (record.hash === hash && record.state !== 'purged') return record
@@ -172,7 +165,6 @@ export class Attachments {
     return null
   }
 
-  /** Of a name; null: it is free. */
   record(file: Pick<NamedFile, 'source' | 'path'>): FileRecord | null {
     return this.at(addressOf(file))
   }
@@ -193,7 +185,7 @@ export class Attachments {
     }
   }
 
-  /** What the links of a note mean, each in its place. What is missing is fetched before anything else. */
+  /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
   look(home: LinkHome, links: readonly string[]): readonly (FileFacts | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const missing = found.flatMap((each) =>
@@ -203,7 +195,7 @@ export class Attachments {
     return found.map((each) => each && this.facts(each))
   }
 
-  /** Names of the files whose bytes this member may have, and no other one is known to. */
+  /** Names of the files that this member may hold and no other member is known to hold. */
   onlyOn(member: DeviceId): readonly string[] {
     const others = this.#ports.memberIds().filter((id) => id !== member)
     return [...this.#ports.state().files.values()]
@@ -221,8 +213,8 @@ export class Attachments {
   }
 
   /**
-   * Takes a file in, and finds a name for it beside the note that shows it. When it answers, bytes and name are durable here,
-   * and the link may be written.
+   * Stores a file under a free name in the note's folder. Resolves when bytes and name are durable on this device; only then may
+   * the caller write the link.
    */
   async add(home: LinkHome, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
     const clean = takenEverywhere(name)
@@ -233,7 +225,7 @@ export class Attachments {
     return ok({ link: linkTo(written), name: written, type: added.value.type })
   }
 
-  /** The same under a path, or one like it where that is taken. */
+  /** Stores a file under the given path, or under a similar path if that one is taken. */
   async put(
     named: Pick<NamedFile, 'source' | 'path'>,
     bytes: ByteSource,
@@ -251,7 +243,7 @@ export class Attachments {
     this.#ports.contents.named(hash)
   }
 
-  /** Bytes without a name: whoever asked says `named` when there is one, or none is wanted. */
+  /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Promise<Outcome<Content, Refused>> {
     const added = await this.#ports.contents.add(name, bytes)
     return added.ok ? added : fail(inWords(name, added.error))
@@ -271,7 +263,7 @@ export class Attachments {
     return (await this.naming.mark(record, as)) ? ok(null) : fail(notAgreed)
   }
 
-  /** Its bytes go when no name refers to them any more, and none is on its way. */
+  /** Removes the content unless an agreed or pending name still refers to it. */
   async #free(hash: string): Promise<void> {
     const { state, contents, log } = this.#ports
     for (const record of state().files.values()) {
@@ -282,7 +274,7 @@ export class Attachments {
   }
 }
 
-/** So often texts that changed are looked through. */
+/** Ticks between scans of changed texts for links. */
 const linksTicks = 10
 
 const notAgreed: Refused = {

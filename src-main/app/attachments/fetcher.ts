@@ -20,31 +20,29 @@ export interface FetcherPorts {
   readonly log: Log
   readonly peers: Peers
   readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
-  /** Every name that there is. */
   records(): Iterable<FileRecord>
-  /** This content has come in. */
   arrived(hash: string): void
 }
 
 export const pieceAsk = 'files/read'
-/** Pieces asked for and not here yet: they bridge the way to the other device and back, and are all that is in memory. */
+/** Piece requests in flight: enough to hide the round trip, and a bound on memory. */
 export const piecesAhead = 8
 const pieceMs = 30_000
 
 export const rangeAsk = 'files/range'
-/** So much at least makes a connection of its own worth while. */
+/** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
 export const pipedBytesMin = 4 * 1024 * 1024
-/** Asked for at once over that: at first, and as much as comes within the time that a heartbeat can wait behind it. */
+/** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
 const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
-/** For so long after somebody wrote, one piece comes at a time, with a rest before it. */
+/** For this long after an edit, the fetcher requests one piece at a time and pauses `restMs` before each. */
 export const givingWayMs = 1_000
 export const restMs = 40
-/** After something came that may be missing here; a snapshot or a burst of names is looked through once. */
+/** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
 export const lookSoonMs = 200
-/** While something is missing that nobody had. */
+/** Retry interval while a content is still missing. */
 export const lookAgainMs = 15_000
 
 const askShape = z.strictObject({
@@ -54,14 +52,14 @@ const askShape = z.strictObject({
 
 const rangeShape = askShape.extend({ to: z.int().min(0).max(fileBytesMax) })
 
-/** Brings in the contents that have names and are not here, one after the other, from whoever is awake and has them. */
+/** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
 export class Fetcher {
   readonly #ports: FetcherPorts
   #cancel: () => void = () => undefined
   #isLooking = false
   #isDue = false
   #isClosed = true
-  /** What somebody looks at goes first, the newest of it first of all. */
+  /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
   #wanted: readonly string[] = []
   #writtenAt = Number.NEGATIVE_INFINITY
 
@@ -82,7 +80,6 @@ export class Fetcher {
     })
   }
 
-  /** From now on something may be missing, or somebody may have it. */
   start(): void {
     this.#isClosed = false
     this.look()
@@ -93,13 +90,13 @@ export class Fetcher {
     if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#look())
   }
 
-  /** Somebody looks at these: they come next. */
+  /** Moves these contents to the front of the queue. */
   want(hashes: readonly string[]): void {
     this.#wanted = [...new Set([...hashes, ...this.#wanted])].slice(0, wantedMax)
     this.look(0)
   }
 
-  /** Somebody in the group writes: what they type goes before the files. */
+  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   giveWay(): void {
     this.#writtenAt = this.#ports.clock.now()
   }
@@ -167,7 +164,7 @@ export class Fetcher {
     } catch (error) {
       if (!(error instanceof DiskFailed)) throw error
       log.warn(`files: ${error.message}`)
-      // What is typed needs the space more than half a picture does.
+      // Edits need the disk space more than a partial file does.
       if (error.failure === 'full') await arriving?.forget().catch(() => undefined)
     } finally {
       arriving?.letGo()
@@ -175,7 +172,7 @@ export class Fetcher {
     return false
   }
 
-  /** As much as this device gives, several pieces being on their way at any time. */
+  /** Reads as much as the peer provides, with pipelined requests over the regular link. */
   async #read(
     from: DeviceId,
     hash: string,
@@ -201,8 +198,8 @@ export class Fetcher {
   }
 
   /**
-   * The same over a connection of its own, one range at a time: the next comes in while the one before is written. What does
-   * not come this way comes over the link.
+   * Reads over a dedicated connection, receiving the next range while the previous one is written. If the pipe fails, `#read`
+   * fetches the rest.
    */
   async #readPiped(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
     const { clock, peers, pipes } = this.#ports
@@ -236,7 +233,7 @@ export class Fetcher {
     }
   }
 
-  /** True, after a rest: somebody writes, and little is to come at once. */
+  /** If a note was edited recently, pauses and returns true. */
   async #givesWay(): Promise<boolean> {
     const { clock } = this.#ports
     const isGivingWay = clock.now() - this.#writtenAt < givingWayMs
@@ -247,5 +244,4 @@ export class Fetcher {
 
 const notGiven: AskRefused = { kind: 'not-given', message: 'These bytes are not given this way.' }
 
-/** Contents that go before others. */
 const wantedMax = 1_000

@@ -23,24 +23,24 @@ import { type WebPicture, webPicture } from './web-picture.ts'
 
 export interface FileApiPorts {
   member(): Promise<Member>
-  /** Which addresses of the web are not asked; absent: those of this machine. */
+  /** IP addresses that web pictures must not be fetched from. Default: loopback and link-local addresses. */
   readonly isWebRefused?: (address: string) => boolean
 }
 
 export interface ListFiles {
-  /** Only those that this note mentions. */
+  /** Only files that this note links to. */
   readonly note: NoteId | null
-  /** True: those that no note mentions; null: all. */
+  /** True: only files that no note links to. False: only linked files. Null: all. */
   readonly unused: boolean | null
 }
 
-/** A file whose bytes are here and sound. */
+/** A file whose bytes are on this device and match their hash. */
 export interface OpenedFile {
   readonly facts: FileFacts
   stream(from: number, to: number): AsyncIterable<Uint8Array>
 }
 
-/** `applied`: the group has agreed to the name. `saved`: bytes and name are durable here, and will arrive. */
+/** `applied`: the name is committed. `saved`: bytes and name are durable on this device, and will be replicated later. */
 export interface PutFile {
   readonly facts: FileFacts
   readonly state: 'applied' | 'saved' | 'unchanged'
@@ -51,10 +51,9 @@ export interface AttachmentPiece extends UploadPiece {
   readonly name: string
 }
 
-/** Uploads at one time, of all windows. */
+/** Concurrent uploads, across all windows. */
 export const uploadsMax = 64
 
-/** What can be asked of a device about files. */
 export class FileApi {
   readonly #ports: FileApiPorts
   readonly #uploads: Uploads<AttachmentPiece, AddedFile>
@@ -68,7 +67,7 @@ export class FileApi {
     })
   }
 
-  /** Null: go on. */
+  /** Returns null while more pieces are expected. */
   addPiece(piece: AttachmentPiece, window: WindowId): Promise<Outcome<AddedFile | null, Refused>> {
     return this.#uploads.add(piece, window)
   }
@@ -77,13 +76,13 @@ export class FileApi {
     this.#uploads.windowGone(window)
   }
 
-  /** Which files the links of a note mean. */
+  /** Resolves a note's links to files. */
   async look(note: NoteId, links: readonly string[]): Promise<readonly (FileFacts | null)[]> {
     const member = await this.#ports.member()
     return member.attachments.look(homeIn(member, note), links)
   }
 
-  /** Those that a note's text mentions. */
+  /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
     const found = await this.look(note, linksIn(text))
     const files = found.filter((each) => each !== null)
@@ -105,7 +104,7 @@ export class FileApi {
     return listed.sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
-  /** By path, for files that no note mentions now. */
+  /** For the path of each unused file: how many older note versions link to it. */
   async inOlderVersions(): Promise<Readonly<Record<string, number>>> {
     const member = await this.#ports.member()
     const { attachments, machine, history } = member
@@ -132,23 +131,23 @@ export class FileApi {
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
     const facts = attachments.facts(record)
-    // Read whole and compared before the first byte leaves.
+    // The empty read verifies the hash before any byte is sent.
     if ((await attachments.read(record.hash, 0, 0)) === null) return fail(notHere(facts))
     return ok({ facts, stream: (from, to) => attachments.stream(record.hash, from, to) })
   }
 
-  /** A picture of the web, not kept. The person has asked for it. */
+  /** Fetches a web picture without storing it. Call only at the user's request. */
   fromWeb(address: string): Promise<Outcome<WebPicture, Refused>> {
     return webPicture(address, this.#ports.isWebRefused)
   }
 
-  /** The same as a file of ours, beside the note. */
+  /** Fetches a web picture and stores it as an attachment of the note. */
   async keepFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, Refused>> {
     const picture = await this.fromWeb(address)
     return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
   }
 
-  /** What a window shows, by the hash of its bytes; null: no file has them, or they are not here. */
+  /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
   async content(hash: string): Promise<OpenedFile | null> {
     const { attachments } = await this.#ports.member()
     const record = attachments.withHash(hash)
@@ -157,7 +156,7 @@ export class FileApi {
     return { facts, stream: (from, to) => attachments.stream(hash, from, to) }
   }
 
-  /** Under this name, or one like it where other content has it. */
+  /** Stores under this name, or under a similar one if different content already has it. */
   async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, Refused>> {
     const member = await this.#ports.member()
     const refused = refusalOf(member)
@@ -177,7 +176,7 @@ export class FileApi {
     return ok({ facts: attachments.facts(record ?? pendingRecord(added.value)), state })
   }
 
-  /** To the trash, back, or for ever. */
+  /** Trashes, restores or purges a file. */
   async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, Refused>> {
     const member = await this.#ports.member()
     const refused = refusalOf(member)
@@ -196,7 +195,7 @@ export class FileApi {
   }
 }
 
-/** A name that is still on its way to the group. */
+/** A placeholder record for a name that is not committed yet. */
 function pendingRecord(
   file: Omit<FileRecord, 'state' | 'client' | 'at' | 'changedAt'>,
 ): FileRecord {
@@ -213,7 +212,7 @@ function shownNote({ documents, machine }: Member, id: NoteId): Pick<NoteDraft, 
   return draft ?? machine.state.notes.get(id) ?? null
 }
 
-/** Which notes mention which files. Every text is read for it. */
+/** Maps each file to the notes that link to it. Expensive: loads every text. */
 async function mentions(member: Member): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
   const { texts, documents, machine, attachments, view } = member
   await texts.wakeAll()

@@ -9,20 +9,20 @@ export interface HoldersPorts {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly peers: Peers
-  /** The last index that is in the state here. */
+  /** The last applied log index. */
   applied(): number
   records(): Iterable<FileRecord>
-  /** Contents of this device; null: it has not looked yet. */
+  /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
-  /** More is known than before. */
+  /** Called when a peer reports a change in what it holds. */
   changed(): void
 }
 
 const lackingAsk = 'files/lacking'
 const lackingMs = 10_000
-/** One answer names so many; whoever lacks more has none of the others either, as far as is told. */
+/** Most hashes in one reply. A device that lacks more counts as holding nothing. */
 export const lackingMax = 5_000
-/** A device that lacks something is asked again so often, and any other one when there is a new file. */
+/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command. */
 export const askAgainMs = 2_000
 
 const answerShape = z.strictObject({
@@ -32,20 +32,20 @@ const answerShape = z.strictObject({
 })
 
 interface Told {
-  /** What was named up to here was looked for. */
+  /** The report covers the names up to this log index. */
   readonly index: number
   readonly lacks: ReadonlySet<string>
   readonly isAll: boolean
 }
 
-/** Which device has which contents, as each said of itself. What was not said is not known, and nobody is taken to have it. */
+/** Tracks which device holds which contents, from each device's own report. Without a report, a device counts as holding none. */
 export class Holders {
   readonly #ports: HoldersPorts
   readonly #told = new Map<DeviceId, Told>()
   readonly #askedAt = new Map<DeviceId, number>()
-  /** Of the last command about files. */
+  /** Log index of the latest file command. */
   #newest = 0
-  /** When this device was last seen to lack nothing. */
+  /** Cache key of the last check in which this device lacked nothing. */
   #whole: { readonly newest: number; readonly held: number } | null = null
 
   constructor(ports: HoldersPorts) {
@@ -53,7 +53,7 @@ export class Holders {
     ports.peers.on(lackingAsk, z.null(), () => ok(this.#lacking()))
   }
 
-  /** There are other names since this place in the log. */
+  /** Records that file names changed at this log index. */
   named(index: number): void {
     this.#newest = Math.max(this.#newest, index)
   }
@@ -64,13 +64,13 @@ export class Holders {
     return told?.isAll === true && told.index >= changedAt && !told.lacks.has(hash)
   }
 
-  /** It has them, or has not said yet. */
+  /** True if the device holds the content or has not sent a complete report yet. */
   mayHave(id: DeviceId, record: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
     const isSilent = id !== this.#ports.selfId && this.#told.get(id)?.isAll !== true
     return isSilent || this.has(id, record)
   }
 
-  /** This device lacks something, or another one said so. */
+  /** True if this device lacks a content, or a peer has reported lacking one. */
   get isAnyLacking(): boolean {
     for (const { lacks } of this.#told.values()) if (lacks.size > 0) return true
     const here = this.#ports.here()
@@ -82,12 +82,12 @@ export class Holders {
     return false
   }
 
-  /** Nothing was lacking when it was last looked, and neither names nor contents have changed. */
+  /** The last check found nothing missing, and neither names nor contents have changed since. */
   #isWhole(here: ReadonlySet<string>): boolean {
     return this.#whole?.newest === this.#newest && this.#whole.held === here.size
   }
 
-  /** 100 ms have passed. */
+  /** Call once per tick. */
   tick(): void {
     if (this.#newest === 0) return
     const { clock, peers } = this.#ports

@@ -17,27 +17,27 @@ import type { Log } from '../../replica/ports.ts'
 import type { ConditionWaiter } from '../condition-waiter.ts'
 
 export interface NamingPorts {
-  /** Of the membership: a name is given in a group. */
+  /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
   readonly clock: Clock
   readonly selfId: DeviceId
   readonly log: Log
   readonly conditions: ConditionWaiter
   state(): Pick<NotesState, 'files' | 'members'>
-  /** What this device says has a chance to be agreed to. */
+  /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
 }
 
-/** One file for each command that nobody has agreed to yet; its name is a number. */
+/** Holds one numbered file for each uncommitted command. */
 export const namesDir = 'names'
-/** Without an answer for so long a name is proposed again. Proposing it again does no harm: it is given once. */
+/** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000
-/** Who adds a picture waits so long for the others; then its name is one that nobody else can have. */
+/** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */
 export const agreeMs = 1_500
-/** The name may be taken between the look and the answer; so often another one is tried. */
+/** Attempts at a free name: another device may take a name between the check and the commit. */
 const namesTried = 5
-/** Of the longest names so many fit into one entry. */
+/** This many names of maximum length fit into one log entry. */
 export const namesPerCommand = 16
 const marksTried = 3
 const markMs = 5_000
@@ -49,9 +49,9 @@ interface Pending {
 }
 
 /**
- * Gives names to contents, in the group's log. What is not agreed yet is durable here, and proposed until it shows.
+ * Assigns names to contents through the log. An uncommitted name is stored durably and proposed until it is applied.
  *
- * [E16] A name that stands in a text is never changed: it is agreed before, or carries a piece of the content's hash.
+ * [E16] A name used in a text never changes: it is either committed first, or contains part of the content's hash.
  */
 export class Naming {
   readonly #ports: NamingPorts
@@ -62,7 +62,7 @@ export class Naming {
     this.#ports = ports
   }
 
-  /** What an earlier run had not brought to an end. */
+  /** Loads the commands that an earlier run left uncommitted. */
   async open(): Promise<void> {
     const { disk, log } = this.#ports
     for (const name of await disk.names(namesDir)) {
@@ -82,7 +82,7 @@ export class Naming {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
-  /** Whether the content has the name, may have it, has it in the trash, or must leave it to another one. */
+  /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   standing(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
     const waiting = this.pending.find((each) => fileKey(each) === key)
@@ -93,7 +93,7 @@ export class Naming {
     return record.state === 'kept' ? 'has' : 'trashed'
   }
 
-  /** Finds a name like the wanted one and gives it. Answers the file as it may be written into a text from now on. */
+  /** Assigns the wanted name or a similar one. The returned name is safe to write into a text. */
   async name(wanted: NamedFile): Promise<NamedFile> {
     for (let tries = 0; this.#ports.isLed() && tries < namesTried; tries++) {
       const file = this.#free(wanted, (name) => name)
@@ -104,15 +104,15 @@ export class Naming {
         agreeMs,
       )
       await this.#forget(given)
-      if (!isAgreed) break // It may be given all the same; then the picture has two names.
-      if (this.#recordOf(file)?.hash === file.hash) return file // else somebody was quicker
+      if (!isAgreed) break // The name may still commit later; the file then has two names.
+      if (this.#recordOf(file)?.hash === file.hash) return file // otherwise another device took the name first
     }
     const own = this.#free(wanted, (name) => marked(name, wanted.hash))
     await this.#give([own])
     return own
   }
 
-  /** Gives just these names, which were free. They are durable when it answers. */
+  /** Assigns exactly these names, which the caller found free. Resolves when they are durable on this device. */
   async giveAll(files: readonly NamedFile[]): Promise<void> {
     for (let at = 0; at < files.length; at += namesPerCommand) {
       await this.#give(files.slice(at, at + namesPerCommand))
@@ -124,7 +124,7 @@ export class Naming {
     return this.#recordOf(file) !== undefined
   }
 
-  /** To the trash, back, or for ever. False: nobody could agree to it, or the name is another content's by now. */
+  /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
   async mark(
     file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
     as: FileRecord['state'],
@@ -146,7 +146,7 @@ export class Naming {
     return record()?.state === as
   }
 
-  /** 100 ms have passed. */
+  /** Call once per tick. */
   tick(): void {
     const now = this.#ports.clock.now()
     for (const pending of this.#pending.values()) {
@@ -198,7 +198,7 @@ export class Naming {
     if (entries.ok) this.#ports.propose(entries.value[0]) // refused or lost: it is proposed again
   }
 
-  /** Every name of it is somebody's by now. */
+  /** True once every name in the command is assigned, to this content or to another. */
   #isOver({ files, client, at }: AddFiles): boolean {
     return files.every((file) => {
       const record = this.#ports.state().files.get(fileKey(file))
@@ -207,7 +207,7 @@ export class Naming {
     })
   }
 
-  /** Where somebody was quicker with a name, the content gets the next one: nothing that was added is lost for a name. */
+  /** If another device took a name first, the content gets the next free name, so that a collision never loses a file. */
   async #settle(pending: Pending): Promise<void> {
     if (!this.#pending.delete(pending.file)) return
     const { log } = this.#ports

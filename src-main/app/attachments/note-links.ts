@@ -4,7 +4,7 @@ import { type FileNames, type LinkHome, linksIn } from '../../../src-shared/file
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { homeOfNote } from './note-home.ts'
 
-/** A longer text is looked through once a second at most, and not with each of its keystrokes. */
+/** Longer texts (in UTF-16 units) are scanned at most once a second instead of after each keystroke. */
 export const soonUnitsMax = 65_536
 
 interface Links {
@@ -12,24 +12,24 @@ interface Links {
   readonly links: readonly string[]
 }
 
-/** Which files each note shows, also while its text rests. Where there are no files it knows nothing and costs nothing. */
+/** Tracks the files that each note links to, even while its text is out of memory. Does no work while the group has no files. */
 export class NoteLinks {
   readonly #areFiles: () => boolean
   readonly #names: () => FileNames
   readonly #awake: () => Iterable<Note>
-  /** Texts are looked through since there are files. */
+  /** Set by the first scan after the group got a file. */
   #isOn = false
   readonly #links = new Map<NoteId, Links>()
   readonly #changed = new Map<NoteId, Note>()
 
-  /** `awake`: the notes whose texts are here. */
+  /** `awake`: the notes whose texts are in memory. */
   constructor(areFiles: () => boolean, names: () => FileNames, awake: () => Iterable<Note>) {
     this.#areFiles = areFiles
     this.#names = names
     this.#awake = awake
   }
 
-  /** All notes are other ones now, and all of their texts are here. They are looked through when somebody asks, or soon. */
+  /** Call after all notes were replaced, while their texts are in memory. Short texts are scanned lazily. */
   reset(): void {
     this.#links.clear()
     this.#changed.clear()
@@ -50,13 +50,13 @@ export class NoteLinks {
     this.#links.delete(id)
   }
 
-  /** A second has passed. */
+  /** Scans the texts that have changed since the last call. */
   settle(): void {
     for (const note of this.#changed.values()) this.#look(note)
     this.#changed.clear()
   }
 
-  /** The notes that mention anything. */
+  /** The notes that contain links. */
   get noteIds(): Iterable<NoteId> {
     this.settle()
     return this.#links.keys()
@@ -64,7 +64,7 @@ export class NoteLinks {
 
   filesOf(id: NoteId): readonly FileRecord[] {
     if (!this.#areFiles()) return []
-    if (!this.#isOn) this.reset() // the first file has just come
+    if (!this.#isOn) this.reset() // the first file was just added
     const changed = this.#changed.get(id)
     if (changed !== undefined && changed.body.length <= soonUnitsMax) {
       this.#changed.delete(id)

@@ -1,4 +1,4 @@
-/** Pictures that a text names by an address of the web. Asking for one tells somebody that it is being read, so a person asks. */
+/** Fetches pictures that a note links to by URL. A request tells the server that the note is being read, so the user must opt in. */
 import { lookup } from 'node:dns'
 import { once } from 'node:events'
 import { get as getPlain, type IncomingMessage } from 'node:http'
@@ -10,10 +10,10 @@ import type { Refused } from '../api/device-api.ts'
 
 export const webPictureBytesMax = 100 * 1024 * 1024
 const redirectsMax = 5
-/** Without a byte, in ms. */
+/** Idle timeout, in ms. */
 const silentMsMax = 20_000
 
-/** Services of this machine, and of its hardware, trust whoever reaches them: a text must not ask them anything. */
+/** Loopback and link-local services often trust any caller, so a note must not be able to send them requests (SSRF). */
 const ownAddresses = new BlockList()
 ownAddresses.addSubnet('127.0.0.0', 8, 'ipv4')
 ownAddresses.addSubnet('0.0.0.0', 8, 'ipv4')
@@ -30,13 +30,13 @@ export function isOwnAddress(address: string): boolean {
 
 export interface WebPicture {
   readonly type: string
-  /** What its address calls it. */
+  /** The file name from the URL. */
   readonly name: string
-  /** Ends with an error where the connection breaks, or beyond `webPictureBytesMax`. */
+  /** Throws if the connection breaks or the size exceeds `webPictureBytesMax`. */
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-/** `isRefused` says of an IP address that it may not be asked. */
+/** `isRefused` returns true for IP addresses that must not be contacted. */
 export async function webPicture(
   address: string,
   isRefused: (address: string) => boolean = isOwnAddress,
@@ -84,7 +84,7 @@ async function ask(url: URL, isRefused: (address: string) => boolean): Promise<I
   return answer
 }
 
-/** What it is, is told by its first bytes, as of every file. */
+/** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
 async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPicture, Refused>> {
   const pieces: AsyncIterator<Buffer> = answer[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)

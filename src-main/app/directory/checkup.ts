@@ -18,12 +18,12 @@ import { litterIn } from './litter.ts'
 import { lossWords, unsentMissing } from './unsent-mark.ts'
 
 /**
- * All of a data directory that no process uses, read and checked; nothing is changed. The journal's part is
- * `examineJournal`; this adds the rooms above it, and what lies beside them.
+ * Read-only check of a data directory that no process is using. `examineJournal` checks the log and its snapshots; this function
+ * adds all other files.
  */
 export async function checkUp(disk: Disk): Promise<Examination> {
   const halfWay = await guarded(intentFile, () => intentFindings(disk))
-  // Half of the rooms stand elsewhere: what is missing here says nothing.
+  // A membership switch is half done, so missing directories would be false alarms.
   if (halfWay.length > 0) return { verdict: verdictOf(halfWay), findings: halfWay, summary: null }
   const journal = await examineJournal(disk)
   const findings = [
@@ -38,7 +38,7 @@ export async function checkUp(disk: Disk): Promise<Examination> {
   return { verdict: verdictOf(findings), findings, summary: journal.summary }
 }
 
-/** Why there is nothing in a directory that this app could check or take out, in words; null: there is. */
+/** Explains why this version can neither check nor export the directory; null if it can. */
 export async function whyUnread(disk: Disk): Promise<string | null> {
   const foreign = await foreignDirectory(disk)
   return foreign?.kind === 'older' ? `${foreign.file}: ${foreign.message}.` : null
@@ -49,7 +49,7 @@ function verdictOf(findings: readonly JournalFinding[]): JournalVerdict {
   return findings.some(({ severity }) => severity === 'repairable') ? 'repairable' : 'sound'
 }
 
-/** What the machine cannot read is never called sound. */
+/** Reports a read error as damage, so that an unreadable file never counts as sound. */
 async function guarded(
   file: string,
   look: () => Promise<JournalFinding[]>,
@@ -102,7 +102,7 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
   return [
     ...(missing === 0 ? [] : [damaged('outbox', lossWords(missing, []) ?? '', missingAdvice)]),
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
-      if (kind === 'torn' && missing > 0) return [] // It was no crash that cut this one.
+      if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]
       const advice = 'Start Quire: it shows what can be read and sets the file aside, whole.'
       return [{ ...damaged(file, message, advice), offset }]
@@ -120,7 +120,7 @@ function waiting(edits: number, notes: number): string {
   return `Kept on this device until the others have it: ${what}.`
 }
 
-/** The files of the notes are a copy of what the log and its snapshots say. */
+/** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
 async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
   const { damaged: spoiled, litter } = await scan(disk, 'notes')
   return [
@@ -132,7 +132,7 @@ async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
 const rebuilt = 'The next start sets it aside and makes it anew from the log and its snapshot.'
 const interrupted = 'It belongs to a step that was interrupted. The next start removes it.'
 
-/** A crash leaves a sound beginning, and nothing is told of what is behind it: the log or another device gives it again. */
+/** A crash leaves a valid prefix. The rest is repairable: the log or another device supplies those versions again. */
 async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
   const findings: JournalFinding[] = []
   for (const name of await disk.names('history')) {

@@ -4,20 +4,20 @@ import { deviceNameShape } from '../../../src-shared/ipc/shapes.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
 
-/** What belongs to the device and not to any group: it stays when the device joins another one. */
+/** Settings of the install. They survive joining another group. */
 export interface DeviceSettings {
-  /** Names the device for ever; as a member it has another name in each group. */
+  /** Permanent id of the install. Its member id is different in each group. */
   readonly install: string
   readonly name: string
   /** The member ids under which this device was removed, and by which device; it must not act as them again. */
   readonly removals: readonly KeptRemoval[]
-  /** Where others found us last: taken again when it is free, so that they find us again. 0: none yet. */
+  /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
   readonly peerPort: number
-  /** Where the local API listened last: a page that is open in a browser looks for this device there. 0: nowhere yet. */
+  /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
   readonly apiPort: number
-  /** Others see what is open here, and what they have open is shown here. */
+  /** Whether this device shares which notes it has open, and shows the same for other devices. */
   readonly presence: boolean
-  /** What the shell had to say of this machine was read, and is not shown again. */
+  /** The user has read the shell's warning about this machine; it is not shown again. */
   readonly isCautionRead: boolean
   /** Wrong tries used up the last pairing code: the next one is long. */
   readonly isGuessedAt: boolean
@@ -25,7 +25,7 @@ export interface DeviceSettings {
 
 export interface KeptRemoval {
   readonly id: string
-  /** Log index of the removal; 0 when only the refusal of another member told of it. */
+  /** Log index of the removal; 0 if this device learned of it only by being rejected by a member. */
   readonly index: number
   readonly by: string | null
 }
@@ -51,7 +51,7 @@ const shape = z.object({
   isGuessedAt: z.boolean().default(false),
 })
 
-/** Null when there is no file yet. Keys of ours that we do not know are kept out of the way, not carried. */
+/** Null if there is no file yet. Unknown keys are dropped. */
 export async function readSettings(
   disk: Disk,
 ): Promise<Outcome<DeviceSettings | null, SettingsRefused>> {

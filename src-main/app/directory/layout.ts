@@ -11,10 +11,10 @@ import { setAsideDir } from '../../journal/mend.ts'
 import { litterIn } from './litter.ts'
 
 /**
- * Where memberships live in the data directory. The current one's directories stand at the top. One that is being joined
- * grows in `joining/`; when it takes over, the old one's directories go to `old/NAME/` and stay there, whole.
+ * The directories of a membership. The current membership is at the top of the data directory; one that is being joined is built
+ * in `joining/`. When it takes over, the old directories move unchanged to `old/NAME/`.
  *
- * The exchange is several renames, so its intention is written down first: whoever starts after a crash finishes it.
+ * The switch takes several renames, so an intent file is written first. After a crash, the next start completes the switch.
  */
 export const membershipDirs = [
   'identity',
@@ -25,19 +25,19 @@ export const membershipDirs = [
   'history',
   'names',
 ] as const
-/** The bytes of files belong to the device, and go from one membership to the next; unless everything is wiped. */
+/** Attachment contents belong to the install and survive a membership switch, except when the device is erased. */
 const erasedDirs = [...membershipDirs, 'files'] as const
 export const joiningDir = 'joining'
-/** While it is there the joining goes on at the next start. */
+/** While this file exists, the next start resumes the join. */
 export const invitationFile = `${joiningDir}/invitation.json`
 const oldDir = 'old'
 export const intentFile = 'switch.json'
 const intentVersion = 1
 const copiedBytes = 256 * 1024
 
-/** A disk that can let go of the files it holds open: a directory that moves takes them along. */
+/** A disk that can close its cached file handles, which would otherwise follow a renamed directory. */
 export interface HostDisk extends Disk {
-  /** The disk may be used again; it opens what it needs. */
+  /** The disk stays usable; it reopens files on demand. */
   close(): Promise<void>
 }
 
@@ -45,20 +45,20 @@ interface Intent {
   readonly version: number
   /** Name of the old membership's directory under `old/`. */
   readonly aside: string
-  /** What stood at the top, and what in `joining/`, when the exchange began. */
+  /** The directories at the top and in `joining/` when the switch began. */
   readonly outgoing: readonly string[]
   readonly incoming: readonly string[]
-  /** Nothing of what was there before stays: no notes, no logs, no keys. */
+  /** Also delete all old notes, logs and keys. */
   readonly isErasing?: boolean
 }
 
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
 
-/** Where words of a person lie beside the membership that is. What Quire did not write is not Quire's to delete. */
+/** Other directories that may hold user text. Listed explicitly, because Quire must not delete files that it did not write. */
 const wipedDirs = [oldDir, setAsideDir, inboxDir] as const
 
-/** To be called before anything else is opened: finishes an exchange that was begun, forgets a joining without an invitation. */
+/** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {
   const bytes = await readSmallFile(disk, intentFile)
   if (bytes === null) {
@@ -71,14 +71,14 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
     throw new DiskFailed('broken', intentFile, words)
   }
   await exchange(disk, intent).catch((cause: unknown) => {
-    // A file that another program has open keeps nobody from starting: the next start wipes what is left.
+    // A file that another program has open must not block the start. The next start wipes the rest.
     if (!(cause instanceof NotWiped)) throw cause
   })
 }
 
-/** Both memberships are closed: from the moment the intention is durable, the joining one is the current one. */
+/** Both memberships must be closed. The joining membership becomes current as soon as the intent file is durable. */
 export async function takeOver(disk: HostDisk, aside: string, isErasing = false): Promise<void> {
-  // What an earlier wiping had to leave goes first: only one intention can be written down.
+  // There is only one intent file, so an incomplete wipe must be finished first.
   if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
@@ -91,14 +91,14 @@ function writeIntent(disk: Disk, intent: Intent): Promise<void> {
   return replaceFile(disk, intentFile, new TextEncoder().encode(JSON.stringify(intent)))
 }
 
-/** The directory and the one that it is in have durable names: what is moved there must not be lost with them. */
+/** Creates the directory durably, so that a power cut cannot lose it together with the files moved into it. */
 async function makeForGood(disk: Disk, old: string): Promise<void> {
   await disk.makeDir(old)
   await syncDirForGood(disk, oldDir)
   await syncDirForGood(disk, '')
 }
 
-/** Each step looks at what is there, so that doing it again after a crash changes nothing that is done. */
+/** Idempotent, so that it can be repeated after a crash. */
 async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   const { aside, outgoing, incoming, isErasing = false } = intent
   const old = asideDir(aside)
@@ -119,14 +119,14 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   await disk.close()
   if (incoming.length > 0) await forgetJoining(disk)
   if (isErasing) {
-    // Nothing is left to exchange, whatever is being joined by the time a later start finishes the wiping.
+    // Clear the lists: a later start that finishes the wipe must not move the directories of a new join.
     await writeIntent(disk, { ...intent, outgoing: [], incoming: [] })
     await wipe(disk)
   }
   await removeForGood(disk, intentFile)
 }
 
-/** Until the last file is gone the intention stays, so that a crash in between is no way to keep something. */
+/** The intent file stays until the last file is deleted, so that no data survives because of a crash. */
 async function wipe(disk: Disk): Promise<void> {
   const left: DiskFailed[] = []
   const remove = async (name: string): Promise<void> => {
@@ -142,7 +142,7 @@ async function wipe(disk: Disk): Promise<void> {
   if (first !== undefined) throw new NotWiped(first.failure, first.file, first.message)
 }
 
-/** All is exchanged, and a file that was to be wiped is still there. */
+/** The switch is complete, but a file could not be deleted. */
 class NotWiped extends DiskFailed {}
 
 /** An identity that never had a log, or lost it, is not used again. */
@@ -155,7 +155,7 @@ export async function setAside(disk: HostDisk, aside: string): Promise<void> {
   await syncDirForGood(disk, '')
 }
 
-/** What one membership wrote down, for another one that goes on with it. */
+/** Durably copies the files of one directory (not its subdirectories), for a new membership that inherits them. */
 export async function copyFiles(disk: Disk, from: string, to: string): Promise<void> {
   const files = (await disk.list(from)).filter(({ name }) => !name.endsWith('/'))
   await disk.makeDir(to)
@@ -172,14 +172,14 @@ export async function copyFiles(disk: Disk, from: string, to: string): Promise<v
   await syncDirForGood(disk, to)
 }
 
-/** Where a membership that was set aside lies, from the data directory. */
+/** Path of an archived membership, relative to the data directory. */
 export function asideDir(aside: string): string {
   return `${oldDir}/${aside}`
 }
 
 /**
- * What is left of a joining that is over. The invitation goes first: without it no start uses the identity again, which must
- * not outlive its log.
+ * Removes the files of a finished or abandoned join. The invitation is removed first: without it no start reuses the identity,
+ * which must not outlive its log.
  */
 export async function forgetJoining(disk: Disk): Promise<void> {
   await removeForGood(disk, invitationFile)

@@ -1,6 +1,6 @@
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
 
-/** What a killed process leaves at the top of a data directory: half-written files, and a zip that was being taken in. */
+/** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
   /^import-\d+\.zip$/,
   /^api\.json\.\d+\.tmp$/,
@@ -8,13 +8,13 @@ const patterns = [
   /^(settings|switch)\.json\.tmp$/,
 ] as const
 
-/** Files that no start needs. The rooms below look after their own. */
+/** Top level only: each module cleans its own subdirectory. */
 export async function litterIn(disk: Disk): Promise<readonly string[]> {
   const names = await disk.names('')
   return names.filter((name) => patterns.some((pattern) => pattern.test(name)))
 }
 
-/** A full disk gets room this way; a read-only one keeps what it has. */
+/** Best effort: a full or read-only disk is not an error. */
 export async function clearLitter(disk: Disk): Promise<void> {
   for (const name of await litterIn(disk)) {
     await disk.remove(name).catch((cause: unknown) => {

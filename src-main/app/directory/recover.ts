@@ -18,10 +18,9 @@ import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/
 import { closedJournal, readForLooking } from '../state/read-for-looking.ts'
 import { forgetUnsentMark, lossWords, unsentMissing } from './unsent-mark.ts'
 
-/** Where the store is. */
 export const notesDir = 'notes'
 
-/** A membership's files, open, and what they say. */
+/** A membership's opened files and the state read from them. */
 export interface Recovery {
   readonly journal: Journal
   readonly storage: MemoryStorage
@@ -32,18 +31,18 @@ export interface Recovery {
   readonly acquaintances: Acquaintances
   readonly hints: AddressHints
   readonly hours: Hours
-  /** Of the snapshot that the machine was restored from; 0 and empty without one. */
+  /** Index and configuration of the restored snapshot; 0 and empty without a snapshot. */
   readonly applied: number
   readonly confState: ConfState
-  /** The log ends before what it once promised: this membership is looked at, and takes part in nothing. */
+  /** The log has lost acknowledged entries. The membership is read-only and takes no part in Raft. */
   readonly isForgetful: boolean
-  /** For the person: what was found irregular and put right; the journal goes on adding to it. */
+  /** Repairs to report to the user. The journal may append more later. */
   readonly notices: readonly string[]
-  /** For the person: edits that waited in the outbox and cannot be read; null when none are missed. */
+  /** Message for the user about outbox edits that cannot be read; null if none are missing. */
   readonly loss: string | null
 }
 
-/** damaged, newer: see the message, nothing was changed. disk: the machine failed. */
+/** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
 export interface RecoverRefused {
   readonly kind: 'damaged' | 'newer' | 'disk'
   /** Which file, what was found, what to do: for a person. */
@@ -62,7 +61,7 @@ export interface RecoverOptions {
   >
 }
 
-/** Opens what a membership left behind: the log and its snapshot, what was pending, the notes' files. Restores the machine. */
+/** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
 export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverRefused>> {
   const { disk, clock, random, log, machine } = options
   const notices: string[] = []
@@ -96,7 +95,7 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
   return openFiles(options, { journal, recovered, isForgetful: false, notices })
 }
 
-/** What the log and its snapshot said. */
+/** The result of opening the journal. */
 interface Logged {
   readonly journal: Journal
   readonly recovered: Recovered
@@ -110,7 +109,7 @@ const nothingLogged: Omit<Logged, 'notices'> = {
   isForgetful: true,
 }
 
-/** All that lies beside the log. */
+/** Opens all files of the membership other than the journal. */
 async function openFiles(
   { disk, clock, log, limits }: RecoverOptions,
   { journal, recovered, isForgetful, notices }: Logged,
@@ -164,7 +163,7 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<s
   )
 }
 
-/** Their data in one piece: as they come they hold on to every byte of the log that was read with them. */
+/** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
 function packed(entries: readonly Entry[]): readonly Entry[] {
   const length = entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0)
   const piece = new Uint8Array(length)

@@ -16,20 +16,20 @@ import type { FilesOut } from '../transfer/zip-out.ts'
 
 export interface Salvaged {
   readonly notes: readonly ExportedNote[]
-  /** What they show, as far as it is sound. */
+  /** The attachments; only those that match their hash are exported. */
   readonly files: FilesOut
 }
 
 /**
- * The notes of a directory that does not open any more, as far as they can be read: a snapshot, the log behind it, and the
- * edits that waited. They go into a new directory as an import; this one takes part in nothing any more.
+ * Reads what it can from a directory that no longer opens: a snapshot, the log after it, and the pending edits. The result is
+ * meant to be imported into a new directory.
  */
 export async function salvaged(disk: Disk): Promise<Salvaged> {
   const { index, records, entries } = await salvage(disk)
   const state = index === 0 ? newState() : await restored(records)
   for (const { type, data, term, index: at } of entries) {
     if (type !== 'EntryNormal') continue
-    // What a newer version wrote cannot be guessed at, nor what came after it.
+    // An entry from a newer version cannot be applied, and later entries may depend on it.
     if (applyEntry(state, data, { term, index: at }).kind === 'newer') break
   }
   const outbox = await openOutbox(disk, { dir: 'outbox' })

@@ -4,28 +4,28 @@ import type { Disk } from '../../disk/disk.ts'
 import { isPassing, readSmallFile, removeForGood, replaceFile } from '../../disk/durable.ts'
 
 /**
- * How many edits waited in the outbox when this device stopped. An outbox that was removed, or cut, does not say so itself:
- * therefore this lies beside the identity. It stands only while the device does not run, for then the number moves.
+ * Records how many edits were in the outbox at shutdown, so that a deleted or truncated outbox can be detected. That is why it
+ * is stored with the identity. The file exists only while the device is stopped, when the count cannot change.
  *
  * {"version": 1, "commands": 3}
  */
 export const unsentMarkFile = 'identity/unsent.json'
 const version = 1
 
-/** The outbox is closed, and this is what was left in it. */
+/** Call after closing the outbox, with the number of commands left in it. */
 export async function markUnsent(disk: Disk, commands: number): Promise<void> {
   if (commands === 0) return
   await replaceFile(disk, unsentMarkFile, writeJson({ version, commands }))
 }
 
-/** To be called before anything is put into the outbox again; a disk that takes nothing keeps both as they are. */
+/** Call before writing to the outbox again. If the disk is not writable, mark and outbox both stay unchanged. */
 export async function forgetUnsentMark(disk: Disk): Promise<void> {
   await removeForGood(disk, unsentMarkFile).catch((cause: unknown) => {
     if (!isPassing(cause)) throw cause
   })
 }
 
-/** How many of the edits that waited then are not in what the outbox says now. */
+/** How many of the edits recorded at shutdown are missing from the outbox now. */
 export async function unsentMissing(disk: Disk, pending: readonly PendingNote[]): Promise<number> {
   const bytes = await readSmallFile(disk, unsentMarkFile)
   const mark = bytes === null ? null : readJson(bytes)
@@ -36,7 +36,7 @@ export async function unsentMissing(disk: Disk, pending: readonly PendingNote[])
   )
 }
 
-/** For a person; null when nothing is known to be lost. `asides` are the damaged files, under the names they keep. */
+/** Message for the user; null if nothing is known to be lost. `asides`: the new names of the damaged files. */
 export function lossWords(missing: number, asides: readonly string[]): string | null {
   if (missing === 0 && asides.length === 0) return null
   const what = missing === 0 ? 'Some edits' : missing === 1 ? '1 edit' : `${missing} edits`

@@ -9,7 +9,7 @@ import {
 import type { ExportedNote } from '../transfer/export-paths.ts'
 import { zipOfNotes } from '../transfer/zip-out.ts'
 
-/** What this device showed is kept as a zip of Markdown before it is replaced. Durable when it resolves. */
+/** Saves this device's notes as a zip of Markdown before its state is replaced. Durable when it resolves. */
 export async function writeAside(
   disk: Disk,
   index: number,
@@ -17,7 +17,7 @@ export async function writeAside(
 ): Promise<void> {
   const file = `old/differing-at-${index}.zip`
   await makeDurableDir(disk, 'old')
-  await removeIfThere(disk, file) // an attempt before may have left a longer one
+  await removeIfThere(disk, file) // an earlier attempt may have left a longer file
   let at = 0
   for await (const bytes of zipOfNotes(notes)) {
     await writeAll(disk, file, at, bytes)

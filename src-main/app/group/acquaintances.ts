@@ -9,10 +9,10 @@ import type { PastLife } from '../../net/hello-verdict.ts'
 import type { StatusTable } from '../../net/network.ts'
 import type { Log } from '../../replica/ports.ts'
 
-/** Beside the identity whose acquaintances they are, and moved with it. */
+/** Stored with the identity, so that both move together. */
 const file = 'identity/met.json'
 const version = 1
-/** What others acknowledge is written down this often; a life that is new is at once. */
+/** Interval for saving acknowledged indices. A peer's restart is saved at once. */
 export const acknowledgedEveryMs = 10_000
 
 export interface AcquaintancesPorts {
@@ -22,9 +22,8 @@ export interface AcquaintancesPorts {
 }
 
 /**
- * Whom this device met, over all of its own lives: how often each was started, and how far each said that it has what the
- * group agreed to. So a device that comes back with less, from a backup or as a copy, is known for what it is, also by one
- * that was started since.
+ * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
+ * from a backup, or cloned) is thus detected, even after this device has restarted.
  *
  * {"version": 1, "met": {ID: [boot, session, acknowledged]}, "crc32": of the JSON of `met`}
  */
@@ -40,7 +39,7 @@ export class Acquaintances {
     this.#lives = lives
   }
 
-  /** Refused when the file was written by a newer version. One that is damaged is set aside: what it said is learnt anew. */
+  /** Fails if a newer version wrote the file. A damaged file is set aside, and its facts are learned again from the peers. */
   static async open(ports: AcquaintancesPorts): Promise<Outcome<Acquaintances, 'newer'>> {
     const { disk, log } = ports
     const bytes = await readSmallFile(disk, file)
@@ -58,20 +57,19 @@ export class Acquaintances {
     return this.#lives.get(id)
   }
 
-  /** A life of a member that is new to us. */
   set(id: DeviceId, life: PastLife): void {
     const before = this.#lives.get(id)
     this.#lives.set(id, life)
     if (before?.boot !== life.boot || before.session !== life.session) this.#write()
   }
 
-  /** What the leader counts on. More than the group agreed to may be taken out of a log again, and is not counted here. */
+  /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
   heard({ commit, rows }: StatusTable): void {
     for (const { id, match, boot } of rows) {
       const life = this.#lives.get(id)
       const acknowledged = Math.min(match, commit)
       if (life === undefined || acknowledged <= life.acknowledged) continue
-      // Of a life that we have not met yet: its first hello to us may have been on its way since before.
+      // Skip a boot that we have not met yet: its first hello may still be in flight, with a lower index.
       if (boot !== null && boot > life.boot) continue
       this.#lives.set(id, { ...life, acknowledged })
       this.#isChanged = true
@@ -83,7 +81,7 @@ export class Acquaintances {
     })
   }
 
-  /** Resolves when what is known is durable, as far as the disk takes it. */
+  /** Resolves when the last write has finished or failed. */
   async close(): Promise<void> {
     this.#stopClock?.()
     if (this.#isChanged) this.#write()
@@ -97,7 +95,7 @@ export class Acquaintances {
     })
   }
 
-  /** A disk that takes it not now is asked again with the next news: until then only this run remembers. */
+  /** A failed write is retried at the next change; until then the data is only in memory. */
   async #writeAll(): Promise<void> {
     while (this.#isChanged) {
       this.#isChanged = false
@@ -117,7 +115,7 @@ function encode(lives: ReadonlyMap<DeviceId, PastLife>): Uint8Array {
   return writeJson({ version, met, crc32: crc32(writeJson(met)) })
 }
 
-/** Null: not what was written. */
+/** Null: the file is damaged. */
 function parse(bytes: Uint8Array): Map<DeviceId, PastLife> | 'newer' | null {
   const value = readJson(bytes)
   if (!isFields(value) || !isCount(value.version)) return null

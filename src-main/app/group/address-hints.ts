@@ -7,12 +7,12 @@ import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
 import type { Log } from '../../replica/ports.ts'
 
-/** Beside the identity, so that it comes and goes with it. */
+/** Stored with the identity, so that both move together. */
 export const hintsFile = 'identity/addresses.json'
 /** Newest first; more are forgotten. */
 export const hintsPerMemberMax = 8
 export const membersHintedMax = 64
-/** Addresses change seldom and several at once. */
+/** Delay before saving, because address changes come in bursts. */
 export const hintsSaveMs = 1_000
 
 const shape = z.object({
@@ -27,9 +27,8 @@ export interface AddressHintsPorts {
 }
 
 /**
- * Where members were heard to be since they joined, over all lives of this device: by themselves, and by others who met
- * them. So a device that moved while this one slept is found again. Hints like every address: whoever answers there says who
- * it is, and a file that cannot be read or written costs nothing but a search.
+ * Persists the addresses reported for members since they joined, so that a member that moved while this device slept is found
+ * again. Addresses are only hints: the peer authenticates itself anyway, and losing the file only costs a new search.
  */
 export class AddressHints {
   readonly #ports: AddressHintsPorts
@@ -51,14 +50,14 @@ export class AddressHints {
     return this.#known.get(id) ?? []
   }
 
-  /** The member itself says where it listens, or a person does. True: some of that is new. */
+  /** Records addresses given by the member itself or by the user. True if any is new. */
   heard(id: DeviceId, addresses: readonly string[]): boolean {
     const known = this.of(id)
     const isNews = addresses.some((text) => !known.includes(text))
     return this.#put(id, [...addresses, ...known]) && isNews
   }
 
-  /** Another member says where others are: what is new may be newer than what we know. True: there was something new. */
+  /** Records addresses reported by a third member. Unknown ones go first, as they may be newer. True if any is new. */
   told(members: readonly MemberRecord[]): boolean {
     let isNews = false
     for (const { id, addresses, removedAt } of members) {

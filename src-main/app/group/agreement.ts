@@ -5,10 +5,10 @@ import { logIndexMax } from '../../net/limits.ts'
 import type { Replica } from '../../replica/replica.ts'
 import type { Peers } from '../member/peers.ts'
 
-/** The name under which one member tells another what it knows to be agreed. */
+/** Request by which a member sends its commit index and term to a peer. */
 export const agreedAsk = 'group/agreed'
 export const agreedMs = 5_000
-/** Ticks without a leader after which all are told again: what was said once may have been lost on the way. */
+/** Ticks between repeats while there is no leader, in case a message was lost. */
 export const agreedAgainTicks = 50
 
 const shape = z.strictObject({
@@ -22,8 +22,8 @@ export interface AgreementPorts {
 }
 
 /**
- * Whoever meets a member tells it how far the group agreed, as far as it knows [R2]. A leader would say so as well, but
- * there need not be one: those who stay behind a removal may be too few to elect one before they know of it.
+ * Members exchange their commit index when they connect [R2]. Normally the leader spreads it, but after a removal the remaining
+ * members may be unable to elect a leader until they learn that the removal is committed.
  */
 export class Agreement {
   readonly #ports: AgreementPorts
@@ -39,11 +39,11 @@ export class Agreement {
 
   met(id: DeviceId): void {
     const agreed = this.#ports.replica.agreed()
-    // Said at each meeting; whether it was heard shows in nothing that we could do about it.
+    // The reply is ignored: the message is repeated at every new connection.
     if (agreed !== null) void this.#ports.peers.ask(id, agreedAsk, agreed, agreedMs)
   }
 
-  /** 100 ms have passed. */
+  /** Call once per tick. */
   tick(isLed: boolean, others: () => readonly DeviceId[]): void {
     this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
     if (isLed || this.#ticksAlone % agreedAgainTicks !== 0) return

@@ -1,17 +1,17 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { RoleView } from './roles.ts'
 
-/** An addition is taken back when nothing was heard from the device for so long, in ticks of 100 ms. */
+/** The leader removes a newly added device that makes no progress for this many ticks of 100 ms. */
 export const awaitedTicks = 1_200
 
 /**
- * Devices that were added and have said nothing as members yet, as the leader sees them. One that takes the log in is
- * heard: a slow line may need longer than any limit.
+ * The leader's timeout for added devices that have not yet spoken as members. Progress in replication resets the timeout,
+ * because a slow link may need longer than any fixed limit.
  */
 export class AwaitedMembers {
   readonly #silent = new Map<DeviceId, { readonly match: number; readonly ticks: number }>()
 
-  /** Call it once a tick. Answers who has been silent for too long; null: nobody. */
+  /** Call once per tick. Returns a device that has timed out, or null. */
   tick(members: readonly Pick<RoleView, 'id' | 'role' | 'match' | 'joined'>[]): DeviceId | null {
     const awaited = members.filter(({ role, joined }) => role === 'learner' && joined === 'silent')
     const before = new Map(this.#silent)

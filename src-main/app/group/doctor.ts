@@ -1,6 +1,6 @@
 /**
- * What a person reads who asks why a device is not found: what was tried, what answered, and what may be in the way. Here
- * are only the words; the facts are gathered by whoever asks.
+ * Builds the report that tells the user why a device cannot be reached. Only the wording is here; network-examination.ts gathers
+ * the facts.
  */
 import { BlockList, isIPv4 } from 'node:net'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/contract.ts'
@@ -9,7 +9,7 @@ import { parseAddress } from '../../net/address.ts'
 import type { MulticastFailure } from '../../net/multicast.ts'
 import type { Probed } from '../../net/probe.ts'
 
-/** Clocks that differ by more are worth a word; nothing depends on them. */
+/** A larger clock difference gets a warning. Correctness does not depend on clocks. */
 export const clockApartMsMax = 60_000
 
 export interface DoctorFacts {
@@ -17,40 +17,40 @@ export interface DoctorFacts {
   readonly at: string
   readonly platform: string
   readonly networks: readonly OwnNetwork[]
-  /** Null: nobody has a reason to come, and the port is closed. */
+  /** Null: the peer port is closed. */
   readonly port: number | null
-  /** Of this device; null: none that is known. */
+  /** This device's firewall; null if none was detected. */
   readonly firewall: FirewallFacts | null
   readonly multicast: MulticastFacts
   readonly members: readonly MemberFacts[]
-  /** Why this device takes nothing in; null: it does. */
+  /** Why this device accepts no writes; null if it does. */
   readonly trouble: string | null
-  /** What was put right at the start. */
+  /** Repairs made at startup. */
   readonly notices: readonly string[]
 }
 
 export interface FirewallFacts {
   readonly name: string
-  /** What lets others in. */
+  /** The shell command that opens the peer port. */
   readonly command: string
 }
 
 export interface MulticastFacts {
   readonly isOn: boolean
-  /** Something that we said ourselves came back from the network. */
+  /** This device has received one of its own multicast packets. */
   readonly hearsItself: boolean
   readonly others: number
-  /** What the system says against it now, one for each interface. */
+  /** Current socket errors, one per interface. */
   readonly failures: readonly MulticastFailure[]
 }
 
 export interface MemberFacts {
   readonly name: string
   readonly isOnline: boolean
-  /** It was heard in the network just now. */
+  /** Discovery currently sees this member. */
   readonly isHeard: boolean
   readonly tried: readonly { readonly address: string; readonly result: Probed }[]
-  /** How far its clock is ahead of ours; null: it has not been heard. */
+  /** How far the member's clock is ahead of ours; null if unknown. */
   readonly clockAheadMs: number | null
 }
 
@@ -140,10 +140,10 @@ function way(member: MemberFacts, { networks, firewall }: DoctorFacts): Finding 
   return { what, state: isNear ? 'warn' : 'bad', detail: `${lines.join('; ')}.` }
 }
 
-/** What a firewall makes of a call, from one that is silent to one that says no. */
+/** Probe results that a firewall can cause, by dropping or by rejecting. */
 const walls: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
 
-/** Each of the two calls the other, so both calls are lost: it takes a firewall on either side, or one in between. */
+/** Both devices dial each other, so both directions are blocked: by a firewall on each device, or by one between them. */
 function walled(name: string, firewall: FirewallFacts | null): string {
   const heard = `It is awake, for it was heard just now, but no call gets through.`
   if (firewall === null) {
@@ -178,7 +178,7 @@ function holds({ address, prefix }: OwnNetwork, host: string): boolean {
   return list.check(host, 'ipv4')
 }
 
-/** macOS asks the person once whether an app may look around in the network; a no is silent. */
+/** macOS asks the user once for Local Network permission. If it is denied, the app gets no error. */
 function permission({ platform, members, multicast }: DoctorFacts): readonly Finding[] {
   const isCutOff = members.length > 0 && members.every(({ isOnline }) => !isOnline)
   if (platform !== 'darwin' || multicast.others > 0 || !(isCutOff || members.length === 0))

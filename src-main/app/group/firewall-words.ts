@@ -7,12 +7,12 @@ const names: Readonly<Record<OwnFirewall, string>> = {
   macos: 'the firewall of macOS',
 }
 
-/** As it stands in a sentence. */
+/** The name as used inside a sentence. */
 export function firewallName(firewall: OwnFirewall): string {
   return names[firewall]
 }
 
-/** The one command that lets other devices in; `program` is this app, where the firewall goes by programs. */
+/** The shell command that admits peers. `program` is this app's executable, for firewalls that filter by program. */
 export function openingCommand(firewall: OwnFirewall, port: number, program: string): string {
   switch (firewall) {
     case 'ufw':

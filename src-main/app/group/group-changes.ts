@@ -1,4 +1,4 @@
-/** Over 300 lines: every change that a group can make, each with what has to be known before it is proposed. */
+/** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
 import { z } from 'zod'
 import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -17,7 +17,6 @@ import { AwaitedMembers } from './awaited-members.ts'
 import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
 import { type MemberView, refusalToRemove, waysOut } from './status-sentence.ts'
 
-/** What changing the group needs of the member that leads it. */
 export interface GroupChangesPorts {
   readonly selfId: DeviceId
   /** Null: none is known now. */
@@ -31,18 +30,18 @@ export interface GroupChangesPorts {
   read(ticksMax: number): Promise<Outcome<unknown, unknown>>
   propose(change: ConfChangeV2): Promise<Outcome<unknown, { readonly kind: string }>>
   transferTo(id: DeviceId): void
-  /** The members ask their leader for changes. */
+  /** Members send their change requests to the leader through this. */
   readonly peers: Peers
-  /** Poked when the leader, the configuration or the table of members changed. */
+  /** Notified when the leader, the configuration or the member table changes. */
   readonly conditions: ConditionWaiter
 }
 
 /** How long a majority may take to confirm that a change can commit, in ticks. */
 export const confirmTicks = 20
-/** From the proposal of a change to its being applied. */
+/** Timeout from proposing a change until it is applied. */
 export const changeMs = 5_000
 export const transferMs = 3_000
-/** A transfer is asked for so often, and waited for so long each time: more than an election timeout of the leader. */
+/** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
 export const transferTries = 3
 export const transferTryMs = 1_200
 /** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
@@ -58,13 +57,13 @@ const nothingShape = z.null()
 const memberShape = z.strictObject({ id: z.string().refine(isDeviceId) })
 const goingShape = z.strictObject({
   id: z.string().refine(isDeviceId),
-  /** Who takes its place; not given: whoever can. */
+  /** The learner that replaces the member as voter; null: the leader chooses. */
   successor: z.string().refine(isDeviceId).nullable().default(null),
 })
 
 export type NewMember = z.infer<typeof newcomerShape>
 
-/** `next` takes the place of `id`, as `by` wants it. */
+/** `next` replaces `id` as voter, at the request of `by`. */
 interface Exchange {
   readonly id: DeviceId
   readonly next: DeviceId
@@ -72,8 +71,8 @@ interface Exchange {
 }
 
 /**
- * Changes of the group, on its leader. Nobody else proposes one, so that what is checked before a change is checked where
- * it is known. One change at a time (thesis §4.1).
+ * Runs membership changes on the leader, one at a time (thesis §4.1). Only the leader proposes them, because only the leader has
+ * the facts to check their preconditions.
  */
 export class GroupChanges {
   readonly #ports: GroupChangesPorts
@@ -93,7 +92,7 @@ export class GroupChanges {
     })
   }
 
-  /** Only who leads answers these. */
+  /** Registers a request handler that refuses unless this member is the leader. */
   #on<Body>(
     name: string,
     shape: z.ZodType<Body>,
@@ -106,8 +105,8 @@ export class GroupChanges {
   }
 
   /**
-   * Promotes, demotes or exchanges where the roles are not as they should be, and takes back an addition that came to nothing.
-   * Called once a tick; does nothing while a change is under way.
+   * Promotes, demotes or swaps members to reach the wanted roles, and removes added devices that stay silent. Called once per
+   * tick; does nothing while a change is in progress.
    */
   settleRoles(): void {
     const roles = this.#ports.roles()
@@ -151,7 +150,7 @@ export class GroupChanges {
   #remove({ id, successor }: z.infer<typeof goingShape>, by: DeviceId): Promise<Answer> {
     return this.#oneAtATime(async () => {
       const { selfId } = this.#ports
-      // Asked first, for it says who is missing; and again, for what is agreed may say something else.
+      // Checked twice: first for a message that names the offline devices, then against the confirmed state.
       const before = this.#whyNotRemove(id)
       if (before !== null) return fail(refusal('not-now', before))
       const confirmed = await this.#confirm()
@@ -171,7 +170,7 @@ export class GroupChanges {
     })
   }
 
-  /** As a person wants it, who may know better than the hours which device will be on. */
+  /** Promotes at the user's request: the user may know better than the uptime record which device will be on. */
   #letVote(id: DeviceId, by: DeviceId): Promise<Answer> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
@@ -199,7 +198,7 @@ export class GroupChanges {
     return this.#inPlaceOf(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
   }
 
-  /** Who voted goes on as a copy. */
+  /** The replaced voter stays in the group as a learner. */
   #exchange(how: Exchange): Promise<Answer> {
     return this.#inPlaceOf(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
   }
@@ -231,7 +230,7 @@ export class GroupChanges {
     return `${member.name} cannot take its place yet: it is still catching up.`
   }
 
-  /** A leader that goes hands over first, so that nobody has to wait for an election; the new leader removes it. */
+  /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
   async #handOver(): Promise<Answer> {
     const roles = this.#ports.roles()
     const best = roles?.members
@@ -242,7 +241,7 @@ export class GroupChanges {
     return fail(refusal('not-now', 'No other device took over in time.'))
   }
 
-  /** A transfer is given up by itself after an election timeout; who votes since a moment ago may not know it yet. */
+  /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
   async #handedTo(id: DeviceId): Promise<boolean> {
     const moved = () => this.#ports.leaderId() !== this.#ports.selfId
     for (let tries = 0; tries < transferTries; tries++) {
@@ -253,8 +252,8 @@ export class GroupChanges {
   }
 
   /**
-   * A majority answers us now: what we propose can commit. And all that was agreed before is applied here: a leader that has
-   * just started knows nobody yet, and must not take that for an answer.
+   * A linearizable read proves that a majority is reachable, so a proposal can commit. It also ensures that all committed
+   * entries are applied: the member table of a leader that has just started may still be empty.
    */
   async #confirm(): Promise<Answer> {
     const read = await this.#ports.read(confirmTicks)
@@ -277,7 +276,7 @@ export class GroupChanges {
     change: Pick<ConfChangeV2, 'changes' | 'context'>,
     isDone: () => boolean,
   ): Promise<Answer> {
-    // Not by way of another leader: it has not checked what we have.
+    // The proposal must not be forwarded to another leader, which has not made these checks.
     if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
     const transition = 'ConfChangeTransitionAuto'
     const proposed = await this.#ports.propose({ kind: 'v2', transition, ...change })

@@ -10,38 +10,37 @@ import type { Answer, Peers } from '../member/peers.ts'
 import { changeMs, type NewMember, notLeader, transferMs } from './group-changes.ts'
 import { type MemberView, waysOut } from './status-sentence.ts'
 
-/** What asking for a change needs of a member. */
 export interface GroupPorts {
   readonly selfId: DeviceId
   /** Null: none is known now. */
   leaderId(): DeviceId | null
   members(): readonly MemberView[]
   record(id: DeviceId): MemberEntry | undefined
-  /** What a person said of how many may vote; null: nobody has. */
+  /** The user's limit on the number of voters; null if never set. */
   wish(): VotersWish | null
   readonly peers: Peers
-  /** Hands an entry to the leader; its fate shows when it is applied. */
+  /** Sends an entry to the leader. Success is known only when the entry is applied. */
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
   /** The log says that this member is removed. */
   isRemoved(): boolean
-  /** The leader said that this member is removed. */
+  /** Called when the leader confirms this member's removal. */
   left(): void
   wall(): string
-  /** Poked when the leader, the configuration or the table of members changed. */
+  /** Notified when the leader, the configuration or the member table changes. */
   readonly conditions: ConditionWaiter
 }
 
-/** A whole ask, with a change of leader in between. */
+/** Timeout of one request to the leader; long enough to include a leadership transfer. */
 export const askMs = 12_000
-/** A member that left and got no answer waits so long for the news. */
+/** How long a leaving member that got no reply waits to see its removal in the log. */
 export const removedMs = 1_000
-/** A name, or a wish, is proposed so often, and waited for so long each time. */
+/** Attempts to propose a rename or a voter limit, and the wait for each. */
 export const renameTries = 4
 export const renameMs = 2_000
-/** Changes of leader that one ask survives. */
+/** Most leaders that one request is sent to. */
 const leadersTried = 4
 
-/** What a member asks of its group. Changes are asked of the leader, and of the next one where that has changed. */
+/** The requesting side of group changes. Sends each request to the leader, and retries if the leader changes. */
 export class Group {
   readonly #ports: GroupPorts
 
@@ -49,28 +48,28 @@ export class Group {
     this.#ports = ports
   }
 
-  /** Whether a change could commit now. Nothing is spent by asking. */
+  /** Whether a change could commit now. Has no side effects. */
   async canChange(): Promise<Outcome<null, Refused>> {
     const answered = await this.#askLeader('group/can-change', null)
     return answered.ok ? ok(null) : answered
   }
 
-  /** Resolves once it is a member by committed change, applied on this device too. */
+  /** Resolves once the addition is committed and applied on this device. */
   async add(member: NewMember): Promise<Outcome<null, Refused>> {
     const asked = await this.#askLeader('group/add', member)
     const isIn = () => this.#isMember(member.id)
-    // A lost answer says nothing about the change: only the log does.
+    // The change may have committed even if the reply was lost, so check the applied state.
     const seen = await this.#ports.conditions.until(isIn, asked.ok ? changeMs : 0)
     if (seen) return ok(null)
     return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
   }
 
-  /** `successor`: the copy that takes its place in the same change; null: the one that can best, if any is needed. */
+  /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
   async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, Refused>> {
     if (!this.#isMember(id)) return fail(unknownDevice)
     const asked = await this.#askLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
-      // The answer may be lost with the link that the removal cuts; then the removal itself is what we hear.
+      // The removal closes the link, so the reply may be lost. In that case wait to see the removal itself.
       const { conditions, isRemoved, left } = this.#ports
       if (asked.ok) left()
       return asked.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : asked
@@ -97,7 +96,7 @@ export class Group {
     return led ? ok(null) : fail(notNow(`${target.name} did not take over in time.`))
   }
 
-  /** A copy votes from now on, where all places are taken in that of the voter that is on least. */
+  /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
   async letVote(id: DeviceId): Promise<Outcome<null, Refused>> {
     const votes = () =>
       this.#ports.members().some((member) => member.id === id && member.role === 'voter')
@@ -120,7 +119,7 @@ export class Group {
     })
   }
 
-  /** How many may vote at most; the leader sees to it. */
+  /** Sets the voter limit. The leader then adjusts the roles. */
   wishVoters(most: VotersMost): Promise<Outcome<null, Refused>> {
     const { wish, selfId, wall } = this.#ports
     return this.#agree('on who votes', () => {
@@ -131,7 +130,7 @@ export class Group {
     })
   }
 
-  /** These are commands like any other: proposed by whoever wants them, and again until they show. */
+  /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
   async #agree(
     what: string,
     missing: () => RenameDevice | WishVoters | Outcome<null, Refused>,
@@ -153,7 +152,7 @@ export class Group {
     return fail(notNow(`Too few devices are awake to agree ${what}.`))
   }
 
-  /** Asks whoever leads, again after a change of leader, until `askMs` are over. */
+  /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
   async #askLeader(name: string, body: unknown): Promise<Outcome<unknown, Refused>> {
     const { conditions, selfId } = this.#ports
     let last: DeviceId | null = null
@@ -198,7 +197,7 @@ function unavailable(message: string): Refused {
   return { kind: 'unavailable', message }
 }
 
-/** Another version of the app may refuse in words that we do not know. */
+/** Another version of the app may send refusal kinds that this version does not know. */
 function asRefused({ kind, message }: AskRefused): Refused {
   if (kind === 'removed' || kind === 'unavailable') return { kind, message }
   return { kind: 'not-now', message }

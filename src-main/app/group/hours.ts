@@ -7,11 +7,11 @@ import type { HoursOn } from '../../net/network.ts'
 import type { Log } from '../../replica/ports.ts'
 import { dayHours } from './roles.ts'
 
-/** Beside the identity, so that it comes and goes with it. */
+/** Stored with the identity, so that both move together. */
 export const hoursFile = 'identity/hours.json'
-/** Older ones are forgotten: a week has all the days that people live by. */
+/** One week, so that the record covers both workdays and the weekend. */
 export const hoursKept = 7 * 24
-/** Nobody counts as away before this device was on for so many hours without it: after a weekend others may wake later. */
+/** A peer counts as away only after this device has run for this many hours without it: after a weekend, peers may wake later. */
 export const noticedHoursMin = 3
 export const hourMs = 3_600_000
 
@@ -43,16 +43,16 @@ export interface HoursView {
 }
 
 /**
- * In which hours this device was on, when it last heard of each of the others, and since when the same devices vote. By this
- * device's own clock alone: what others say of time they say as a number of hours. It decides who votes and orders nothing, so
- * a clock that was set costs at most an exchange too early or too late, and a file that is lost a day of counting.
+ * Uptime record: the hours in which this device ran, when it last heard of each peer, and since when the voters are unchanged.
+ * Uses only the local clock; peers report durations. It only selects voters, so a wrong clock at worst swaps a voter too early
+ * or too late, and a lost file costs a day of counting.
  *
- * {"version": 1, "began": of the count, "on": [those of the last week], "heard": {ID: the last}, "voters": [IDs], "since": the same}
- * An hour is its number since 1970.
+ * {"version": 1, "began": HOUR, "on": [HOURs of the last week], "heard": {ID: last HOUR}, "voters": [IDs], "since": HOUR}
+ * HOUR counts hours since 1970.
  */
 export class Hours {
   readonly #ports: HoursPorts
-  /** What each of the others last said of itself, or the leader of it. */
+  /** Each peer's uptime, as last reported by that peer or by the leader. */
   readonly #told = new Map<DeviceId, HoursOn>()
   #counted: Counted
   #writing: Promise<void> = Promise.resolve()
@@ -67,11 +67,11 @@ export class Hours {
     return new Hours(ports, parsed(await readSmallFile(ports.disk, hoursFile)))
   }
 
-  /** To be called now and then while this device takes part. */
+  /** Call periodically while this device is an active member. */
   look({ members, voters, isHere }: HoursView): void {
     const now = this.#now()
     const { began, on, heard, since } = this.#counted
-    // What lies ahead was written before the clock was set back.
+    // Times in the future were recorded before the clock was set back.
     const past = (at: number): number => Math.min(at, now)
     const sorted = [...voters].sort()
     const next: Counted = {
@@ -93,17 +93,17 @@ export class Hours {
     return { on: on.length, of: Math.min(hoursKept, Math.max(on.length, this.#now() - began + 1)) }
   }
 
-  /** A member says how much it was on. */
+  /** Records a member's reported uptime. */
   told(id: DeviceId, hours: HoursOn): void {
     this.#told.set(id, hours)
   }
 
-  /** Null: it has not been heard. */
+  /** Null: no report yet. */
   of(id: DeviceId): HoursOn | null {
     return this.#told.get(id) ?? null
   }
 
-  /** Another member heard of it so many hours ago. */
+  /** Records that another member heard from `id` this many hours ago. */
   toldSilence(id: DeviceId, hours: number): void {
     const { heard } = this.#counted
     const at = this.#now() - hours - 1
@@ -111,13 +111,13 @@ export class Hours {
     if (known !== undefined && known < at) heard[id] = at
   }
 
-  /** Whole hours since this device heard of it, from itself or from others; null: it is not known here. */
+  /** Whole hours since the last direct or reported contact with `id`; null for an unknown member. */
   silence(id: DeviceId): number | null {
     const last = this.#counted.heard[id]
     return last === undefined ? null : Math.max(0, this.#now() - last - 1)
   }
 
-  /** The same, once this device was there long enough to notice; until then 0. */
+  /** Like `silence`, but 0 until this device has run for `noticedHoursMin` hours since the last contact. */
   away(id: DeviceId): number {
     const { heard, on } = this.#counted
     const last = heard[id] ?? Number.POSITIVE_INFINITY
@@ -125,7 +125,7 @@ export class Hours {
     return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)
   }
 
-  /** Who votes has been the same for a day. */
+  /** The voters have not changed for a day. */
   get isSettled(): boolean {
     return this.#now() - this.#counted.since > dayHours
   }
@@ -147,7 +147,7 @@ export class Hours {
   }
 }
 
-/** It is on whenever it can be: an hour without power in a week changes nothing about that. */
+/** Tolerates short outages, such as an hour without power in a week. */
 export function isAlwaysOn({ on, of }: HoursOn): boolean {
   return of >= dayHours && on >= 0.95 * of
 }

@@ -24,16 +24,16 @@ export interface NeighbourhoodPorts {
   readonly random: Random
   readonly log: Log
   readonly listener: PeerListener
-  /** Whether others are looked for, and found, by multicast. */
+  /** Whether multicast discovery is enabled. */
   readonly isDiscovering: boolean
   member(): Member
-  /** What this device tells everybody who listens; null: nothing, for it does not listen itself. */
+  /** What this device announces by multicast; null while its port is closed. */
   announced(): Pick<Announcement, 'name' | 'state'> | null
-  /** Somebody came, went, or is cut off. */
+  /** Called when a nearby device appears, disappears or becomes unreachable. */
   changed(): void
 }
 
-/** This device in the networks that it is in just now: whom it hears there, what it says of itself, how it can be reached. */
+/** This device's view of its local networks: discovered devices, its own announcement, and its own addresses. */
 export class Neighbourhood {
   readonly #ports: NeighbourhoodPorts
   readonly #discovery: Discovery | null
@@ -69,12 +69,12 @@ export class Neighbourhood {
     await this.#discovery?.close()
   }
 
-  /** The machine has slept, or moved: what was heard before says little. */
+  /** Call after sleep or a network change, when earlier discovery results are stale. */
   renew(): void {
     this.#discovery?.renew()
   }
 
-  /** What this device says of itself may have changed. */
+  /** Call whenever this device's announcement may have changed. */
   announce(): void {
     const address = parseAddress(this.#ports.listener.addresses[0] ?? '')
     const told = this.#ports.announced()
@@ -95,13 +95,13 @@ export class Neighbourhood {
       })
   }
 
-  /** The name that a device at one of these addresses gives itself; null: none is heard there. */
+  /** The announced name of the device at one of these addresses; null if none was discovered there. */
   nameAt(addresses: readonly string[]): string | null {
     const isThere = (text: string) => addresses.includes(text)
     return this.#heard().find((found) => found.addresses.some(isThere))?.name ?? null
   }
 
-  /** Where the device that a person means can be reached. */
+  /** The addresses of the device that the user selected or typed. */
   addressesOf({ ref, address }: AddDevice): Outcome<readonly string[], Refused> {
     if (ref !== null) {
       const found = this.#heard().find((each) => each.ref === ref)
@@ -116,7 +116,7 @@ export class Neighbourhood {
     return ok(onOurLinks(typed, this.#ports.listener.zones))
   }
 
-  /** It is awake, and there is no link to it. */
+  /** True if discovery sees the member but no link can be established. */
   readonly isApart = (id: DeviceId): boolean =>
     this.#apart.has(id) && !this.#ports.member().network.isOnline(id)
 
@@ -128,7 +128,7 @@ export class Neighbourhood {
     return usable.length > 0 ? usable : addresses
   }
 
-  /** Of this machine; null: none is known to be on. */
+  /** This machine's firewall; null if no active one was detected. */
   firewall(): FirewallFacts | null {
     const own = ownFirewall()
     if (own === null) return null
@@ -154,7 +154,7 @@ export class Neighbourhood {
     return this.#discovery?.list() ?? []
   }
 
-  /** In the network, just now. What is heard names no member: it is known by its group and its name, or its address. */
+  /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */
   #isHeard({ name, addresses }: MemberRecord): boolean {
     const { clusterId } = this.#ports.member().identity
     return this.#heard().some(

@@ -11,7 +11,7 @@ import {
   type MulticastFacts,
 } from './doctor.ts'
 
-/** Of one member; each takes up to a few seconds, and all are tried side by side. */
+/** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
 export const triedMax = 8
 
 export interface Examining {
@@ -22,7 +22,7 @@ export interface Examining {
   isHeard(record: MemberRecord): boolean
 }
 
-/** Looks at everything that could keep the devices apart. */
+/** Probes the offline members and gathers the facts for the connection report. */
 export async function examined(member: Member, of: Examining): Promise<DoctorReport> {
   const others = member.roster
     .addressBook()

@@ -2,9 +2,9 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { ConditionWaiter } from '../condition-waiter.ts'
 
-/** A group that cannot agree on the removal is asked again this often. */
+/** Retry interval for a removal that failed. */
 export const disownedAgainMs = 10_000
-/** A link to a device that is gone is noticed within this. */
+/** A dead link is detected within this time. */
 export const goneMs = 60_000
 
 export interface OutdatedMembersPorts {
@@ -12,13 +12,13 @@ export interface OutdatedMembersPorts {
   isOnline(id: DeviceId): boolean
   isMember(id: DeviceId): boolean
   remove(id: DeviceId): Promise<Outcome<unknown, unknown>>
-  /** What it held is not counted any more. */
+  /** Stops counting the member's earlier acknowledgements. */
   lost(id: DeviceId): void
 }
 
 /**
- * Members that came back with an older copy of their files, or with a part of them missing: they do not know any more what
- * they promised. They never count again under their old name, so the group takes them out; they come back by a new code.
+ * Removes members that returned with old or incomplete files. Such a member has forgotten its votes and acknowledgements, so its
+ * id must never count again. The device can rejoin with a new pairing code.
  */
 export class OutdatedMembers {
   readonly #ports: OutdatedMembersPorts
@@ -40,7 +40,7 @@ export class OutdatedMembers {
   async add(id: DeviceId): Promise<void> {
     const { conditions, isOnline, isMember, remove, lost } = this.#ports
     if (this.#all.has(id)) return
-    // While the true one is here as well, it is the copy that has to go, and it has been told so.
+    // If the member stays online, the outdated device was a clone and has already been rejected. Keep the original.
     if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)

@@ -10,10 +10,10 @@ import type { ConditionWaiter } from '../condition-waiter.ts'
 import type { Peers } from '../member/peers.ts'
 import type { AddressHints } from './address-hints.ts'
 
-/** The name under which one member tells another where a third one is. */
+/** Request by which a member tells a peer the addresses of a third member. */
 export const whereAsk = 'group/where'
 const whereMs = 5_000
-/** From an address that answers to a link over it. */
+/** How long to wait for a link after learning an address. */
 export const linkedMs = 5_000
 
 const whereShape = z.strictObject({
@@ -31,8 +31,8 @@ export interface ReachingPorts {
 }
 
 /**
- * Where the members are, beyond what multicast finds: a person may say it on any of them, and each tells the others what is
- * new to it. Who hears it does not pass it on, so that no news goes in circles.
+ * Spreads member addresses that multicast does not find, such as those typed by the user. A member sends each new address to its
+ * peers. Receivers do not forward it, which prevents loops.
  */
 export class Reaching {
   readonly #ports: ReachingPorts
@@ -53,7 +53,7 @@ export class Reaching {
     if (this.#ports.hints.heard(id, addresses)) this.#tell(id, addresses)
   }
 
-  /** A person says where a member is. The answer is what came of it, in words; the address is kept and tried again. */
+  /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
   async at(id: DeviceId, address: string): Promise<Outcome<{ readonly detail: string }, Refused>> {
     const { network } = this.#ports
     const record = this.#other(id)
@@ -99,7 +99,7 @@ export class Reaching {
   #tell(id: DeviceId, addresses: readonly string[]): void {
     const { peers } = this.#ports
     for (const other of peers.online()) {
-      // Who does not hear it now is told at the next hello.
+      // A peer that misses this gets the addresses in the next hello.
       if (other !== id) void peers.ask(other, whereAsk, { id, addresses }, whereMs)
     }
   }

@@ -6,20 +6,20 @@ import { majority } from './status-sentence.ts'
 export interface RoleView {
   readonly id: DeviceId
   readonly role: 'voter' | 'learner'
-  /** The leader's own is its last index. */
+  /** Raft's match index. For the leader itself: its last index. */
   readonly match: number
-  /** Heard lately; the leader itself always. */
+  /** The leader has heard from the member recently. Always true for the leader itself. */
   readonly active: boolean
-  /** Index of the entry that names it. */
+  /** Index of the entry that added the member. */
   readonly addedAt: number
   /**
-   * How far its joining has come. silent: it was added, and the log has no word of it. heard: it is on its way, and may be
-   * taken for a member. whole: it said so from where its files are to stay.
+   * Progress of the join. `silent`: added, but the log has no entry from it. `heard`: the log has one, but the device has not
+   * switched to the new membership yet. `whole`: the device has switched.
    */
   readonly joined: 'silent' | 'heard' | 'whole'
-  /** Of the last week, in which it was on. */
+  /** Hours of uptime in the last week. */
   readonly hours: number
-  /** Whole hours since anybody heard of it. */
+  /** Whole hours since any member heard from this one. */
   readonly away: number
 }
 
@@ -27,32 +27,32 @@ export interface GroupRoles {
   readonly leaderId: DeviceId
   readonly commit: number
   readonly members: readonly RoleView[]
-  /** How many may vote, where a person has said so. */
+  /** The user's limit on the number of voters; null if never set. */
   readonly wished: VotersMost | null
-  /** Who votes has been the same for a day. */
+  /** The voters have not changed for a day. */
   readonly isSettled: boolean
 }
 
 export type RoleChange =
   | { readonly kind: 'promote' | 'demote'; readonly id: DeviceId }
-  /** A copy takes the place of a voter, which becomes a copy, in one and the same change. */
+  /** The learner `by` and the voter `id` swap roles in one configuration change. */
   | { readonly kind: 'exchange'; readonly id: DeviceId; readonly by: DeviceId }
 
-/** A voter that was away for so long may be exchanged, and so long who votes stays as it is. */
+/** A voter may be swapped out after this many hours away. Also the minimum time between automatic swaps. */
 export const dayHours = 24
-/** Entries that a copy may lack and still count as caught up: under constant writing it is never at the very end. */
+/** Entries that a learner may lag and still count as caught up: under constant writes it always lags a little. */
 export const promoteLagMax = 256
 
 /**
- * Three, however many devices there are: two of them are enough to agree, and one may be lost. More only where a person wants
- * it, and then an odd number: an even one needs a larger majority and survives no more losses (thesis §4.2).
+ * At most three by default, which tolerates one failure. If the user allows more, the count is odd: an even count needs a larger
+ * majority and tolerates no more failures (thesis §4.2).
  */
 export function votersWanted(members: number, most: VotersMost = 3): number {
   const count = most === 'all' ? members : Math.min(members, most)
   return count > 3 && count % 2 === 0 ? count - 1 : count
 }
 
-/** What the leader should propose next, one change at a time (thesis §4.1); null: the roles are as they should be, or cannot be now. */
+/** The next single change for the leader to propose (thesis §4.1); null if none is needed or possible now. */
 export function nextRoleChange(group: GroupRoles): RoleChange | null {
   const voters = votersOf(group)
   const wanted = votersWanted(group.members.length, group.wished ?? undefined)
@@ -61,7 +61,7 @@ export function nextRoleChange(group: GroupRoles): RoleChange | null {
   return exchange(group, voters)
 }
 
-/** What makes this copy a voter, because a person wants it; null: it cannot be one now. */
+/** The change that makes this learner a voter at the user's request; null if it cannot vote now. */
 export function changeToVote(group: GroupRoles, id: DeviceId): RoleChange | null {
   const voters = votersOf(group)
   const copy = group.members.find((member) => member.id === id && member.role === 'learner')
@@ -86,11 +86,11 @@ function promotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange |
 }
 
 /**
- * Caught up and here (thesis §4.2.1), and known to everybody who will have to answer it: a voter that has never heard of
- * a new one would refuse its hello, and the two could not make a majority together.
+ * The learner must be online and caught up (thesis §4.2.1), and every voter must have the entry that added it. A voter without
+ * that entry would reject its hello, and the two could not form a majority.
  */
 function mayVote(learner: RoleView, voters: readonly RoleView[], commit: number): boolean {
-  // Who has not taken over could still come back as the one that it was, and leave the others without a majority.
+  // Until it has switched, the device could restart in its old membership and leave the group without a majority.
   if (learner.joined !== 'whole') return false
   if (!learner.active || commit - learner.match > promoteLagMax) return false
   const after = [...voters, learner]
@@ -98,7 +98,7 @@ function mayVote(learner: RoleView, voters: readonly RoleView[], commit: number)
   return after.filter((voter) => voter.active).length >= majority(after.length)
 }
 
-/** The copy that takes the place of a member that leaves: the chosen one, or the best there is. Null: nobody is needed, or nobody can. */
+/** The learner that replaces a leaving member: the chosen one, or the best one. Null if none is needed or eligible. */
 export function stepsIn(
   group: GroupRoles,
   going: DeviceId,
@@ -110,8 +110,8 @@ export function stepsIn(
 }
 
 /**
- * Who may take a voter's place in one and the same change. Those who stay and are here must be a majority of those who were:
- * the change is left by their votes alone.
+ * The learner that may replace a voter in one joint change. The remaining active voters must be a majority of the old
+ * configuration, because leaving the joint configuration depends on their votes.
  */
 function inPlaceOf(group: GroupRoles, going: DeviceId, chosen: DeviceId | null): DeviceId | null {
   const voters = votersOf(group)
@@ -125,7 +125,7 @@ function inPlaceOf(group: GroupRoles, going: DeviceId, chosen: DeviceId | null):
   return ready[0]?.id ?? null
 }
 
-/** A voter that was away for a day gives its place to the copy that is on most, at most once a day. */
+/** Swaps a voter that has been away for a day with the learner that has the most uptime. At most once a day. */
 function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
   if (!group.isSettled) return null
   const gone = firstToGo(group, voters).find(({ active, away }) => !active && away >= dayHours)
@@ -133,7 +133,7 @@ function exchange(group: GroupRoles, voters: readonly RoleView[]): RoleChange | 
   return gone === undefined || by === null ? null : { kind: 'exchange', id: gone.id, by }
 }
 
-/** A voter too many. */
+/** Demotes one surplus voter, if an active majority remains. */
 function demotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | null {
   const [worst] = firstToGo(group, voters)
   if (worst === undefined) return null
@@ -143,15 +143,15 @@ function demotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | 
 }
 
 /**
- * Groups of earlier versions have five voters, and nobody knows yet which of them is always on: that shows after a day. An even
- * number has no such time, for it is worse than one less.
+ * Groups from earlier versions have five voters and no uptime record, so demotion waits for a day of data. An even number of
+ * voters does not wait, because it is worse than one voter fewer.
  */
 function isKnownWhoIsOn({ wished, members }: GroupRoles, voters: readonly RoleView[]): boolean {
   if (wished !== null || voters.length % 2 === 0) return true
   return members.some(({ hours }) => hours >= dayHours)
 }
 
-/** Those that are away, then those that are on least, then those furthest behind. Never the leader. */
+/** Voters in demotion order: offline first, then by least uptime, then by most lag. Excludes the leader. */
 function firstToGo({ leaderId }: GroupRoles, voters: readonly RoleView[]): readonly RoleView[] {
   return voters
     .filter(({ id }) => id !== leaderId)

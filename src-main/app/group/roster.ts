@@ -21,26 +21,26 @@ import type { MemberView } from './status-sentence.ts'
 
 export interface RosterPorts {
   readonly selfId: DeviceId
-  /** As the log has it, up to this index. */
+  /** The replicated member table, as of `index()`. */
   table(): MemberTable
   index(): number
   confState(): ConfState
-  /** Who invited us: known before the log is. */
+  /** The members listed in the invitation; known before the log arrives. */
   readonly seeds: readonly MemberRecord[]
-  /** There is a link to it that answers. */
+  /** Whether a live link to the member exists. */
   isLinked(id: DeviceId): boolean
-  /** What the leader says of it now. */
+  /** The member's row in the leader's status table. */
   row(id: DeviceId): StatusRow | null
   holdsAll(id: DeviceId): boolean
-  /** Where it was heard to be since; newest first. */
+  /** Addresses learned since the member joined, newest first. */
   hints(id: DeviceId): readonly string[]
   readonly hours: Pick<Hours, 'own' | 'of' | 'away' | 'isSettled'>
 }
 
-/** Who is in the group: by the log, and, until the log reaches it, by what other members told. */
+/** The members of the group according to the log, completed by peers' reports while the local log is behind. */
 export class Roster {
   readonly #ports: RosterPorts
-  /** Told by members in their hellos, and by whoever invited us. */
+  /** Records from peers' hellos and from the invitation. */
   #told: readonly MemberRecord[]
   /** Members that have not taken over their new membership yet. */
   readonly #joining = new Set<DeviceId>()
@@ -50,19 +50,18 @@ export class Roster {
     this.#told = ports.seeds
   }
 
-  /** A member introduced itself. */
+  /** Call on a member's hello. */
   heard(id: DeviceId, isJoining: boolean): void {
     if (isJoining) this.#joining.add(id)
     else this.#joining.delete(id)
   }
 
-  /** How far its joining has come. */
   joined(id: DeviceId): RoleView['joined'] {
     if (!hasSpoken(this.#ports.table().get(id))) return 'silent'
     return this.#joining.has(id) ? 'heard' : 'whole'
   }
 
-  /** Takes in another member's table. True when it says something that is news. */
+  /** Merges a peer's member table. True if the address book changed. */
   learn(members: readonly MemberRecord[]): boolean {
     const before = this.addressBook()
     const one = { members: this.#told, index: newestIn(this.#told) }
@@ -70,7 +69,7 @@ export class Roster {
     return JSON.stringify(this.addressBook()) !== JSON.stringify(before)
   }
 
-  /** Everybody, the removed and ourselves included: the network's truth. */
+  /** All members, including removed ones and this device. The network layer relies on this list. */
   addressBook(): readonly MemberRecord[] {
     return this.#known().map((known) => {
       const { id, removedAt } = known
@@ -81,7 +80,7 @@ export class Roster {
     })
   }
 
-  /** Where to look for it, best first. */
+  /** Best address first. */
   addressesOf(id: DeviceId): readonly string[] {
     return this.addressBook().find((record) => record.id === id)?.addresses ?? []
   }
@@ -89,13 +88,13 @@ export class Roster {
   #known(): readonly MemberRecord[] {
     const members = sortedMembers(this.#ports.table())
     if (this.#told.length === 0) return members
-    // The log's word counts for whom it knows; what was told adds newcomers, and tombstones.
+    // The log wins for the members that it knows. Peers' reports only add newcomers and tombstones.
     return mergeTables({ members: this.#told, index: -1 }, { members, index: this.#ports.index() })
   }
 
   /**
-   * Nobody tells others of its own removal: they would end the link before they heard how far the group agreed. And in a
-   * joint configuration whoever goes still counts in its old half, so the way to it stays open (thesis §4.3).
+   * Whether to hide a removal from the address book. A member hides its own, or peers would close the link before they learn the
+   * commit index. An outgoing voter of a joint configuration still counts, so its link stays open (thesis §4.3).
    */
   #isNeeded(id: DeviceId): boolean {
     return id === this.#ports.selfId || this.#ports.confState().votersOutgoing.includes(BigInt(id))
@@ -117,7 +116,7 @@ export class Roster {
     })
   }
 
-  /** Null: nobody who knows has been heard. */
+  /** Null: there is no link and no report from the leader. */
   isOnline(id: DeviceId): boolean | null {
     const { selfId, isLinked, row } = this.#ports
     if (id === selfId || isLinked(id)) return true
@@ -129,7 +128,7 @@ export class Roster {
     return record !== undefined && record.removedAt !== null
   }
 
-  /** What the leader knows of everybody, for deciding who votes. */
+  /** The leader's input for choosing voters. Null on other members and during a joint configuration. */
   roles({ basic, progress, configuration }: RaftStatus): GroupRoles | null {
     if (progress.size === 0 || configuration.voters.outgoing.length > 0) return null
     const { hours } = this.#ports
@@ -149,13 +148,13 @@ export class Roster {
     return { leaderId: this.#ports.selfId, commit, members, wished, isSettled }
   }
 
-  /** How much it is on; null: it has not been heard. */
+  /** The member's uptime; null if not reported yet. */
   hoursOf(id: DeviceId): HoursOn | null {
     const { selfId, hours } = this.#ports
     return id === selfId ? hours.own : hours.of(id)
   }
 
-  /** Who could lead best when we stop; null: nobody. */
+  /** The best member to take over leadership when this one stops; null if there is none. */
   successor(status: RaftStatus): NodeId | null {
     return successor(status, (id) => this.#ports.isLinked(String(id)))
   }
@@ -165,7 +164,7 @@ export class Roster {
   }
 }
 
-/** How far in the log a table was when it said this, at least. */
+/** A lower bound for the log index of the table that these records come from. */
 function newestIn(members: readonly MemberRecord[]): number {
   return Math.max(0, ...members.map(({ addedAt, removedAt }) => Math.max(addedAt, removedAt ?? 0)))
 }

@@ -1,8 +1,8 @@
 import type { Consequences } from '../../../src-shared/ipc/contract.ts'
 
 /**
- * What the window says, decided in one place and free of everything else. Short, human, no blame; never "quorum",
- * "term" or "learner". Each sentence says what is, what is kept, and what happens next.
+ * The window's status sentences, as pure functions. They are short, blame nobody, and avoid "quorum", "term" and "learner". Each
+ * gives the situation, what is saved, and what happens next.
  */
 
 export interface MemberView {
@@ -10,13 +10,13 @@ export interface MemberView {
   readonly name: string
   readonly role: 'voter' | 'learner'
   readonly isSelf: boolean
-  /** Null: nobody who would know has been heard. */
+  /** Null: unknown. */
   readonly online: boolean | null
-  /** It holds the last change of every note; null when unknown. */
+  /** The member holds the last change of every note; null if unknown. */
   readonly holdsAll: boolean | null
-  /** It came back with an older copy of its files, and does not count under its old name. */
+  /** The member returned with an older copy of its files, so its id no longer counts. */
   readonly isDisowned?: boolean
-  /** It is heard in the network, and no link to it comes about. */
+  /** Discovery sees the member, but no link can be established. */
   readonly isApart?: boolean
 }
 
@@ -25,12 +25,12 @@ export interface GroupView {
   readonly leaderId: string | null
   /** Edits that only this device has. */
   readonly pending: number
-  /** The same without a number, which would change with every few words that are written. */
+  /** Reports pending edits without their count, which would flicker while the user types. */
   readonly isWaiting?: boolean
   /** Some device lacks the bytes of a picture or another file. */
   readonly isFileOnItsWay?: boolean
   readonly trouble: string | null
-  /** Set once this device was removed: the name of who did it, when known; `hasLeft`: it was this one itself. */
+  /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: { readonly by: string | null; readonly hasLeft?: boolean } | null
 }
 
@@ -48,7 +48,7 @@ export function sentence(group: GroupView): string {
   return `${safetySentence(group)}${files}${missing}${apartWords(away)}`
 }
 
-/** Of those that are awake and cannot be reached. */
+/** The sentence about members that are awake but unreachable. */
 function apartWords(members: readonly MemberView[]): string {
   const apart = members.filter(({ isApart }) => isApart)
   if (apart.length === 0) return ''
@@ -68,7 +68,7 @@ function safetySentence({ members, pending, isWaiting }: GroupView): string {
   return `All notes are saved here; ${nameList(catching)} ${are(catching)} catching up.`
 }
 
-/** Of copies nothing is said: whether they are awake changes nothing about that. */
+/** Mentions only voters, because learners have no effect on an election. */
 function leaderlessSentence(group: GroupView): string {
   const voters = group.members.filter(({ role }) => role === 'voter')
   const others = voters.filter((member) => !member.isSelf && member.online !== true)
@@ -108,13 +108,13 @@ function removedSentence(
   return `${who} Its notes stay readable here.${left}`
 }
 
-/** Said when Quire is quit: what has not left this device yet. Null: there is nothing to say. */
+/** Warning on quit about edits that only this device has; null if none is needed. */
 export function leavingWords(pending: number, members: number): string | null {
   if (pending === 0 || members <= 1) return null
   return `${edits(pending)} ${pending === 1 ? 'is' : 'are'} only on this device.`
 }
 
-/** And what becomes of them. */
+/** Shown after `leavingWords`. */
 export const leavingDetail =
   'They are kept here and will be shared when Quire runs again and meets another device.'
 
@@ -122,14 +122,14 @@ export interface RemovalView {
   readonly members: readonly MemberView[]
   readonly targetId: string
   readonly leaderId: string | null
-  /** Notes whose last change only the target is known to hold beside this device's knowledge; 0 when none. */
+  /** Number of notes whose last change only the target is known to hold. */
   readonly heldNowhereElse: number
   readonly pending: number
   /** Names of files whose bytes no other device is known to have. */
   readonly filesNowhereElse: readonly string[]
 }
 
-/** Files that are named in one sentence. */
+/** Most file names listed in one sentence. */
 const filesNamedMax = 5
 
 const onlyDevice = 'This is the only device: there is nothing to leave.'
@@ -221,7 +221,7 @@ export function refusalToRemove(
   return null
 }
 
-/** Wherever too few devices answer: nobody is left without a way to go on. */
+/** Appended to messages about a missing majority, so that the user always has a next step. */
 export const waysOut =
   'Wait until more of them are awake; if they are lost for good, use Recover with this copy.'
 
@@ -233,7 +233,7 @@ function isHere(member: MemberView): boolean {
   return member.isSelf || member.online === true
 }
 
-/** Why nothing can be agreed now: to grey an action, or to refuse it. */
+/** Why nothing can be committed now; shown for a disabled or refused action. */
 export function cannotAgree(missing: readonly { readonly name: string }[]): string {
   if (missing.length === 0) return 'No device leads at the moment'
   return asleep(missing)

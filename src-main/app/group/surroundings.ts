@@ -1,17 +1,17 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 
-/** How often it is looked whether the networks of this machine are other ones; no system tells a plain program. */
+/** Poll interval for network changes; Node gets no notification of them. */
 export const lookMs = 2_000
 
 export interface SurroundingsPorts {
   readonly clock: Clock
-  /** Whatever differs when the networks do. */
+  /** A fingerprint of this machine's networks. */
   networks(): string
-  /** This machine is in another network, under another address, or in none. */
+  /** Called when the fingerprint changes. */
   moved(): void
 }
 
-/** Where this machine stands in the network, looked at again and again. */
+/** Detects changes of this machine's networks and addresses by polling. */
 export class Surroundings {
   readonly #ports: SurroundingsPorts
   readonly #stopTimer: () => void

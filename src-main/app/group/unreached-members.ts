@@ -1,19 +1,19 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 
-/** How often it is looked; and how long a member is heard in the network without a link to it before that says something. */
+/** The poll interval, and how long a discovered member must be without a link to count as unreachable. */
 export const apartLookMs = 2_000
 export const apartMs = 12_000
 
 export interface UnreachedMembersPorts {
   readonly clock: Clock
-  /** Members that are heard in the network now, and to which there is no link. */
+  /** Members that discovery sees but that have no link. */
   unlinked(): readonly DeviceId[]
-  /** Somebody is apart, or not any more. */
+  /** Called when the set of unreachable members changes. */
   changed(): void
 }
 
-/** Members that are awake and cannot be reached: a firewall is in between, or a network that keeps its devices apart. */
+/** Tracks members that are awake but unreachable, because of a firewall or a network with client isolation. */
 export class UnreachedMembers {
   readonly #ports: UnreachedMembersPorts
   readonly #since = new Map<DeviceId, number>()
@@ -24,7 +24,7 @@ export class UnreachedMembers {
     this.#ports = ports
   }
 
-  /** Once there is a group to look at: reading it may take longer than the first look. */
+  /** Call only once the membership is open: opening it may take longer than one poll interval. */
   start(): void {
     this.#stopTimer = this.#ports.clock.every(apartLookMs, () => this.#look())
   }

@@ -3,7 +3,7 @@ import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import type { ConfState } from '../../raft/entry.ts'
 import type { Removal } from '../member/member-options.ts'
 
-/** Everybody else who hears of what is agreed, those included who count in the old half of a joint configuration only. */
+/** All other members, including the outgoing voters of a joint configuration. */
 export function othersIn(
   { voters, learners, votersOutgoing }: ConfState,
   selfId: DeviceId,
@@ -12,12 +12,12 @@ export function othersIn(
   return [...ids].filter((id) => id !== selfId)
 }
 
-/** Nobody else has a voice in what is agreed. */
+/** True if this member is the only voter. */
 export function isAloneIn({ voters, votersOutgoing }: ConfState, selfId: DeviceId): boolean {
   return voters.length === 1 && votersOutgoing.length === 0 && voters[0] === BigInt(selfId)
 }
 
-/** The removal that a member's record tells of; null while it still counts in the old half of a joint configuration (thesis §4.3). */
+/** The member's removal, if any. Null while it is still an outgoing voter of a joint configuration (thesis §4.3). */
 export function removalIn(
   record: MemberEntry | undefined,
   { votersOutgoing }: ConfState,

@@ -6,11 +6,11 @@ import { dayHours } from './roles.ts'
 import { type MemberView, majority, nameList } from './status-sentence.ts'
 
 type Voter = Pick<MemberView, 'name' | 'role'> & {
-  /** Null: it has not been heard. */
+  /** Null: no uptime reported yet. */
   readonly hours: HoursOn | null
 }
 
-/** Who votes and why, for the person who may want it otherwise. */
+/** Tells the user which devices vote and why. */
 export function votingOf(members: readonly Voter[], wished: VotersMost | null): Voting {
   return { most: wished ?? 3, sentence: members.length <= 3 ? null : votingSentence(members) }
 }

@@ -2,20 +2,20 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/contract.ts'
 import type { Member } from '../member/member.ts'
 
-/** A person sees the figures move this often. */
+/** Interval between progress updates. */
 export const arrivalLookMs = 250
 
 export interface ArrivalPorts {
   readonly clock: Clock
   /** Settles when there is nothing more to wait for. */
   readonly over: Promise<unknown>
-  /** Given up after so long in which nothing came: a slow line may take as long as it needs. */
+  /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
   readonly idleMs: number
   look(): JoiningProgress | null
   tell(progress: JoiningProgress): void
 }
 
-/** Follows the group's notes as they come in. False: they stopped coming before all of them were here. */
+/** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
 export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = ''
@@ -39,7 +39,7 @@ export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Prom
   })
 }
 
-/** What has come in of the group's notes; null: nothing is known yet. */
+/** Catch-up progress; null until the total is known. */
 export function arrivedAt(member: Member): JoiningProgress | null {
   const { network, holdings, machine } = member
   const { incoming } = network

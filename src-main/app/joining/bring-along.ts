@@ -11,13 +11,13 @@ import { bringFiles } from './bring-files.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import type { Parent } from './parent-file.ts'
 
-/** A crash came between bringing and taking over: what was brought then is there, and perhaps changed by others since. */
+/** True if an attempt before a crash already brought the note. Other members may have edited it since. */
 function wasBrought(to: Member, id: NoteId): boolean {
   const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
   return isPending || awakeNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
 }
 
-/** Whether a membership has notes that a person would miss: an empty page that nobody wrote on is none. */
+/** Whether the membership has a note with a title or text. Empty notes do not count. */
 export function hasNotes({ machine, documents }: Member): boolean {
   const isWritten = (document: Document): boolean => {
     const draft = draftOfDocument(document)
@@ -32,10 +32,10 @@ export function hasNotes({ machine, documents }: Member): boolean {
 }
 
 /**
- * Proposes the notes of the old membership to the new one, under their ids: same id and equal text is nothing new, and of a
- * note that both know from before, in a group that was recovered, only what the other one lacks. Of a note that the old
- * membership had from this very group, only what it had not sent.
- * Resolves when all of them are durable in the new membership's outbox; from then on the old files are not needed.
+ * Proposes the old membership's notes to the new group, keeping their ids. A note with the same id and text is skipped. For a
+ * note with shared history (a recovered group), only the missing edits are brought; when the device rejoins the same group, only
+ * its unsent edits.
+ * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
  */
 export async function bringAlong(before: Member, to: Member, parent: Parent | null): Promise<void> {
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
@@ -66,8 +66,8 @@ export async function bringAlong(before: Member, to: Member, parent: Parent | nu
 }
 
 /**
- * The group agreed to all that the old membership knows to be agreed of this note, or has deleted it since. Not so where a
- * directory was copied: alone, each copy agrees with itself, and both go by the name of one group.
+ * True if the group has every committed change of this note that the old membership has, or has purged the note. May be false
+ * for a cloned directory: both clones commit on their own under the same group id.
  */
 function isPastOf(from: LastState, to: Member, id: NoteId): boolean {
   const mine = awakeNote(from.state, id)
@@ -89,7 +89,7 @@ export async function bringPending(from: LastState, to: Member): Promise<void> {
   await Promise.all([...pendingOf(from)].map((draft) => bringLeft(from, to, draft)))
 }
 
-/** What the old membership had not sent of a note. */
+/** Brings a note's unsent edits from the old membership. */
 async function bringLeft(from: LastState, to: Member, draft: BroughtNote): Promise<void> {
   const { id, title, text, tags, fields, origin, createdAt, trashed, purged } = draft
   const left = from.pending.get(id)
@@ -100,7 +100,7 @@ async function bringLeft(from: LastState, to: Member, draft: BroughtNote): Promi
   await setLacking(to, id, fields)
 }
 
-/** What the group says of it already stays. */
+/** Sets only the fields that the note does not have yet in the new group. */
 async function setLacking(to: Member, id: string, fields: FieldMap): Promise<void> {
   await to.texts.wake(id)
   const open = Object.keys(fields).length === 0 ? null : to.documents.find(id)
@@ -118,8 +118,8 @@ async function setLacking(to: Member, id: string, fields: FieldMap): Promise<voi
 }
 
 /**
- * A note that both groups have from one ancestor: what was written to it since their ways parted comes along, and merges.
- * Null: their texts have nothing in common that is still known. An answer without a promise: there is nothing to bring.
+ * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
+ * revision is known, and 'nothing' if there is nothing to bring.
  */
 function bringSince(
   { from, to, parent }: { from: LastState; to: Member; parent: Parent | null },
@@ -129,7 +129,7 @@ function bringSince(
   const theirs = awakeNote(to.machine.state, id)
   if (mine === undefined) return null
   const left = from.pending.get(id)
-  // Of the log that both groups have in common: however old it is, theirs grew out of it, or was deleted since.
+  // Our version is in the log prefix that both groups share, so their note descends from it or was deleted.
   const isOlder = from.clusterId === parent?.clusterId && mine.index <= parent.index
   const unsent = () => (left === undefined ? 'nothing' : to.documents.adopt(left, from.selfId))
   if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
@@ -144,7 +144,7 @@ function bringSince(
   return merged.ok ? to.documents.edit(open, merged.value) : null
 }
 
-/** The newest revision at which both were the same text; null: none that both remember. */
+/** The newest revision at which both notes had the same text; null if they retain none. */
 function commonRev(mine: Note, theirs: Note): number | null {
   for (let rev = Math.min(mine.rev, theirs.rev); rev > 0; rev--) {
     const text = textAt(mine, rev)
@@ -161,7 +161,7 @@ function* pendingOf(from: LastState) {
 
 type BroughtNote = ReturnType<typeof draftsOf> extends Generator<infer Draft> ? Draft : never
 
-/** Every note as the screen shows it, the trash included, with where it came from. */
+/** Every note with its pending edits applied, including trashed notes. */
 function* draftsOf({ state, pending }: LastState, withPurged = false) {
   for (const id of new Set([...state.notes.keys(), ...pending.keys()])) {
     const draft = draftOf(awakeNote(state, id) ?? null, pending.get(id) ?? null)

@@ -5,12 +5,12 @@ import { homeOfNote } from '../attachments/note-home.ts'
 import type { Member } from '../member/member.ts'
 import type { LastState } from './last-state.ts'
 
-/** The text of a note as it must be in the other group, where a file of it has another name. */
+/** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (text: string, origin: Origin | null) => string
 
 /**
- * Names the old membership's files in the new one; the bytes are on this device already. Where the other group has another
- * picture under the same name, ours gets the next one, and the notes that are brought along call it by that.
+ * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
+ * next free name, and the returned function updates the links.
  */
 export async function bringFiles(from: LastState, to: Member): Promise<Relink> {
   const { naming } = to.attachments
@@ -34,12 +34,12 @@ export async function bringFiles(from: LastState, to: Member): Promise<Relink> {
     })
 }
 
-/** The folder as it was written, and the new name. */
+/** Replaces the file name in a link and keeps its folder as written. */
 function withName(link: string, { path }: NamedFile): string {
   return link.slice(0, link.lastIndexOf('/') + 1) + linkTo(path.slice(path.lastIndexOf('/') + 1))
 }
 
-/** Of a group that both are from the new membership has what was agreed, and what was deleted since stays deleted. */
+/** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
 function filesOf({ clusterId, state, pendingFiles }: LastState, to: Member): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
   const agreed = [...state.files.values()].filter((file) => file.state !== 'purged')

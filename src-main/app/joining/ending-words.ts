@@ -1,4 +1,4 @@
-/** What a person reads on a device whose joining has not come to its end. */
+/** Message for the user of a device whose join is incomplete. */
 
 export function notAnswered(host: string): string {
   return `${host} was adding this device, and does not answer. It goes on by itself when one of your other devices does; until then all stays here as it was.`

@@ -17,7 +17,7 @@ import { writeParent } from './parent-file.ts'
 
 export interface Founding {
   readonly from: LastState
-  /** Of the founder, in the new group. */
+  /** The founder's identity in the new group. */
   readonly identity: Identity
   readonly name: string
   readonly addresses: readonly string[]
@@ -25,8 +25,8 @@ export interface Founding {
 }
 
 /**
- * Writes the log of a new group of one that begins where another group's log ended, with all that was in it. The
- * indices go on, for the notes remember theirs. It is a snapshot and nothing else, so a founder finds no empty log.
+ * Writes the log of a new one-member group, as a single snapshot of the old group's last state. The indices continue from the
+ * old log, because notes store log indices. The founder thus never starts with an empty log.
  */
 export async function foundFrom(
   disk: Disk,
@@ -39,14 +39,14 @@ export async function foundFrom(
   const { journal } = opened.value
   try {
     const { state, clusterId, agreedIndex, logEnd } = from
-    // A log that lost its end says less than what was read of it.
+    // A log that lost its tail may end before the applied index.
     const index = Math.max(logEnd.index, agreedIndex)
     const term = Math.max(logEnd.term, 1)
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
     putMembers(state, successors(state.members, founder, index))
     await journal.saveSnapshot({ index, term, confState }, frozenRecords(freeze(state)), 0)
-    // Behind that the old group may have agreed to something else.
+    // After this index the old group may have committed different entries.
     await writeParent(disk, { clusterId, index: agreedIndex, at })
   } finally {
     await journal.close()
@@ -59,7 +59,7 @@ function founderOf({ identity, name, addresses }: Founding, index: number): Memb
   return { id, name, addresses: addresses.slice(0, addressesMax), pin: credential.pin, ...times }
 }
 
-/** Whoever was a member there may not speak here under its old id, but is known by name. */
+/** Marks all old members as removed: their ids are rejected in the new group, but their names stay known. */
 function successors(before: MemberTable, founder: MemberEntry, index: number): MemberTable {
   const table = new Map<DeviceId, MemberEntry>()
   for (const member of before.values()) {

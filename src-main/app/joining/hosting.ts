@@ -24,9 +24,9 @@ export interface HostingPorts {
   places(): readonly string[]
   member(): Member
   inviting(): InvitingPorts
-  /** Whoever looks at the pairing is told. */
+  /** Publishes the pairing state. */
   tell(state: PairingState): void
-  /** A code is shown here, or not any more. */
+  /** Called when this device starts or stops showing a code. */
   changed(): void
 }
 
@@ -41,8 +41,8 @@ const closed: PairingState = {
 }
 
 /**
- * The other way round: a member shows the code, and the newcomer types it. For a newcomer whose firewall lets nobody in. Whoever
- * knows the code has proven no more than that, so a person here is asked before anything of the group is said.
+ * Reverse pairing, for a newcomer whose firewall blocks incoming connections: a member shows the code and the newcomer types it.
+ * Knowing the code is not enough; the user must approve on the member before any group data is sent.
  */
 export class Hosting {
   readonly #ports: HostingPorts
@@ -62,7 +62,7 @@ export class Hosting {
     return this.#state.state === 'waiting'
   }
 
-  /** A new code at each asking; the one before is void. */
+  /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, Refused> {
     const { clock, random, listener, member } = this.#ports
     const { roster, leaderId, identity } = member()
@@ -93,13 +93,13 @@ export class Hosting {
     return ok(this.#state)
   }
 
-  /** The person has looked who asks. */
+  /** Takes the user's decision about the newcomer. */
   answer(isWelcome: boolean): PairingState {
     this.#answer(isWelcome)
     return this.#state
   }
 
-  /** Takes the code away, or what came of it: that was read. Who is coming in goes on. */
+  /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
     this.#window?.close()
     this.#answer(false)
@@ -107,7 +107,7 @@ export class Hosting {
     return this.#state
   }
 
-  /** Nothing of the group but our own name: who knows the code is not known yet. */
+  /** Describes only this device, not the group, because the user has not approved the newcomer yet. */
   #card(): NewcomerFacts {
     const { name, places, member } = this.#ports
     const { selfId, identity } = member()
@@ -147,7 +147,7 @@ export class Hosting {
     )
   }
 
-  /** Nobody there to answer is a no. */
+  /** Asks the user. A timeout counts as a refusal. */
   #isWelcome(name: string): Promise<boolean> {
     return new Promise((settle) => {
       const stopClock = this.#ports.clock.after(windowMs, () => this.#answer(false))
@@ -174,7 +174,7 @@ export class Hosting {
         this.#show({ ...closed, state: state.kind })
         break
       default:
-        break // who asked is looked after
+        break // #asked reports the later states
     }
     this.#ports.changed()
   }

@@ -12,9 +12,9 @@ import { invitationFile } from '../directory/layout.ts'
 export interface KeptInvitation {
   /** Name of the device that added this one. */
   readonly host: string
-  /** Where the group is to be found. */
+  /** The members to connect to. */
   readonly members: readonly MemberRecord[]
-  /** The group has agreed that it heard from the new membership: the old one gives way, whatever happens. */
+  /** The group has committed an entry from the new membership, so the switch to it must be completed. */
   readonly isHeard: boolean
 }
 

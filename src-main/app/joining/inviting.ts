@@ -25,48 +25,48 @@ export interface InvitingPorts {
   readonly log: Log
   readonly random: Random
   readonly channel: ChannelOf
-  /** Of ours, as they are now. */
+  /** This device's current addresses. */
   readonly addresses: readonly string[]
   readonly member: Member
   readonly name: string
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
-  /** What was dialled lets others in: this device is the newcomer. */
+  /** Called if the dialled device is hosting (reverse pairing), which makes this device the newcomer. */
   enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>>
 }
 
 export interface EntryByCode {
   readonly paired: PairedNewcomer
-  /** With which this device spoke, and which will be its key as a member. */
+  /** The key used for pairing. It becomes this device's key as a member. */
   readonly credential: Credential
   readonly addresses: readonly string[]
   readonly bring: boolean
 }
 
 export interface Inviting {
-  /** Of the newcomer, the likeliest first. */
+  /** The newcomer's addresses, the most likely first. */
   readonly addresses: readonly string[]
   readonly code: string
   readonly bring: boolean
-  /** Its name, if it is heard in the network just now. */
+  /** The newcomer's name, if discovery currently sees it. */
   readonly heard: string | null
 }
 
-/** While nobody leads nothing can be heard of the newcomer; after so long the person is told. */
+/** Without a leader a join cannot progress; the user is told so after this time. */
 export const leaderlessMs = 10_000
-/** It is a member by then, and takes over what it was added for; a person who looks at once should find it there. */
+/** How long to wait for the newcomer to switch memberships, so that it is ready when the user sees success. */
 export const movedInMs = 60_000
 
 /**
- * Lets a newcomer in, from a member: the code first, then whether its notes come along, then whether the group can agree,
- * and only then is the code spent. The change is asked of the leader.
+ * Adds a newcomer; runs on any member. Checks the code, then the consent to bring the newcomer's notes, then that the group can
+ * commit. Only then is the code consumed and the leader asked for the change.
  */
 export async function invite(
   ports: InvitingPorts,
   ask: Inviting,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
   const { random, clock, member } = ports
-  // A device that is alone may turn out to be the one that comes in, and no key is used twice.
+  // A lone device may turn out to be the newcomer, and a new membership needs a new key.
   const isAlone = member.roster.memberIds().length <= 1
   const credential = isAlone ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = ask
@@ -98,7 +98,7 @@ export async function invite(
   return letIn(ports, { ...paired.value, refuse: abandon }, bring)
 }
 
-/** Who is known to be welcome is added, told of the group, and waited for. */
+/** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */
 export async function letIn(
   ports: InvitingPorts,
   paired: Pick<Answering, 'newcomer' | 'complete' | 'refuse'>,
@@ -122,8 +122,8 @@ function walledOff(name: string): Refused {
 }
 
 /**
- * It is one of ours that we lost: under a new name it would take its vote along. While the one that we know is here, this is
- * a copy of its files; and one that does not know us is a copy from before.
+ * True if the device is a current member that only lost contact. It must keep its id, or the group would lose its vote. It is a
+ * clone instead if that member is online, or if it does not know this device.
  */
 export function isLost(member: Member, { clusterId, id, others }: PresentGroup): boolean {
   const { identity, selfId, roster, network, disowned } = member
@@ -144,17 +144,17 @@ async function whyNot(
   }
   const can = await member.group.canChange()
   if (can.ok) return null
-  // Nobody is out of reach but our own: the newcomer answered, and the same code may be typed again.
+  // Only our own members are unreachable. The newcomer answered, and the same code may be typed again.
   const kind = can.error.kind === 'unavailable' ? 'not-now' : can.error.kind
   return { kind, message: `${can.error.message} The code is still good.` }
 }
 
-/** What the newcomer said to its invitation; null: nothing against it so far. */
+/** The newcomer's reply to its invitation. `refusal` is null unless it has refused. */
 interface Answer {
   refusal: string | null
 }
 
-/** A newcomer that says that it cannot join is taken out at once; of one that is silent the leader sees to that. */
+/** Removes the newcomer at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
 function sendInvitation(
   { member, log, addresses, parent }: InvitingPorts,
   paired: Pick<PairedNewcomer, 'newcomer' | 'complete'>,
@@ -163,7 +163,7 @@ function sendInvitation(
   const answer: Answer = { refusal: null }
   const { clusterId } = member.identity
   const { id } = paired.newcomer
-  // What the log has of ourselves may be from another network.
+  // Our own addresses in the log may be from another network.
   const members = member.roster
     .addressBook()
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))

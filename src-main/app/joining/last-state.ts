@@ -12,28 +12,28 @@ import {
 } from '../../../src-shared/notes/replicated/state.ts'
 import type { Member } from '../member/member.ts'
 
-/** All that a membership has when another one takes its place. The texts are awake, and the state is the holder's own. */
+/** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
 export interface LastState {
   readonly clusterId: ClusterId
-  /** This device, as it was called there. */
+  /** This device's id in the old group. */
   readonly selfId: DeviceId
   readonly state: NotesState
-  /** On top of the state; of notes with something pending alone. */
+  /** Pending edits on top of `state`; only notes that have some. */
   readonly pending: ReadonlyMap<NoteId, PendingNote>
   /** Files that had no name in the group yet. */
   readonly pendingFiles: readonly NamedFile[]
-  /** Up to here the group is known to have agreed. */
+  /** The last index known to be committed. */
   readonly agreedIndex: number
-  /** Of the log that it was read from; all of zeros where that is lost. */
+  /** The end of the old log; all zeros if the log is lost. */
   readonly logEnd: LogPlace
-  /** False: behind some place the log can only be read by a newer version of the app. */
+  /** False if the log has an entry that only a newer version of the app can read. */
   readonly isWhole: boolean
 }
 
 /**
- * With `isToLogEnd` also what lies in this log and is not known here to be agreed: the leader may have known it, shown it as
- * safe on two devices, and be lost. That is for a group that agrees on nothing any more; one that lives has all that it agreed
- * to, and perhaps something else in that place. The membership itself is left as it is, for it may yet go on.
+ * With `isToLogEnd`, also applies entries not known to be committed: a lost leader may have committed them and shown them as
+ * safe. Use it only for a group that can no longer commit; a live group has all committed entries, and may have replaced the
+ * others. The membership is not modified, because it may still continue.
  */
 export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<LastState> {
   const { machine, replica, texts, identity, selfId, attachments } = member
@@ -43,7 +43,7 @@ export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<
   const { logEnd } = replica
   const isWhole =
     !machine.isWaiting && (!isToLogEnd || applyRest(state, replica.logAfter(agreedIndex)))
-  // What somebody had sent half of is left behind, for nobody will send the rest.
+  // Drop incomplete multi-entry commands: their remaining parts will never arrive.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   return {
     clusterId: identity.clusterId,
@@ -57,7 +57,7 @@ export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<
   }
 }
 
-/** Nobody can have agreed to anything since. */
+/** True if the group cannot have committed anything since the state was taken. */
 export function isStillLast({ agreedIndex, logEnd }: LastState, member: Member): boolean {
   const { machine, replica, leaderId } = member
   const { index, term } = replica.logEnd
@@ -77,7 +77,7 @@ function copyOf(state: NotesState): NotesState {
   }
 }
 
-/** Who is in the group does not matter any more. False: an entry is of a newer version, and what follows may rest on it. */
+/** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */
 function applyRest(state: NotesState, entries: ReturnType<Member['replica']['logAfter']>): boolean {
   for (const { type, data, index, term } of entries) {
     if (type !== 'EntryNormal') continue
@@ -88,7 +88,7 @@ function applyRest(state: NotesState, entries: ReturnType<Member['replica']['log
   return true
 }
 
-/** What was in the rest of the log is pending no more. */
+/** The pending edits, without those that the log's tail has already applied to `state`. */
 function pendingOn(state: NotesState, { documents, selfId }: Member): Map<NoteId, PendingNote> {
   const pendings = new Map<NoteId, PendingNote>()
   for (const document of documents.withPending()) {

@@ -9,21 +9,18 @@ export interface ListeningPorts {
   readonly log: Log
   readonly listener: PeerListener
   readonly channel: ChannelOf
-  /** The key with which others may reach this device now; null: nobody has a reason to. */
+  /** The key to listen with; null if the port should be closed. */
   wanted(): Credential | null
-  /** It has opened or closed. */
+  /** Called after the port has opened or closed. */
   moved(): void
 }
 
-/** A port that is not wanted any more stays open so long: who was removed just now hears of it over what is still open. */
+/** Delay before closing the port, so that a member that was just removed can still learn of its removal. */
 export const lingerMs = 2_000
-/** When the port could not be opened. */
+/** Retry delay after the port could not be opened. */
 export const retryMs = 5_000
 
-/**
- * Keeps the port open exactly while it is wanted: by the members of a group, or by whoever reads the code. A group of one
- * that shows no code listens nowhere.
- */
+/** Keeps the peer port open only while the group has other members or a pairing code is shown. */
 export class Listening {
   readonly #ports: ListeningPorts
   #now: Credential | null = null
@@ -39,7 +36,7 @@ export class Listening {
     return this.#now !== null
   }
 
-  /** Somebody may be wanted in, or not any more. Resolves when the port is as it is wanted, or could not be. */
+  /** Call when `wanted` may have changed. Does not wait for a delayed close or retry. */
   look(): Promise<void> {
     if (this.#moving !== null) return this.#moving
     if (this.#isClosed || this.#stopTimer !== null || !this.#isOff()) return Promise.resolve()
@@ -50,7 +47,7 @@ export class Listening {
     return this.#move()
   }
 
-  /** As `look`, at once: a person waits for it. */
+  /** Like `look`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
   async hurry(): Promise<boolean> {
     this.#stopTimer?.()
     this.#stopTimer = null

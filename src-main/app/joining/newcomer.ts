@@ -1,6 +1,6 @@
 /**
- * This device comes into a group: by a code that it shows, or by one that a member shows. Over 300 lines, for both ways share
- * the one state that a person looks at.
+ * The joining side of pairing, with a code shown either by this device or by a member. Over 300 lines, because both flows share
+ * the state that the user sees.
  */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
@@ -37,24 +37,24 @@ export interface NewcomerPorts {
   places(): readonly string[]
   /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
   opening(): string | null
-  /** The membership as it is. */
+  /** The current membership. */
   member(): Member
   hasNotes(): boolean
-  /** It lets another device in at this moment. */
+  /** True while this device is adding another device. */
   isAdding(): boolean
   /**
-   * Starts the new membership beside the old one; resolves once its addition is seen committed and it has taken over, or
-   * with why not, in words.
+   * Starts the new membership beside the old one. Resolves once the addition is committed and the new membership has taken over,
+   * or with an error message.
    */
   join(joining: Joining): Promise<Outcome<null, string>>
-  /** Somebody guesses codes here; remembered through restarts. */
+  /** Whether wrong guesses used up a code. Persists across restarts. */
   isGuessedAt(): boolean
   guessedAt(isGuessedAt: boolean): void
-  /** A joining that goes on by itself; null: there is none. */
+  /** The join that continues in the background, if any. */
   entering(): Entering | null
-  /** Whoever looks at the pairing is told. */
+  /** Publishes the pairing state. */
   tell(state: PairingState): void
-  /** Whether others may knock, and what they are told of this device, is another thing now. */
+  /** Called when the listener or the announcement may need an update. */
   changed(): void
 }
 
@@ -90,7 +90,7 @@ const closed: PairingState = {
   progress: null,
 }
 
-/** This device asks to be let in: it shows a code, and whoever knows it may add this device to a group. */
+/** Shows a pairing code. Any device that knows the code may add this device to its group. */
 export class Newcomer {
   readonly #ports: NewcomerPorts
   #window: PairingWindow | null = null
@@ -110,12 +110,12 @@ export class Newcomer {
     return this.#state.state === 'waiting'
   }
 
-  /** Null: nobody may knock. Else the key that this device will have as a member, new with each code. */
+  /** The key that this device will have as a member, new for each code. Null while pairing is closed. */
   get credential(): Credential | null {
     return this.#credential
   }
 
-  /** A new code at each asking; the one before is void. */
+  /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, Refused> {
     const refused = this.#refusal()
     if (refused !== null) return fail({ kind: 'not-now', message: refused })
@@ -153,7 +153,7 @@ export class Newcomer {
     return ok(this.#state)
   }
 
-  /** The code of a member was typed here: this device asks to be let in, and joins. */
+  /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
   async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const { paired, credential, addresses, bring } = entry
     const { id: hostId, name: host } = paired.newcomer
@@ -197,7 +197,7 @@ export class Newcomer {
     return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, progressed })
   }
 
-  /** After a start: a joining that it found goes on, and this says so. */
+  /** Call at startup: shows the state of a join that an earlier run left unfinished. */
   resume(): void {
     const entering = this.#ports.entering()
     if (entering === null) return
@@ -205,12 +205,12 @@ export class Newcomer {
     void this.#follow()
   }
 
-  /** What becomes of a joining that nobody waits for any more. */
+  /** Shows the result of a join that continues in the background. */
   async #follow(): Promise<void> {
     const entering = this.#ports.entering()
     if (entering === null) return
     const joined = await entering.ended
-    // A new code was shown since: that is what the person looks at.
+    // Do not overwrite a newer state, such as a new code.
     if (this.#state.state !== 'failed') return
     this.#show(
       joined.ok
@@ -219,7 +219,7 @@ export class Newcomer {
     )
   }
 
-  /** Takes the code away, or what came of it: that was read. A joining that was confirmed goes on. */
+  /** Dismisses the code or the result. A confirmed join continues. */
   close(): PairingState {
     this.#window?.close()
     const { state } = this.#state
@@ -234,7 +234,7 @@ export class Newcomer {
     this.#ports.listener.admitPairing(null)
   }
 
-  /** Two devices that let each other in at the same moment would change places. */
+  /** Two devices that add each other at the same time would swap groups. */
   #whyNot(): string | null {
     const { isAdding, name } = this.#ports
     if (!isAdding()) return this.#refusal()
@@ -246,14 +246,14 @@ export class Newcomer {
     const member = this.#ports.member()
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
     if (member.isRemoved || others.length === 0) return null
-    // Its group may have been recovered without it: it cannot leave one that agrees on nothing any more, and is welcome there.
+    // Without a leader this device cannot leave, but it must be able to join a group that was recovered without it.
     if (member.leaderId === null) return null
     return `This device is in a group with ${nameList(others)}. To join another one, let it leave that group first.`
   }
 
   /**
-   * Both count on each other: it was asleep, or seemed to be. Under a new name it would take its vote along, and two devices
-   * could never agree again. A copy of a member's files that never met the host is another device.
+   * True if this device and the host already list each other as members. Rejoining under a new id would lose this device's vote,
+   * and a group of two could never commit again. A clone that never met the host counts as a different device.
    */
   #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
     const { selfId, roster, isRemoved, isDisowned } = this.#ports.member()
@@ -262,7 +262,7 @@ export class Newcomer {
     return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
   }
 
-  /** What adding this device to another group would take it out of. */
+  /** Warns the user that joining means leaving the current group. */
   #warning(): string | null {
     const member = this.#ports.member()
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
@@ -280,7 +280,7 @@ export class Newcomer {
   }
 
   #changed(state: PairingWindowState): void {
-    // Who tries a void code is to hear why, until it would have expired anyway.
+    // Keep listening until a burnt code would have expired, so that a device that tries it learns why it fails.
     const isOpen = state.kind === 'waiting' || state.kind === 'joining' || state.kind === 'burnt'
     if (!isOpen) this.#shut()
     const isOver = !isOpen || state.kind === 'burnt'
@@ -324,7 +324,7 @@ export class Newcomer {
       case 'failed':
         return { ...shown, detail: state.reason }
       case 'closed':
-      case 'asked': // only of a member that lets others in
+      case 'asked': // occurs only on a hosting member
         return closed
     }
   }

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
 
-/** The group that this one was recovered from, and where its log stood on the device that did it. */
+/** The group that this one was recovered from, and the last index that the recovering device knew to be committed. */
 export interface Parent {
   readonly clusterId: string
   readonly index: number
@@ -10,7 +10,7 @@ export interface Parent {
   readonly at: string
 }
 
-/** Beside the identity, so that it comes and goes with it. */
+/** Stored with the identity, so that both move together. */
 const parentFile = 'identity/parent.json'
 const shape = z.object({
   version: z.literal(1),
@@ -24,7 +24,7 @@ export async function writeParent(disk: Disk, parent: Parent): Promise<void> {
   await replaceFile(disk, parentFile, new TextEncoder().encode(`${text}\n`))
 }
 
-/** Null: this group was founded, or nobody can tell any more; nothing but what is shown depends on it. */
+/** Null if the group was not recovered from another one, or the file is unreadable. */
 export async function readParent(disk: Disk): Promise<Parent | null> {
   const bytes = await readSmallFile(disk, parentFile)
   if (bytes === null) return null

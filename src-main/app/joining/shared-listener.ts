@@ -1,11 +1,11 @@
 import type { MemberGate, PeerListener } from '../../net/listener.ts'
 
-/** Where a membership takes other members in. */
+/** The part of the listener through which a membership accepts connections from members. */
 export type MemberListener = Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
 
 /**
- * The one listener of the install, shared by the membership that is and the one that is being joined: the newest that
- * opened its door gets who knocks, and when it closes it, the one before gets them again.
+ * Shares the install's listener between the current membership and a joining one. Incoming connections go to the membership that
+ * registered last; when it unregisters, they go to the previous one again.
  */
 export class SharedListener {
   readonly #listener: PeerListener

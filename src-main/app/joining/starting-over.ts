@@ -5,12 +5,12 @@ import { are, type GroupView, nameList } from '../group/status-sentence.ts'
 import type { Member } from '../member/member.ts'
 import type { Memberships } from '../memberships.ts'
 
-/** What a person types to confirm what cannot be undone: the name of the device in front of them. */
+/** The user confirms an irreversible action by typing this device's name. */
 function isConfirmed(typed: string, name: string): boolean {
   return typed.normalize().trim() === name.normalize().trim()
 }
 
-/** Recover with this copy: what it would mean, and whether it may be. */
+/** Whether "Recover with this copy" is allowed, and its consequences. */
 export function recovering(
   { members, leaderId, pending, removed }: GroupView,
   name: string,

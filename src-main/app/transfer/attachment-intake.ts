@@ -11,17 +11,17 @@ export interface SourceAttachment {
   readonly bytes: ByteSource
 }
 
-/** Takes in the files beside the notes of one import, under exactly the names by which their texts call them. */
+/** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentIntake {
   readonly #attachments: Attachments
-  /** Their bytes are here, their names not yet. By `fileKey`. */
+  /** Files that are stored but not yet named, by `fileKey`. */
   readonly #waiting = new Map<string, NamedFile>()
 
   constructor(attachments: Attachments) {
     this.#attachments = attachments
   }
 
-  /** `named`: what it is called here. Durable after `settle`. */
+  /** `named`: the name to assign in the group. The name is durable after `settle`. */
   async take(
     { path, bytes }: SourceAttachment,
     named: Pick<NamedFile, 'source' | 'path'>,
@@ -47,7 +47,7 @@ export class AttachmentIntake {
     return back.ok ? back : fail(back.error.message)
   }
 
-  /** Their names are durable when it resolves. */
+  /** Resolves when the names of all files taken so far are durable. */
   async settle(): Promise<void> {
     const files = [...this.#waiting.values()]
     this.#waiting.clear()

@@ -4,9 +4,9 @@ import { type Disk, DiskFailed } from '../../disk/disk.ts'
 
 const windowBytes = 256 * 1024
 
-/** Reads ahead: a zip's list is read in pieces of fifty bytes, of which there may be a hundred thousand. */
+/** Reads ahead, because yauzl reads the central directory in pieces of about fifty bytes, for up to 100,000 entries. */
 export class DiskReader extends RandomAccessReader {
-  /** Of the disk, so that it is not taken for a fault of the zip. */
+  /** Recorded so that a disk error is not reported as a damaged zip. */
   failure: DiskFailed | null = null
   readonly #disk: Disk
   readonly #name: string
@@ -45,7 +45,7 @@ export class DiskReader extends RandomAccessReader {
     }
   }
 
-  /** Those in [from, to), fewer at the end of the file. */
+  /** The bytes in [from, to); fewer at the end of the file. */
   async bytes(from: number, to: number): Promise<Uint8Array> {
     if (from < this.#start || to > this.#start + this.#held.length) {
       this.#held = await this.#read(from, Math.max(to, from + windowBytes))

@@ -6,17 +6,17 @@ import { homeOfNote } from '../attachments/note-home.ts'
 import { type ExportedNote, type ExportPath, originPath } from './export-paths.ts'
 
 export interface ExportedFile {
-  /** In the export. */
+  /** Path inside the export. */
   readonly path: string
   readonly file: FileRecord
 }
 
 /**
- * Where files go out: what came from a folder to where it lay there, and what was added here to wherever texts name it, so
- * that other programs show every picture. One that several notes show from several folders is there as often.
+ * Chooses the export paths of attachments. An imported file returns to its original path. A file added in Quire goes where the
+ * links to it point, so that other programs find it; it is repeated if notes in several folders link to it.
  *
- * Two contents never share a place: the one that came from a folder keeps it, then the one that was named first, and the other
- * lies under its whole address. The manifest says what is what.
+ * If two contents want one path, an imported file wins, then the file linked first. The other is stored under its full address.
+ * The manifest maps the paths back to names.
  */
 export function exportFiles(
   notes: readonly ExportPath<ExportedNote>[],
@@ -41,7 +41,7 @@ export function exportFiles(
   return places.all
 }
 
-/** For an export of some notes. */
+/** The files that these notes link to, for a partial export. */
 export function filesShownIn(
   notes: readonly ExportedNote[],
   records: Iterable<FileRecord>,
@@ -54,7 +54,7 @@ function isBrought({ source }: FileRecord): boolean {
   return source !== ''
 }
 
-/** Note and file lie as they did in their folder, where the link worked in its own way. */
+/** True if note and file keep their original paths, so that the link works as it did before the import. */
 function isAsBrought(path: string, note: ExportedNote, file: FileRecord): boolean {
   const source = sourceOf(note.origin?.taken.source ?? '')
   return originPath(note) === path && file.source === source && isBrought(file)
@@ -72,7 +72,7 @@ function* filesIn(
   }
 }
 
-/** What lies where in the export. */
+/** The paths assigned so far in the export. */
 class Places {
   readonly #taken: Set<string>
   readonly #files = new Map<string, ExportedFile>()
@@ -90,7 +90,7 @@ class Places {
     return this.#placed.has(file)
   }
 
-  /** False: something else is there. */
+  /** False if a note or different content has the path. */
   put(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)

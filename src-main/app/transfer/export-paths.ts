@@ -12,14 +12,14 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { checkedPath } from './markdown-file.ts'
 
-/** What of a note its file is made of. `body` is whichever text is to be in the file: the agreed one, or what the screen shows. */
+/** The fields of a note needed for export. `body` may be the committed text or include pending edits. */
 export type ExportedNote = Pick<
   Note,
   'id' | 'title' | 'body' | 'tags' | 'origin' | 'rev' | 'createdAt' | 'updatedAt'
 > &
   FieldValues
 
-/** As the screen shows it; null: it is in the trash, or gone. */
+/** The note with its pending edits; null if it is trashed or purged. */
 export function exportedNote(
   id: NoteId,
   note: Note | null,
@@ -29,7 +29,7 @@ export function exportedNote(
   return chosen?.trashed === true ? null : chosen
 }
 
-/** The same for one that somebody names: then it goes out of the trash as well. */
+/** Like `exportedNote`, for a note that the user selected: it is exported even if trashed. */
 export function chosenNote(
   id: NoteId,
   note: Note | null,
@@ -38,12 +38,12 @@ export function chosenNote(
   const draft = draftOf(note, pending)
   if (draft === null || draft.purged) return null
   const { text: body, purged: _purged, fields, ...facts } = draft
-  // Only what is agreed is found again by its revision.
+  // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
   return { id, body, rev, ...facts, ...shownFields(fields) }
 }
 
-/** What a file's path is made of. */
+/** The fields that determine a note's export path. */
 export type NamedNote = Pick<
   ExportedNote,
   'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt'
@@ -54,15 +54,14 @@ export interface ExportPath<N> {
   readonly note: N
 }
 
-/** Of a name made of a title, in UTF-8 bytes without its ending: within every file system's 255, a number behind it too. */
+/** Limit for a file name made from a title, in UTF-8 bytes. Leaves space for a number and the extension within 255 bytes. */
 export const titleBytesMax = 200
 
 /**
- * Under which path each note goes out, sorted by path. A note that came from a file goes back to that path, while it lies in
- * the notebook that its folder is; only where some system does not take a name in it, that name is another one. All others
- * lie in the folder of their notebook, under a name made of their title. Where two want the same path, the one that was there
- * first gets it (by creation, then by id) and the other a number: `name (2).md`. What differs only in upper and lower case is
- * the same path, since it is on most machines.
+ * Each note's export path, sorted by path. An imported note keeps its original path unless it was moved to another notebook;
+ * only names that some system rejects are changed. Other notes go into their notebook's folder, named after their original file
+ * or their title. On a collision the older note (by creation, then id) wins and the other gets a number: `name (2).md`. Paths
+ * are compared case-insensitively, as on most machines.
  */
 export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
   const sorted = [...notes].sort(byAge)
@@ -81,7 +80,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   return paths.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
 }
 
-/** Null where the note was moved since, or never had one. */
+/** The original path; null if the note was not imported or has moved to another notebook. */
 function keptPath(note: NamedNote): string | null {
   const path = originPath(note)
   return path !== null && notebookOfPath(path) === note.notebook ? path : null
@@ -97,20 +96,20 @@ function wantedPath(note: NamedNote): string {
   return [...folders, name].join('/')
 }
 
-/** The name of a file or folder where every system takes it; else a similar one. */
+/** Changes a file or folder name as far as needed to be valid on every system. */
 function everywhere(name: string): string {
   const { stem, ending } = parted(name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'))
   return `${besidesDevices(stem)}${ending}`
 }
 
-/** Null for a note of our own, and for one whose path, having come through another device, would not be taken in here. */
+/** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
 export function originPath({ origin }: Pick<Note, 'origin'>): string | null {
   if (origin === null) return null
   const checked = checkedPath(origin.path)
   return checked.ok && checked.value === origin.path ? origin.path : null
 }
 
-/** A name that every system takes, made of the note's title; "Untitled" without one. Without an ending. */
+/** A portable file name made from the note's title, or "Untitled". Without extension. */
 export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): string {
   const words = (title ?? derivedTitle(body))
     .replace(/[/\\:*?"<>|\p{Cc}\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]+/gu, ' ')
@@ -136,10 +135,10 @@ function foldersOf(path: string): string[] {
 
 class Taken {
   readonly #folded = new Set<string>()
-  /** Where the next number of a name is to be looked for: a thousand notes of one title are not a million tries. */
+  /** The next number to try for each name. Avoids quadratic work when many notes have the same title. */
   readonly #numbers = new Map<string, number>()
 
-  /** False: it was. */
+  /** False if the path was already taken. */
   add(path: string): boolean {
     const { size } = this.#folded
     return this.#folded.add(folded(path)).size > size

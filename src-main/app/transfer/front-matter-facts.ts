@@ -3,10 +3,10 @@ import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 
-/** What a file's front matter says of its note: read once, when the file is taken in. */
+/** Metadata from a file's front matter. Read only once, at import. */
 export interface FrontMatterFacts {
   readonly tags: readonly string[]
-  /** ISO 8601 UTC; null: it says nothing that can be read without guessing. */
+  /** ISO 8601 UTC; null if absent or ambiguous. */
   readonly createdAt: string | null
   readonly updatedAt: string | null
 }
@@ -34,12 +34,12 @@ export function factsIn(text: string): FrontMatterFacts {
   }
 }
 
-/** Zips that know no time write one before this. */
+/** Zips without timestamps contain a date before this one. */
 const earliestTime = '1980-01-02'
 
 /**
- * When a note was begun and edited last: as its front matter says, else by its file's own time. Nothing where neither tells.
- * `now`: a file from the future tells nothing.
+ * A note's creation and edit times: from the front matter, else from the file's modification time, else absent. A file time
+ * after `now` is ignored.
  */
 export function datesOf(
   { createdAt, updatedAt }: FrontMatterFacts,
@@ -47,7 +47,7 @@ export function datesOf(
   now: string,
 ): { readonly createdAt?: string; readonly updatedAt?: string } {
   const fileTime = modifiedAt > earliestTime && modifiedAt <= now ? modifiedAt : null
-  // Nobody edits a note before it is begun, but a copy of a file may be older than what it says of itself.
+  // Take the later time: a file's time may precede the creation date in its front matter, but an edit cannot.
   const edited =
     updatedAt ??
     [createdAt, fileTime]
@@ -72,18 +72,18 @@ function asTags(written: readonly string[]): readonly string[] {
 const timePattern =
   /^(\d{4}-\d{2}-\d{2})(?:(?:T|\s+)(\d{2}:\d{2})(:\d{2})?(\.\d+)?)?\s*(Z|UTC|[+-]\d{2}:?\d{2})?(?:\s+#.*)?$/i
 
-/** Year, month and day in this order, as ISO 8601 has them: anything else means other days in other countries. */
+/** Accepts only year-month-day (ISO 8601); other orders are ambiguous between countries. */
 export function wallTimeOf(written: string): string | null {
   const [, day, minutes = '00:00', seconds = ':00', part = '', zone = ''] =
     timePattern.exec(written.trim()) ?? []
   if (day === undefined || !isDay(day)) return null
   const offset = zone.replace(/^(?:z|utc)$/i, 'Z').replace(/^([+-]\d{2})(\d{2})$/, '$1:$2')
-  // Without a zone it is this machine's, as it was for whoever wrote it.
+  // A time without a zone is read as local time, as its author most likely meant it.
   const time = Date.parse(`${day}T${minutes}${seconds}${part.slice(0, 4)}${offset}`)
   return Number.isNaN(time) ? null : new Date(time).toISOString()
 }
 
-/** The 30th of February is read as some day in March. */
+/** Needs a round trip, because Date.parse reads 30 February as a day in March. */
 function isDay(written: string): boolean {
   const time = Date.parse(`${written}T00:00Z`)
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(written)

@@ -13,7 +13,7 @@ export class Importing {
   readonly #access: Access
   readonly #disk: Disk
   #zips = 0
-  /** The last one that came in parts; they share what is known of the notes that were there. */
+  /** The latest multi-part import. Its parts share one index of the existing notes. */
   #last: { readonly run: string; readonly member: Member; readonly intake: NoteIntake } | null =
     null
 
@@ -50,7 +50,7 @@ export class Importing {
     return ok(await intake.value.take(files.map((file) => ({ kind: 'file', file }))))
   }
 
-  /** A file of such an import that is too large to come in one piece. */
+  /** Streams one attachment of a multi-part import that is too large for a single message. */
   async attachment(
     { run, source, path }: ImportRun & { readonly path: string },
     bytes: AsyncIterable<Uint8Array>,
@@ -61,7 +61,7 @@ export class Importing {
     return ok(await intake.value.take([{ kind: 'attachment', file: { path, bytes } }]))
   }
 
-  /** The one that an import in parts has in common. */
+  /** The intake shared by all parts of one import. */
   async #intakeOf(
     { run, source }: ImportRun,
     by?: WindowId,

@@ -6,21 +6,21 @@ import type { ManifestEntry } from './manifest.ts'
 import type { MarkdownText, SourceFile } from './markdown-file.ts'
 import { resembles } from './resemblance.ts'
 
-/** A note that a file may be. */
+/** An existing note that an imported file may match. */
 export interface KnownNote {
   readonly id: NoteId
   readonly origin: Origin | null
-  /** Under which it would go out. */
+  /** The note's export path. */
   readonly path: string
 }
 
 export interface KnownFile extends MarkdownText, Pick<SourceFile, 'path' | 'modifiedAt'> {
   readonly source: string
-  /** What an export of ours says of it. */
+  /** The file's manifest entry, if it comes from a Quire export. */
   readonly entry: ManifestEntry | null
 }
 
-/** Which notes there are by the files that they came from. */
+/** An index of the existing notes by source and path. */
 export class KnownFiles {
   readonly #notes = new Map<NoteId, KnownNote>()
   readonly #byName = new Map<string, KnownNote[]>()
@@ -39,8 +39,8 @@ export class KnownFiles {
   }
 
   /**
-   * Some zips hold the folder that they were made of, and some only what was in it: the folder's name may be the source, or
-   * stand in the path. A file that comes without a source is that of the one folder that has it; of several, one with its text.
+   * Some zips contain their top folder and some only its contents, so the folder name may be in the source or in the path. A
+   * file without a source matches by path; if several sources have that path, the text must match too.
    */
   candidates({ source, path, text, entry }: KnownFile): ReadonlySet<KnownNote> {
     const name = named(source, path)
@@ -53,7 +53,7 @@ export class KnownFiles {
       ...(source === '' && below.length > 1 ? below.filter(wasTakenAs(text)) : below),
       ...[this.#own.get(alone) ?? []].flat(),
     ]
-    // Where both spellings are there, each is its own.
+    // If both Unicode forms of the path exist, prefer the exact match.
     const isExact = (note: KnownNote) => Number(note.origin?.path === path)
     others.sort((a, b) => isExact(b) - isExact(a))
     return new Set([...(exported === undefined ? [] : [exported]), ...others])
@@ -69,7 +69,7 @@ function named(source: string, path: string): string {
   return composed(source === '' ? path : `${source}/${path}`)
 }
 
-/** Some systems take the accents in names apart: in a zip from there the same file has another spelling. */
+/** Some systems store names decomposed (NFD), so their zips spell the same name differently. */
 function composed(path: string): string {
   return path.normalize('NFC')
 }
@@ -82,14 +82,14 @@ function add(map: Map<string, KnownNote[]>, key: string, note: KnownNote): void 
 
 interface Same {
   readonly id: NoteId
-  /** Of the file as it came in first: on its way out it may have got a name that every system takes. */
+  /** The path at the first import; an export may have changed it to a portable name. */
   readonly path: string
 }
 
 export type SameNote =
-  /** `isRecorded`: the note's record says so already. */
+  /** `isRecorded`: the note's origin needs no update. */
   | (Same & { readonly isChanged: false; readonly isRecorded: boolean })
-  /** `base`: the file's text when it was taken in last; null: nobody in reach knows it. */
+  /** `base`: the file's text at its last import or export; null if no reachable device has it. */
   | (Same & { readonly isChanged: true; readonly base: string | null })
 
 interface Texts {
@@ -97,7 +97,7 @@ interface Texts {
   version(id: NoteId, rev: number): Promise<string | null>
 }
 
-/** The note that the file is; null: none. */
+/** The existing note that corresponds to the file, or null. */
 export async function sameNote(
   file: KnownFile,
   known: KnownFiles,
@@ -112,7 +112,7 @@ export async function sameNote(
     const isRecorded = origin === null || isAsTaken(file, origin)
     if (shown === file.text) return { id, path, isChanged: false, isRecorded }
     const isExported = file.entry?.id === id
-    // A note of our own merely has a title like the file's name: other text there is another note.
+    // A note written in Quire matches only by title. With different text, the file is a different note.
     if (origin === null && !isExported) continue
     if (origin !== null && isAsTaken(file, origin))
       return { id, path, isChanged: false, isRecorded }
@@ -129,13 +129,13 @@ function isAsTaken({ text, bom }: KnownFile, origin: Origin): boolean {
   return origin.bom === bom && origin.taken.text === textHash(text)
 }
 
-/** The text that the file was changed from: the note's when it was exported, else what was taken in from there last. */
+/** The merge base: the note's text at export, or else the file's text at its last import. */
 async function baseOf(file: KnownFile, note: KnownNote, texts: Texts): Promise<string | null> {
   const { id, origin } = note
   const { entry } = file
   if (entry?.id === id && entry.rev > 0) {
     const text = await texts.version(id, entry.rev)
-    // In another group the same note has revisions of its own.
+    // Check the hash, because revision numbers differ between groups.
     if (text !== null && textHash(text) === entry.text) return text
   }
   const { rev, changes }: Pick<Taken, 'rev' | 'changes'> = origin?.taken ?? { rev: 1 }

@@ -6,20 +6,20 @@ import { type FieldValues, shownFields } from '../../../src-shared/notes/fields.
 import { pathLengthMax, titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 /**
- * `quire.json` in an export: what Markdown has no place for, so that the texts beside it stay as they are. Whoever unpacks
- * the export somewhere else may delete it; the notes come back without their dates and tags then.
+ * `quire.json` holds an export's metadata, so that the Markdown files stay unchanged. The file is optional: without it, the
+ * notes are imported without their dates and tags.
  */
 
 const time = z.string().refine(isWallTime)
 const entryShape = z.object({
-  /** In the export, with `/`. */
+  /** Path inside the export, with `/`. */
   path: z.string().max(pathLengthMax),
   id: z.string().refine(isNoteId),
-  /** The text in the file is the note's at this revision; 0: the group had not agreed to it. */
+  /** The revision of the exported text; 0 if the text was not committed. */
   rev: z.int().min(0),
   /** SHA-256 (hex) of that text. */
   text: z.string().regex(/^[0-9a-f]{64}$/),
-  /** Null: it follows from the text. */
+  /** Null: derived from the text. */
   title: z.string().min(1).max(titleLengthMax).nullable(),
   tags: tagsShape,
   createdAt: time,
@@ -32,9 +32,9 @@ const entryShape = z.object({
 const fileShape = z.object({
   path: z.string().max(pathLengthMax),
   source: z.string().max(pathLengthMax),
-  /** In its source: the texts in the export may call it by another one. */
+  /** The file's path in its source, which may differ from its path in the export. */
   name: z.string().min(1).max(pathLengthMax),
-  /** No device that was awake had its bytes: it is not in the export. */
+  /** The exporting device did not have the bytes, so the file is not in the export. */
   isMissing: z.boolean().optional(),
 })
 const manifestShape = z.object({
@@ -47,7 +47,7 @@ export type ManifestEntry = z.infer<typeof entryShape> & FieldValues & { readonl
 
 export type ManifestFile = z.infer<typeof fileShape>
 
-/** What an export says, by the paths in it. */
+/** The manifest's entries, by export path. */
 export interface Manifest {
   readonly notes: ReadonlyMap<string, ManifestEntry>
   readonly files: ReadonlyMap<string, { readonly source: string; readonly path: string }>
@@ -62,7 +62,7 @@ export function manifestOf(
   return writeJson({ quire: 1, notes, ...(files.length === 0 ? {} : { files }) })
 }
 
-/** By path. Null: it is no manifest of ours; an entry that is none costs only itself. */
+/** Null if the bytes are not a Quire manifest. Invalid entries are skipped. */
 export function readManifest(bytes: Uint8Array): Manifest | null {
   const read = manifestShape.safeParse(readJson(bytes))
   if (!read.success) return null

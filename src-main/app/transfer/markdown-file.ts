@@ -8,16 +8,16 @@ import {
 } from '../../../src-shared/notes/replicated/limits.ts'
 
 /*
- * Between a Markdown file and a note's text: nothing is added, taken away or made tidy, so that the same bytes come out
- * again. Line ends, front matter and what is at the end of the file are text like any other. Only a byte order mark at
- * the start is kept beside the text, for an editor would show it as a letter.
+ * Converts between a Markdown file and a note's text without any normalisation, so that an export returns the same bytes. Line
+ * endings, front matter and trailing whitespace are ordinary text. Only a leading byte order mark is stored separately, because
+ * an editor would show it as a character.
  */
 
 export interface SourceFile {
   /** Relative, with `/`, as in the folder or zip it came from. */
   readonly path: string
   readonly bytes: Uint8Array
-  /** The file's own time, ISO 8601 UTC; absent: it is not known. */
+  /** Modification time, ISO 8601 UTC; absent if unknown. */
   readonly modifiedAt?: string | undefined
 }
 
@@ -26,13 +26,13 @@ export interface MarkdownText {
   readonly bom: boolean
 }
 
-/** Of one name between two slashes, in UTF-8 bytes: what file systems allow. The path as a whole: `pathLengthMax`. */
+/** File systems' limit for one path segment, in UTF-8 bytes. For the whole path see `pathLengthMax`. */
 export const nameBytesMax = 255
 
-/** A person reads this: one sentence, without the path. */
+/** One sentence for the user, without the path. */
 export type Reason = string
 
-/** What is wrong with a path, or the path as it is kept: `./` and doubled slashes are left out. */
+/** Validates a path, and removes `./` and doubled slashes. */
 export function checkedName(path: string): Outcome<string, Reason> {
   const fault = pathFault(path)
   if (fault !== null) return fail(fault)
@@ -46,20 +46,19 @@ export function checkedName(path: string): Outcome<string, Reason> {
   return ok(names.join('/'))
 }
 
-/** The same for a file that shall be a note. */
+/** Like `checkedName`, and also requires the extension of a note. */
 export function checkedPath(path: string): Outcome<string, Reason> {
   const checked = checkedName(path)
   return checked.ok && !isNoteFile(checked.value) ? fail(noText(checked.value)) : checked
 }
 
-/** A note, something beside notes, or why it is neither: the notes of another program come in another way. */
+/** Classifies a file by its extension. Note formats of other programs are refused with a reason. */
 export function kindOfFile(path: string): 'note' | 'attachment' | { readonly reason: Reason } {
   if (isNoteFile(path)) return 'note'
   const reason = otherForms[endingOf(path)]
   return reason === undefined ? 'attachment' : { reason }
 }
 
-/** Of programs whose notes come in another way. */
 const otherForms: Readonly<Record<string, Reason>> = {
   jex: 'It is an archive of Joplin: export “Markdown + Front Matter” there, and import that folder.',
   enex: 'It is an export of Evernote, which Quire cannot read yet.',
@@ -88,7 +87,6 @@ function pathFault(path: string): Reason | null {
   return isWellFormed(path) ? null : 'Its path is not valid Unicode.'
 }
 
-/** The file's text, or why it cannot be one. */
 export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Reason> {
   const bom = isPrefix([0xef, 0xbb, 0xbf], bytes)
   const body = bom ? bytes.subarray(3) : bytes
@@ -96,7 +94,7 @@ export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Reason
   if (isPrefix([0xff, 0xfe], bytes) || isPrefix([0xfe, 0xff], bytes)) {
     return fail('It is UTF-16 text: save it as UTF-8 and import it again.')
   }
-  // A second mark is text: only the first was taken off.
+  // Only the first byte order mark was removed; a second one is text.
   const text = fromUtf8(body)
   return text === null
     ? fail('It is not UTF-8 text: save it as UTF-8 and import it again.')
@@ -105,7 +103,7 @@ export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Reason
 
 export const tooLong: Reason = `It is longer than ${mergedBodyMaxInWords}.`
 
-/** The file's bytes again. */
+/** The inverse of `decodedMarkdown`. */
 export function encodedMarkdown(text: string, bom: boolean): Uint8Array {
   return toUtf8(bom ? `\ufeff${text}` : text)
 }

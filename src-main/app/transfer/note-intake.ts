@@ -21,36 +21,34 @@ import { type RefusedFile, refusal, shownPath } from './refusal.ts'
 import type { ZipMember } from './zip-in.ts'
 
 /*
- * What taking in a file means, given the notes that are there (those in the trash aside: a file that was thrown away and is
- * brought again comes back as a new note).
+ * Decides whether an imported file creates a note or updates one. Trashed notes are ignored, so their files become new notes.
  *
- * A file is known by its source and its path, and is the same note only where its text may have come from what was taken in
- * there last. Then only what changed in the file since is applied, merged with what was written here. An export of ours says
- * in its manifest which notes its files are.
+ * A file matches a note if source and path agree and its text resembles the text last imported from there. Then only the file's
+ * changes since that import are applied, merged with the edits made in Quire. For a Quire export, the manifest identifies the
+ * notes.
  */
 
 export interface IntakePorts {
   readonly clock: Clock
   readonly writes: Pick<Writes, 'create' | 'takeFile'>
-  /** What is there already, the trash aside. */
+  /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
-  /** What the screen shows; null: there is no such note any more. */
+  /** The text including pending edits; null if the note no longer exists. */
   text(id: NoteId): Promise<string | null>
-  /** Where pictures and attachments go. */
   readonly files: AttachmentIntake
-  /** At a revision; null: nobody in reach has it. */
+  /** The text at a revision; null if no reachable device has it. */
   version(id: NoteId, rev: number): Promise<string | null>
 }
 
-/** Files that are on their way at one time: enough to share fsyncs, few enough to stay in memory. */
+/** Files imported concurrently: enough to share fsyncs, few enough to fit in memory. */
 export const intakeAtOnceMax = 256
-/** So long an import waits for the group all in all, in ms; what takes longer is saved here and arrives later. */
+/** Total time that an import waits for commits, in ms. Later writes are saved locally and replicated afterwards. */
 export const intakeWaitMs = 15_000
 
-/** One import, in as many parts as it comes in. */
+/** The state of one import, which may arrive in several parts. */
 export class NoteIntake {
   readonly #ports: IntakePorts
-  /** Of the folder or zip; "" when it has none. */
+  /** Name of the folder or zip; "" if it has none. */
   readonly #source: string
   readonly #known: KnownFiles
   readonly #deadline: number
@@ -64,13 +62,13 @@ export class NoteIntake {
     this.#deadline = ports.clock.now() + intakeWaitMs
   }
 
-  /** Takes in files one after the other, as creations and edits like anybody else's. */
+  /** Imports the files through ordinary create and edit commands. */
   async take(members: AsyncIterable<ZipMember> | Iterable<ZipMember>): Promise<ImportReport> {
     const report = new Report()
     const underWay = new Set<Promise<void>>()
     for await (const member of members) {
       if (isLeftOut(member.kind === 'refused' ? member.path : member.file.path)) continue
-      // One at a time: its bytes are read from the same place as the next one.
+      // Attachments share one reader, so each must finish before the next starts.
       if (member.kind === 'attachment') await this.#attachment(member.file, report)
       else if (member.kind === 'refused') report.refused.push(member)
       else {
@@ -105,7 +103,7 @@ export class NoteIntake {
     await this.#text({ source: this.#source, path, modifiedAt, ...written, entry }, report)
   }
 
-  /** The path as it is kept; null: it was refused. */
+  /** The normalised path; null if it was refused. */
   #checked(given: string, report: Report): string | null {
     const checked = checkedName(given)
     const fault = !checked.ok
@@ -153,7 +151,7 @@ export class NoteIntake {
     }
     if (entry !== null) {
       const { id, title, tags, createdAt, updatedAt } = entry
-      // A note of our own has no file that it would be named for.
+      // A note that was written in Quire gets no origin, except to record a byte order mark.
       const origin = entry.origin === null && !bom ? null : from(entry.origin ?? { source, path })
       const fields = keptFields(entry)
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
@@ -176,7 +174,7 @@ export class NoteIntake {
   }
 }
 
-/** A note's own text may begin with the letter that is a mark in a file. */
+/** A note's text may itself begin with U+FEFF. The manifest's hash tells that apart from a byte order mark. */
 function asExported({ text, bom }: MarkdownText, entry: ManifestEntry): MarkdownText {
   const whole = `\ufeff${text}`
   return bom && textHash(whole) === entry.text ? { text: whole, bom: false } : { text, bom }

@@ -1,13 +1,13 @@
 import type { Reason } from './markdown-file.ts'
 
-/** `path` is as it came, cut to what can be shown. */
+/** `path` is the original path, truncated for display. */
 export interface RefusedFile {
   readonly kind: 'refused'
   readonly path: string
   readonly reason: Reason
 }
 
-/** Of a path in a report, in UTF-16 units: a zip may hold a hundred thousand of the longest. */
+/** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */
 export const shownPathLengthMax = 256
 
 export function refusal(path: string, reason: Reason): RefusedFile {

@@ -1,15 +1,15 @@
 import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
 
-/** Of the words of the shorter text, so many must be in the other. */
+/** The fraction of the shorter text's words that must occur in the other text. */
 const sharedMin = 0.4
-/** How much of a text is looked at, in UTF-16 units. */
+/** Length of the compared prefix, in UTF-16 units. */
 const lookLengthMax = 100_000
 
 const wordPattern = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[\p{L}\p{N}]{3,}/gu
 
 /**
- * Whether one text may have become the other by being edited, rather than being another note under the same name. Front
- * matter is the same in all files of a program, and says nothing; of an empty text nothing can be said against it.
+ * Whether one text is probably an edit of the other, and not a different note with the same name. Ignores front matter, which is
+ * similar in all files from one program. An empty text resembles any text.
  */
 export function resembles(before: string, after: string): boolean {
   if (before === after) return true

@@ -4,9 +4,9 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Refused } from '../api/device-api.ts'
 
 export interface UploadPiece {
-  /** Chosen by the window: all pieces of one upload have it. */
+  /** Id of the upload, chosen by the window. */
   readonly run: string
-  /** Where in the whole these bytes stand: after a lost connection the rest of something is not taken for all of it. */
+  /** Byte offset. After a lost connection it keeps the tail of an upload from being taken for a whole file. */
   readonly from: number
   readonly bytes: Uint8Array
   readonly isLast: boolean
@@ -20,15 +20,15 @@ interface Upload<T> {
 }
 
 interface UploadsPorts<P extends UploadPiece, T> {
-  /** `first`: the first piece, which says what it is. */
+  /** `first`: the first piece, which carries the metadata. */
   take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, Refused>>
-  /** Beyond that the oldest gives way to a new one. */
+  /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
-  /** What somebody hears whose upload has given way, or is not known any more. */
+  /** The error for a piece of an aborted or unknown upload. */
   readonly givenUp: Refused
 }
 
-/** What windows send in pieces, each as one stream. */
+/** Joins the pieces that windows send into one stream per upload. */
 export class Uploads<P extends UploadPiece, T> {
   readonly #ports: UploadsPorts<P, T>
   readonly #uploads = new Map<string, Upload<T>>()
@@ -37,7 +37,7 @@ export class Uploads<P extends UploadPiece, T> {
     this.#ports = ports
   }
 
-  /** Answers null until the last piece is in, or an earlier one showed that it is no use to go on. */
+  /** Returns null until the last piece has arrived or the upload has failed. */
   async add(piece: P, window: WindowId): Promise<Outcome<T | null, Refused>> {
     const { run, from, bytes } = piece
     const before = this.#uploads.get(run)
@@ -64,7 +64,7 @@ export class Uploads<P extends UploadPiece, T> {
     const [oldest] = this.#uploads.keys()
     if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#giveUp(oldest)
     const stream = new PassThrough()
-    stream.on('error', () => undefined) // Its reader hears of it, and answers in words.
+    stream.on('error', () => undefined) // The stream's reader reports the error.
     const told = take(stream, first, window).catch((cause: unknown) => {
       if (cause instanceof GivenUp) return fail(givenUp)
       throw cause

@@ -12,50 +12,50 @@ import { DiskReader } from './disk-reader.ts'
 import { checkedName, kindOfFile, type Reason, type SourceFile, tooLong } from './markdown-file.ts'
 import { type RefusedFile, refusal } from './refusal.ts'
 
-/** Of the zip itself. */
+/** Limit for the zip file itself. */
 export const zipBytesMax = 512 * 1024 * 1024
-/** Files and folders in it, of whatever kind. */
+/** Counts files and folders of every kind. */
 export const zipEntriesMax = 100_000
-/** Of all Markdown files in it together, unpacked. A single one: `mergedBodyBytesMax`. */
+/** Limit for all Markdown files together, unpacked. For a single file see `mergedBodyBytesMax`. */
 export const zipTextBytesMax = 1024 * 1024 * 1024
-/** And of all other files in it. */
+/** Limit for all attachments together, unpacked. */
 export const zipFilesBytesMax = fileBytesMax
 /**
- * What unpacks to more than this, and to more than so many times the size of the zip, is taken in only once the person has
- * said so: text that people wrote shrinks to a quarter, hardly ever to a tenth.
+ * A zip that exceeds both this unpacked size and this compression ratio needs the user's confirmation. Ordinary text compresses
+ * to about a quarter, rarely to a tenth.
  */
 export const unaskedBytesMax = 64 * 1024 * 1024
 export const unaskedGrowthMax = 20
 
-/** Of what an export says of its notes, unpacked. */
+/** Unpacked size. */
 export const manifestBytesMax = 64 * 1024 * 1024
 
 export interface NamedZip {
-  /** Of the file that it is laid down in. */
+  /** Name of the temporary file. */
   readonly name: string
   readonly bytes: AsyncIterable<Uint8Array>
-  /** Where all that is in it lies in one folder of this name, paths begin below that. */
+  /** If all entries are in one folder with this name, that folder is stripped from the paths. */
   readonly source?: string
-  /** The person knows how much there is in it. */
+  /** The user has accepted the unpacked size. */
   readonly isConfirmed?: boolean
 }
 
 export interface ZipRefused {
   readonly kind: 'too-large' | 'to-confirm' | 'not-a-zip'
-  /** For a person: one or two sentences. Nothing was taken in. */
+  /** One or two sentences for the user. Nothing was imported. */
   readonly message: string
 }
 
 export type ZipMember =
   | { readonly kind: 'file'; readonly file: SourceFile }
-  /** To be read, or left, before the next one is asked for. */
+  /** Read or skip its bytes before requesting the next member. */
   | { readonly kind: 'attachment'; readonly file: SourceAttachment }
   | RefusedFile
 
 /**
- * Lays the zip down in a file, for it is read from its end, and hands what is in it to `use`, one file at a time. What
- * it claims to hold is counted before the first is unpacked, and no file gives more than it claims, so that a bomb is
- * refused before anything has changed. The file is gone afterwards. A manifest comes first, the rest in the zip's order.
+ * Spools the zip to a temporary file, because a zip is read from its end, and passes its members to `use`: the manifest first,
+ * then the rest in order. Declared sizes are summed first and enforced while unpacking, so a zip bomb is refused before anything
+ * changes.
  */
 export async function withZip<T>(
   disk: Disk,
@@ -70,7 +70,7 @@ export async function withZip<T>(
     const { unpackedBytes } = looked
     const isSurprising = unpackedBytes > Math.max(unaskedBytesMax, unaskedGrowthMax * size)
     if (isSurprising && !isConfirmed) return fail(toConfirm(size, unpackedBytes))
-    // Each reads ahead in a place of its own: the list is at the end, and the files are before it.
+    // Two readers, so that the central directory and the file data each have their own read-ahead buffer.
     const list = await opened(new DiskReader(disk, name), size)
     const reader = new DiskReader(disk, name)
     const zip = { reader, file: await opened(reader, size) }
@@ -80,13 +80,13 @@ export async function withZip<T>(
   }
 }
 
-/** Null: it is larger than a zip may be. */
+/** Returns the size; null if it exceeds `zipBytesMax`. */
 async function spooled(
   disk: Disk,
   name: string,
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<number | null> {
-  let size = 0 // What an import that was killed left behind this is not looked at.
+  let size = 0 // A killed import may have left bytes beyond `size`; they are ignored.
   for await (const piece of bytes) {
     if (size + piece.length > zipBytesMax) return null
     await writeAll(disk, name, size, piece)
@@ -97,13 +97,13 @@ async function spooled(
 
 interface FirstLook {
   readonly manifest: Entry | null
-  /** Of every path, and no part of any. */
+  /** The common top folder to strip from every path, or "". */
   readonly prefix: string
-  /** Of all that may be taken, unpacked. */
+  /** Total size of the importable entries. */
   readonly unpackedBytes: number
 }
 
-/** At the zip's list alone. */
+/** Checks the limits from the central directory alone. */
 async function firstLook(
   reader: DiskReader,
   size: number,
@@ -170,7 +170,7 @@ async function* membersOf(
   }
 }
 
-/** Checked as it goes by: whoever takes it believes none of it before its end. */
+/** The checksum is verified at the end, so the consumer must not trust the bytes before the stream ends. */
 async function* streamOf(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array> {
   let sum = 0
   for await (const piece of await zip.openReadStreamPromise(entry)) {
@@ -191,15 +191,15 @@ async function memberOf(zip: OpenZip, entry: Entry, path: string): Promise<ZipMe
   }
 }
 
-/** Undefined: nobody can have meant it. */
+/** Undefined for an invalid date. */
 function timeOf(entry: Entry): string | undefined {
   const time = entry.getLastModDate()
   return Number.isNaN(time.getTime()) ? undefined : time.toISOString()
 }
 
 /**
- * Here and now: an unpacking stream would wait for its turn behind every sync of the notes that came before, and a file is
- * small, for it may give no more than it claims.
+ * Inflates synchronously: a zlib stream would queue in the thread pool behind the fsyncs of earlier notes. The declared size
+ * bounds the work.
  */
 async function unpacked({ file, reader }: OpenZip, entry: Entry): Promise<Uint8Array> {
   const { compressedSize, uncompressedSize, compressionMethod } = entry
@@ -216,10 +216,10 @@ async function unpacked({ file, reader }: OpenZip, entry: Entry): Promise<Uint8A
   return bytes
 }
 
-/** What packing may add to a file that cannot be packed: a few bytes for each 16 KiB of the largest. */
+/** Allowance for deflate's overhead on incompressible data: a few bytes per 16 KiB of the largest file. */
 const packingBytesMax = 64 * 1024
 
-/** What can be said against an entry without unpacking it; folders have none. */
+/** The reason to refuse an entry, judged without unpacking it. Null for acceptable files and for folders. */
 function faultOf(entry: Entry): Reason | null {
   const path = pathOf(entry)
   if (path.endsWith('/')) return null
@@ -251,9 +251,8 @@ function isUnix(entry: Entry): boolean {
 }
 
 /**
- * The name as a path. The flag for UTF-8 is missing in what several systems pack, though it is UTF-8: so what reads as
- * UTF-8 is taken for it, and anything else for the code page of old. Packers of Windows that wrote backslashes meant
- * slashes; in a name from Unix a backslash is a letter, which is refused later.
+ * Several zip tools write UTF-8 names without setting the flag, so valid UTF-8 is read as UTF-8 and anything else as the legacy
+ * code page. Backslashes from Windows tools become slashes; in a name from Unix they stay, and are refused later.
  */
 function pathOf(entry: Entry): string {
   const flagged = getFileNameLowLevel(
@@ -273,7 +272,7 @@ const utf8Flag = 0x800
 const unicodePath = 0x7075
 
 function opened(reader: DiskReader, size: number): Promise<ZipFile> {
-  // Names are ours to judge, one by one: the reader would refuse the whole zip for one of them.
+  // We validate each name ourselves, because yauzl would reject the whole zip for one bad name.
   return fromRandomAccessReaderPromise(reader, size, { decodeStrings: false, autoClose: false })
 }
 

@@ -9,13 +9,13 @@ import { type ExportedNote, exportPaths } from './export-paths.ts'
 import { type ManifestEntry, type ManifestFile, manifestOf } from './manifest.ts'
 import { encodedMarkdown } from './markdown-file.ts'
 
-/** Zip knows no time before this. */
+/** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'
 
 /** Pictures and attachments, as an export needs them. */
 export interface FilesOut {
   readonly records: Iterable<FileRecord>
-  /** Its bytes are here and sound; else whoever has them was asked, and did not give them in time. */
+  /** Whether the bytes are on this device and match their hash. */
   isHere(file: FileRecord): Promise<boolean>
   stream(file: FileRecord): AsyncIterable<Uint8Array>
 }
@@ -26,7 +26,7 @@ const noFiles: FilesOut = {
   stream: () => Readable.from([]),
 }
 
-/** The notes as a zip of Markdown files, with the files that they show. One piece at a time is in memory, and only as fast as somebody reads. */
+/** Streams the notes and their attachments as a zip, with backpressure: only one piece is in memory at a time. */
 export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
   files: FilesOut = noFiles,
@@ -42,7 +42,7 @@ export async function* zipOfNotes(
 interface Filling {
   readonly notes: Iterable<ExportedNote>
   readonly files: FilesOut
-  /** Nobody reads on. */
+  /** The consumer has stopped reading. */
   isOver(): boolean
 }
 
@@ -63,11 +63,11 @@ async function fill(zip: ZipFile, { notes, files, isOver }: Filling): Promise<vo
     const isHere = await files.isHere(file)
     told.push({ path, source, name, ...(isHere ? {} : { isMissing: true }) })
     if (!isHere) continue
-    // Pictures and films are packed already.
+    // Pictures and videos are already compressed.
     const options = { mtime: timeOf(file.at), mode: 0o100644, compress: false }
     zip.addReadStreamLazy(path, options, (ready) => ready(null, Readable.from(files.stream(file))))
   }
-  // Last, for by then every text was read once.
+  // The manifest comes last, because `entries` is filled while the texts are written.
   const mtime = paths.reduce(
     (latest, { note }) => (timeOf(note.updatedAt) > latest ? timeOf(note.updatedAt) : latest),
     new Date(earliestTime),
