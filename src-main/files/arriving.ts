@@ -12,7 +12,7 @@ interface ArrivingPorts {
   letGo(): void
 }
 
-/** A content on its way from another device. A crash leaves what came so far. */
+/** A content that is being fetched from another device. The partial file survives a crash. */
 export class Arriving {
   readonly #ports: ArrivingPorts
   #file: NewFile
@@ -22,7 +22,7 @@ export class Arriving {
     this.#file = file
   }
 
-  /** So many bytes are here. */
+  /** Bytes received so far. */
   get at(): number {
     return this.#file.size
   }
@@ -35,7 +35,7 @@ export class Arriving {
     return this.#file.append(bytes)
   }
 
-  /** False: these are not the bytes, and all of them are forgotten. */
+  /** Returns false and discards the bytes if size or hash is wrong. */
   async finish(): Promise<boolean> {
     const { disk, temporary, hash, size, place } = this.#ports
     if (size === 0) await writeAll(disk, temporary, 0, new Uint8Array(0))
@@ -47,14 +47,14 @@ export class Arriving {
     return true
   }
 
-  /** Gives the space back; it may begin anew. */
+  /** Deletes the partial file. The transfer may then restart from zero. */
   async forget(): Promise<void> {
     const { disk, temporary, begun } = this.#ports
     this.#file = begun()
     await removeIfThere(disk, temporary)
   }
 
-  /** Whatever is here stays for the next one. */
+  /** Releases the transfer. The partial file stays for the next attempt. */
   letGo(): void {
     this.#ports.letGo()
   }

@@ -3,10 +3,10 @@ import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
 
 export const contentsDir = 'files'
-/** Read and written in one go: so much of a file is in memory. */
+/** Size of one read or write; bounds the memory used per file. */
 export const pieceBytes = 256 * 1024
 
-/** Whether these very bytes lie there. Changes nothing, for whoever only looks. */
+/** Whether the content exists and matches its hash. Read-only. */
 export async function isSoundIn(disk: Disk, hash: string): Promise<boolean> {
   const running = createHash('sha256')
   for (let at = 0; ; ) {
@@ -18,7 +18,7 @@ export async function isSoundIn(disk: Disk, hash: string): Promise<boolean> {
   }
 }
 
-/** The bytes of a content that is sound. */
+/** Does not verify the hash; call `isSoundIn` first. */
 export function contentIn(
   disk: Disk,
   { hash, size }: { readonly hash: string; readonly size: number },

@@ -16,14 +16,13 @@ import { Arriving } from './arriving.ts'
 import { contentsDir, fileOf, isSoundIn, piecesOf } from './content-file.ts'
 import { NewFile } from './new-file.ts'
 
-/** What is being written; worth nothing until it is renamed. */
+/** Temporary files. A file becomes a content only when it is renamed. */
 const newDir = `${contentsDir}/new`
-/** What does not say any more what its name says; kept for a person, and fetched again. */
+/** Files that no longer match their hash. They are kept for the user, and the content is fetched again. */
 const damagedDir = `${contentsDir}/damaged`
-/** Of a name that is remembered while its bytes come in, in UTF-8 bytes: it stands in the name of the temporary file. */
+/** How much of the user's file name is encoded in the temporary file's name, in UTF-8 bytes. */
 const shownNameBytesMax = 120
 
-/** A file's bytes as they come. */
 export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
 export interface Content {
@@ -35,35 +34,33 @@ export interface Content {
 
 export type AddRefused =
   | { readonly kind: 'too-large' }
-  /** The bytes ended before their end. */
+  /** The source failed before its end. */
   | { readonly kind: 'broken-off' }
   | { readonly kind: 'disk'; readonly failure: DiskFailure }
 
 export interface ContentsPorts {
   readonly disk: Disk
-  /** Something that a person may want to know of: a line for the log. */
   readonly warn: (line: string) => void
-  /** Of one file; smaller only in tests. */
+  /** Size limit per file; lowered only in tests. */
   readonly bytesMax?: number
 }
 
 /**
- * The bytes of pictures and attachments, one copy of each content, under its hash. What they are called is replicated, and
- * somebody else's business.
+ * Content-addressed store for the bytes of attachments. Their names are in the replicated state.
  *
- * [P1] A content is here only when all its bytes are durable and have the hash that is its name.
- * [P2] What was cut off is never taken for a content; whoever was adding it hears of it at the next start.
- * [P3] A content is read whole and compared with its name before any byte of it is given out, once in each run.
- * [P4] After a sync that failed nothing is taken in any more in this run.
+ * [P1] A content counts as stored only when all its bytes are durable and match its hash.
+ * [P2] A partial file never counts as a content; the next start reports the interrupted addition.
+ * [P3] A content is verified against its hash before any byte is served, once per run.
+ * [P4] After a failed fsync the store accepts nothing more in this run.
  */
 export class Contents {
   readonly #disk: Disk
   readonly #warn: ContentsPorts['warn']
   readonly #bytesMax: number
-  /** Hashes, listed when somebody first asks. */
+  /** Hashes of the stored contents, listed on first use. */
   #held: Promise<Set<string>> | null = null
   readonly #sound = new Map<string, Promise<boolean>>()
-  /** Added in this run, and perhaps not named yet: not to be removed for want of a name. */
+  /** Reference counts of contents that are added but not yet named. `remove` skips them. */
   readonly #unnamed = new Map<string, number>()
   readonly #arriving = new Set<string>()
   #isPrepared: Promise<void> | null = null
@@ -76,11 +73,11 @@ export class Contents {
     this.#bytesMax = bytesMax
   }
 
-  /** To be called once, before anything is added: answers the names of files whose addition was cut off, and forgets them. */
+  /** Call once, before any `add`. Deletes the files of interrupted additions and returns their names. */
   async cutOff(): Promise<readonly string[]> {
     const names: string[] = []
     for (const name of await this.#disk.names(newDir)) {
-      if (isHash(name)) continue // comes from another device, and goes on where it stopped
+      if (isHash(name)) continue // a partial fetch from a peer, which will resume
       names.push(nameIn(name))
       await removeIfThere(this.#disk, `${newDir}/${name}`)
     }
@@ -88,13 +85,13 @@ export class Contents {
     return names
   }
 
-  /** Takes the bytes in as they come. When it answers they are durable; until `named` is called nobody removes them. */
+  /** Resolves when the bytes are durable. They are protected from removal until `named` is called. */
   async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddRefused>> {
     const temporary = `${newDir}/${this.#next++}-${shownIn(name)}`
     return this.#guarded(temporary, async () => {
       await this.#prepare()
       await writeAll(this.#disk, temporary, 0, new Uint8Array(0))
-      await syncDirForGood(this.#disk, newDir) // or a power cut takes the name that is to be told
+      await syncDirForGood(this.#disk, newDir) // so that `cutOff` can report the name after a power cut
       const written = await this.#write(temporary, bytes)
       if (!written.ok) return written
       const { hash } = written.value
@@ -104,7 +101,7 @@ export class Contents {
     })
   }
 
-  /** Its name is durable, or nobody wants one. */
+  /** Ends the protection from `add`. Call when the name is durable or no name is needed. */
   named(hash: string): void {
     const count = (this.#unnamed.get(hash) ?? 0) - 1
     if (count > 0) this.#unnamed.set(hash, count)
@@ -112,8 +109,8 @@ export class Contents {
   }
 
   /**
-   * Where another device's bytes come in: what an earlier run had of them counts. Null: somebody is bringing them in already, or
-   * nothing is taken in any more. Whoever gets it lets go of it.
+   * Starts or resumes receiving a content from a peer. Null if it is already being received, or after a failed fsync. The caller
+   * must call `letGo` on the result.
    */
   async arriving(hash: string, size: number): Promise<Arriving | null> {
     if (this.#isBroken || this.#arriving.has(hash)) return null
@@ -141,12 +138,12 @@ export class Contents {
     return (await this.#list()).has(hash)
   }
 
-  /** To be read, never changed. */
+  /** The live set, not a copy. */
   hashes(): Promise<ReadonlySet<string>> {
     return this.#list()
   }
 
-  /** The bytes in [from, to), fewer at the end, perhaps in `into`; null: it is not here, or not what it should be. */
+  /** The bytes in [from, to), fewer at the end of the file; may use `into`. Null if the content is missing or damaged. */
   async read(
     hash: string,
     from: number,
@@ -154,15 +151,15 @@ export class Contents {
     into?: Uint8Array,
   ): Promise<Uint8Array | null> {
     if (!(await this.#isSound(hash))) return null
-    return readIfThere(this.#disk, fileOf(hash), from, to, into) // or it was removed meanwhile
+    return readIfThere(this.#disk, fileOf(hash), from, to, into) // null if removed meanwhile
   }
 
-  /** The same, piece by piece. Only for what `read` has given. */
+  /** Does not verify the hash: use only after a successful `read`. */
   stream(hash: string, from: number, to: number): AsyncGenerator<Uint8Array> {
     return piecesOf(this.#disk, fileOf(hash), from, to)
   }
 
-  /** For good; unless somebody is just about to give it a name. */
+  /** Removes the content durably, unless it is about to be named. */
   async remove(hash: string): Promise<void> {
     if (this.#unnamed.has(hash)) return
     const held = await this.#list()
@@ -171,7 +168,7 @@ export class Contents {
     await removeForGood(this.#disk, fileOf(hash))
   }
 
-  /** All that was here is wiped: it begins as on a new device. */
+  /** Resets the caches after the device was erased. */
   erased(): void {
     this.#held = null
     this.#isPrepared = null
@@ -206,7 +203,7 @@ export class Contents {
       }
     } catch (cause) {
       if (cause instanceof DiskFailed) throw cause
-      return fail({ kind: 'broken-off' }) // whoever gives the bytes has failed, not we
+      return fail({ kind: 'broken-off' }) // the source failed, not the disk
     }
     return ok({ hash: file.hash(), size: file.size, type: typeOf(Buffer.concat(head)) })
   }
@@ -215,7 +212,7 @@ export class Contents {
     return new NewFile(this.#disk, temporary, (name) => this.#synced(syncForGood(this.#disk, name)))
   }
 
-  /** From here on it is a content [P1]. One that is there already is replaced by the same bytes. */
+  /** Turns the temporary file into a content [P1]. An existing content is replaced by the same bytes. */
   async #place(temporary: string, hash: string): Promise<void> {
     const held = await this.#list()
     await this.#synced(syncForGood(this.#disk, temporary))
@@ -247,7 +244,7 @@ export class Contents {
     } catch (cause) {
       if (!(cause instanceof DiskFailed)) throw cause
       this.#warn(`files: ${cause.message}`)
-      await removeIfThere(this.#disk, temporary).catch(() => undefined) // the next start does
+      await removeIfThere(this.#disk, temporary).catch(() => undefined) // the next start retries
       return fail({ kind: 'disk', failure: cause.failure })
     }
   }
@@ -276,7 +273,7 @@ export class Contents {
   }
 }
 
-/** Letters of any script, in a name that every file system takes. */
+/** Encodes a name in any script with characters that every file system accepts. */
 function shownIn(name: string): string {
   const bytes = Buffer.from(name).subarray(0, shownNameBytesMax)
   return bytes.toString('base64url')

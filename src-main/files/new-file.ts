@@ -3,12 +3,12 @@ import type { Disk } from '../disk/disk.ts'
 import { writeAll } from '../disk/durable.ts'
 
 /**
- * So much is written before it is synced. Else the kernel writes all that has gathered in half a minute at once, and the sync of
- * each keystroke waits behind it (0.7 s seen on Linux 6, ext4).
+ * Bytes written between fsyncs. Otherwise the kernel flushes half a minute of dirty pages at once, and the fsync of each
+ * keystroke waits for that (0.7 s seen on Linux 6, ext4).
  */
 export const syncStepBytes = 16 * 1024 * 1024
 
-/** A file whose bytes come one after the other. The last of them may not be synced yet. */
+/** An append-only file with a running hash. Its tail may not be synced yet. */
 export class NewFile {
   readonly #disk: Disk
   readonly #name: string
@@ -35,13 +35,13 @@ export class NewFile {
     this.#synced = this.#size
   }
 
-  /** These were there already. */
+  /** Adds bytes that are already in the file to the size and the hash. */
   count(bytes: Uint8Array): void {
     this.#running.update(bytes)
     this.#size += bytes.length
   }
 
-  /** SHA-256 of all, hex. Nothing may follow. */
+  /** SHA-256, hex. Call only once, after the last append. */
   hash(): string {
     return this.#running.digest('hex')
   }
