@@ -39,14 +39,13 @@ export function waitOf(query: URLSearchParams): Wait | null {
   return ms === null || ms > waitMsMax ? null : { ms }
 }
 
-/** The path of what a request asks for, be it "/path?query" or a whole address; null when it is neither. */
+/** The path of a request target, given as "/path?query" or as an absolute URL; null if it is neither. */
 export function pathOf(target: string): string | null {
-  // A path may begin with two slashes, which alone would name a host.
+  // Concatenate, because a relative URL that begins with two slashes would be parsed as a host.
   const address = target.startsWith('/') ? `http://127.0.0.1${target}` : target
   return URL.canParse(address) ? new URL(address).pathname : null
 }
 
-/** The query of a request's address. */
 export function queryOf(url: string): URLSearchParams {
   const mark = url.indexOf('?')
   return new URLSearchParams(mark === -1 ? '' : url.slice(mark + 1))
@@ -60,7 +59,7 @@ export function wholeNumber(text: string): number | null {
   return /^[0-9]{1,15}$/.test(text) ? Number(text) : null
 }
 
-/** A yes or no of a query string; null for anything else. */
+/** Parses a boolean query parameter; null if invalid. */
 export function yesOrNo(text: string): boolean | null {
   if (text === 'true' || text === '1') return true
   return text === 'false' || text === '0' ? false : null

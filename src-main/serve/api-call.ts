@@ -1,12 +1,12 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { readApiFile } from './api-file.ts'
 
-/** How the command line speaks to the running device: over its local API. */
+/** A request from the command line to the running device's local API. */
 export type Call = <T>(method: string, path: string, body?: unknown) => Promise<Outcome<T, string>>
 
 const gone = 'Quire does not answer any more.'
 
-/** Null: nobody answers there. A process that was killed leaves its api.json behind. */
+/** Null if no device answers. Sends a probe, because a killed process leaves its api.json behind. */
 export async function reach(dir: string): Promise<Call | null> {
   const file = await readApiFile(dir)
   if (file === null) return null

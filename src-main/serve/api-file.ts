@@ -11,10 +11,10 @@ export interface ApiFile {
 }
 
 const name = 'api.json'
-/** Stands in it as `version`: a reader that knows only an older one says so. */
+/** The file's `version` field. Readers reject a newer version. */
 export const apiFileVersion = 1
 
-/** Written beside and renamed, so that a reader never sees half of it; only the owner may read it, for it holds the token. */
+/** Replaces the file atomically. Only the owner may read it, because it holds the token. */
 export async function writeApiFile(dataDir: string, content: ApiFile): Promise<void> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 })
   const temporary = join(dataDir, `${name}.${process.pid}.tmp`)
@@ -28,7 +28,6 @@ export async function writeApiFile(dataDir: string, content: ApiFile): Promise<v
   await rename(temporary, join(dataDir, name))
 }
 
-/** Null: there is none. */
 export async function readApiFile(dataDir: string): Promise<ApiFile | null> {
   const text = await readFile(join(dataDir, name), 'utf8').catch(() => null)
   if (text === null) return null

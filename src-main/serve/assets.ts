@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
 import { problemResponse } from './problem.ts'
 
-/** Where a placeholder for the nonce of the content security policy stands in the page. */
+/** Replaced in the page by the nonce of the content security policy. */
 export const noncePlaceholder = '__CSP_NONCE__'
 
 const types: Readonly<Record<string, string>> = {
@@ -18,8 +18,8 @@ const types: Readonly<Record<string, string>> = {
 }
 
 /**
- * Nothing from elsewhere, nothing inline but the editor's own style sheet, which carries the nonce. `connect` and `files` are
- * sources: for calls, and for pictures, sounds and films of notes.
+ * Allows no foreign resources, and nothing inline except the editor's style sheet, which carries the nonce. `connect` is the
+ * source list for API calls; `files` is the source list for the pictures, audio and video of notes.
  */
 export function contentSecurityPolicy(nonce: string, connect: string, files: string): string {
   return [

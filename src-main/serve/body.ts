@@ -5,14 +5,14 @@ import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
 import { problemResponse } from './problem.ts'
 
 /**
- * A text as long as one edit may be, in JSON where every unit is an escape of six bytes, and some room around it. The largest
- * note fits as people write it.
+ * Fits the largest single edit with every unit escaped as six bytes, plus some overhead. The largest note also fits if it is
+ * ordinary text.
  */
 export const jsonBytesMax = 6 * bodyBytesMax + 64 * 1024
 
 /**
- * Reads a JSON body of the given shape; a refusal is the finished answer. It reads Node's own stream, for making the web's
- * Request around it costs more than most calls do.
+ * Reads and validates a JSON body; the error is a ready response. Reads Node's stream directly, because constructing a web
+ * Request costs more than most calls do.
  */
 export async function readJson<T>(
   request: IncomingMessage,
@@ -33,7 +33,7 @@ export async function readJson<T>(
   return ok(result.data)
 }
 
-/** The whole body, or null when it is larger than `max`; what is too much is not read. */
+/** The whole body; null, without reading further, if it exceeds `max`. */
 function readBytes(request: IncomingMessage, max: number): Promise<Uint8Array | null> {
   if (Number(request.headers['content-length'] ?? 0) > max) return Promise.resolve(null)
   return new Promise((resolve, reject) => {

@@ -1,18 +1,18 @@
 import type { Duplex } from 'node:stream'
 
-/** Open at one time, windows and streams of events among them. */
+/** Concurrent connections, including WebSockets and event streams. */
 export const connectionsMax = 256
 
 export interface Connections {
-  /** Takes a new one, at the cost of another one when there are too many. */
+  /** Registers a connection. Over the limit, closes the oldest unauthenticated one. */
   opened(socket: Duplex): void
-  /** This one has shown the token: it is closed for nobody else. */
+  /** Marks a connection as authenticated, which protects it from eviction. */
   proven(socket: Duplex): void
 }
 
 /**
- * The connections of the local API. Any program on this machine can open them and hold them, and still the owner gets a
- * place: when all are taken, the oldest one that has not shown the token is closed.
+ * Limits the connections of the local API. Any local program can open connections and hold them. Evicting the oldest
+ * unauthenticated one ensures that the token's owner can still connect.
  */
 export function boundedConnections(): Connections {
   const open = new Set<Duplex>()
@@ -24,7 +24,7 @@ export function boundedConnections(): Connections {
   }
   return {
     opened(socket) {
-      // For its whole life: an upgrade takes Node's own listener away, and an error that nobody hears ends the process.
+      // Permanent listener: an upgrade removes Node's own, and an unhandled error would end the process.
       socket.on('error', () => socket.destroy())
       socket.once('close', () => forget(socket))
       open.add(socket)

@@ -1,6 +1,6 @@
 /**
- * `npm run device -- --data-dir DIR VERB …`: what the devices screen does, for who has no window. Talks to the running
- * device through DIR/api.json; only `recover` also works on one that does not run.
+ * `npm run device -- --data-dir DIR VERB …`: the devices screen as a command line. Finds the running device through
+ * DIR/api.json; only `recover` also works on a stopped device.
  */
 import { readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -46,7 +46,7 @@ export const usage = `npm run device -- --data-dir DIR VERB
 
 export interface CommandLine {
   readonly args: readonly string[]
-  /** The folder that relative paths are meant from. */
+  /** Base directory for relative paths. */
   readonly from: string
   say(line: string): void
 }
@@ -228,7 +228,7 @@ async function leave(call: Call): Promise<Lines> {
   return lines(await call('DELETE', `/v1/devices/${status.value.device.id}`), () => ['Done.'])
 }
 
-/** Without --confirm it only says what it would mean. */
+/** Without --confirm, only prints the consequences. */
 async function drastic(
   verb: 'recover' | 'erase',
   confirm: string | undefined,
@@ -242,7 +242,7 @@ async function drastic(
   return lines(done, doneLines)
 }
 
-/** The same without a running process: the device is opened for it, alone and unheard, and closed again. */
+/** Recovers a stopped device by opening it temporarily, listening on loopback and without discovery. */
 async function recoverStopped({ dir, options }: Asked): Promise<Lines> {
   const known = await readFile(join(dir, 'identity', 'identity.json')).catch(() => null)
   if (known === null) return fail(`There are no notes of Quire in ${dir}.`)

@@ -4,12 +4,12 @@ import { refusal } from './answer.ts'
 import { problemResponse } from './problem.ts'
 import { streamed } from './streamed.ts'
 
-/** Where pages in a browser find the bytes of what they show: behind it stand the page's key, and what `shownFile` reads. */
+/** URL prefix of attachments for browser pages. The page's key follows, then the part that `shownFile` parses. */
 export const shownFilesPath = '/files/'
-/** Ends the address of a picture of the web, which then stands in the query. */
+/** The last path segment for a web picture, whose URL is in the query. */
 const webName = 'web'
 
-/** For a page of ours: the address ends with the hash of the bytes, or with `web?address=` and one of the web. */
+/** Serves a file to a Quire page. The URL ends with the content's hash, or with `web?address=URL`. */
 export async function shownFile(files: FileApi, { url, headers }: Request): Promise<Response> {
   const { pathname, searchParams } = new URL(url)
   const name = pathname.slice(pathname.lastIndexOf('/') + 1)
@@ -25,8 +25,8 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
 }
 
 /**
- * The bytes of a file, or the part of them that is asked for (RFC 9110 §14: one range at most). Whatever they are, they are no
- * page: a browser that comes here by mistake runs nothing. `shown`: as a picture, a sound or a film of a page of ours.
+ * Serves a file or one range of it (RFC 9110 §14). The headers keep a browser from running the file as a page. `use`: 'shown'
+ * for media embedded in a Quire page, 'saved' for a download.
  */
 export function fileAnswer(
   { facts, stream }: OpenedFile,
@@ -71,9 +71,9 @@ function savedHeaders(type: string): Record<string, string> {
   }
 }
 
-/** What is in a drawing (SVG) shows; it fetches nothing and runs nothing. */
+/** Lets an SVG render its embedded content, but not fetch anything or run scripts. */
 function shownHeaders(type: string): Record<string, string> {
-  // A browser shows no PDF in a sandbox; it has one of its own for them.
+  // Browsers do not display a PDF under the `sandbox` directive; their PDF viewer has its own sandbox.
   const isPdf = type === 'application/pdf'
   return {
     // Nothing of a note stays in the browser's cache.
@@ -84,7 +84,7 @@ function shownHeaders(type: string): Record<string, string> {
   }
 }
 
-/** From and to, the latter not included; null: all of it is sent, as for a range that is none; "none": nothing is there. */
+/** Returns [from, to); null for an absent or invalid header (send the whole file); 'none' if the range is unsatisfiable. */
 function rangeOf(header: string, size: number): readonly [number, number] | 'none' | null {
   const [, first = '', last = ''] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(header.trim()) ?? []
   if (first === '' && last === '') return null

@@ -1,8 +1,8 @@
 import { timingSafeEqual } from 'node:crypto'
 
-/** What is checked on every request before anything else looks at it. */
+/** The values that every request is checked against before routing. */
 export interface Gate {
-  /** The literal addresses that may stand in Host: "127.0.0.1:PORT". */
+  /** Allowed values of the Host header: "127.0.0.1:PORT". */
   readonly hosts: readonly string[]
   readonly token: string
 }
@@ -10,8 +10,8 @@ export interface Gate {
 export type GateVerdict = 'pass' | 'foreign-host' | 'foreign-origin' | 'no-token'
 
 /**
- * A page of another site can make this machine's browser ask us anything (cross-site requests, DNS rebinding), so Host must
- * be our literal address and an Origin, where there is one, our own. The token then keeps out other programs' users.
+ * Any website can make the local browser send us requests (CSRF, DNS rebinding). So Host must be our literal address, and
+ * Origin, if present, must be our own. The token additionally keeps out other local users.
  */
 export function checkOrigin(gate: Gate, host: string | null, origin: string | null): GateVerdict {
   if (host === null || !gate.hosts.includes(host)) return 'foreign-host'
@@ -26,7 +26,7 @@ export function checkBearer(gate: Gate, authorization: string | null): GateVerdi
   return match?.[1] !== undefined && isToken(gate, match[1]) ? 'pass' : 'no-token'
 }
 
-/** In time that does not depend on where they differ. How long a token is, is no secret. */
+/** Constant-time comparison. The token's length is not secret. */
 export function isToken(gate: Gate, given: string): boolean {
   const [own, other] = [Buffer.from(gate.token), Buffer.from(given)]
   return own.length === other.length && timingSafeEqual(own, other)

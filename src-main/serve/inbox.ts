@@ -20,13 +20,13 @@ import { inboxDir } from '../app/directory/layout.ts'
 import { systemRandom } from '../host/system-random.ts'
 import { reach } from './api-call.ts'
 
-/** How long `quire add` waits for the Quire that runs, and how often it looks, in ms. */
+/** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
 const takenMsMax = 5_000
 const lookMs = 50
 
 /**
- * Leaves a text beside the notes, durably, for the device that runs now or next. The file's name is the id of the note that
- * it becomes, so that a crash in between makes no second one. Answers the file. Throws when the disk does not take it.
+ * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
+ * id, so that a retry after a crash creates no duplicate.
  */
 function leaveText(notes: string, id: NoteId, text: string): string {
   const dir = join(notes, inboxDir)
@@ -45,7 +45,7 @@ function leaveText(notes: string, id: NoteId, text: string): string {
   return file
 }
 
-/** Windows has no way to do it, and keeps names with the files. */
+/** Windows cannot fsync a directory; it persists names together with the files. */
 function syncDirectory(dir: string): void {
   if (process.platform === 'win32') return
   const descriptor = openSync(dir, 'r')
@@ -56,7 +56,7 @@ function syncDirectory(dir: string): void {
   }
 }
 
-/** What `quire add` says, once the text is on the disk; an error when it is not. `isAppRunning`: and looks for what is left. */
+/** Runs `quire add` and returns its message. `isAppRunning`: whether the desktop app is running and will read the inbox. */
 export async function addFromTerminal(
   notes: string,
   text: string,
@@ -78,13 +78,13 @@ export async function addFromTerminal(
   return ok(isAdded ? 'Added.' : 'Kept. It becomes a note when Quire starts next.')
 }
 
-/** Whether a device without a window runs on these notes, and has made a note of it under this very id. */
+/** Sends the text to a running headless device, if there is one. True if that device created the note. */
 async function isHandedOver(notes: string, id: NoteId, body: string): Promise<boolean> {
-  const call = await reach(notes).catch(() => null) // of another version: it takes the file when it starts next
+  const call = await reach(notes).catch(() => null) // a device of another version reads the inbox at its next start
   return call !== null && (await call('POST', '/v1/notes?wait=0', { id, body })).ok
 }
 
-/** Whether the running app has made a note of it, within so many ms. */
+/** Waits for the running app to turn the file into a note and delete it. False on timeout. */
 async function isTaken(file: string, withinMs: number): Promise<boolean> {
   for (let left = withinMs; left > 0; left -= lookMs) {
     if (!existsSync(file)) return true
@@ -93,7 +93,7 @@ async function isTaken(file: string, withinMs: number): Promise<boolean> {
   return !existsSync(file)
 }
 
-/** Makes notes of the texts that were left, and answers whether there were any. One that cannot be taken now stays for the next time. */
+/** Turns the inbox files into notes, and returns whether there were any. A file that fails stays for the next call. */
 export async function takeInbox(
   dataDir: string,
   { notes }: Pick<Device, 'notes'>,
@@ -103,7 +103,7 @@ export async function takeInbox(
   const left = names.filter((name) => name.endsWith('.md') && isNoteId(name.slice(0, -3)))
   for (const name of left) {
     const text = await readFile(join(dir, name), 'utf8').catch(() => null)
-    if (text === null) continue // another look took it in meanwhile, or the disk does not give it now
+    if (text === null) continue // a concurrent call took the file, or it is unreadable now
     const taken = await notes.takeText(name.slice(0, -3), text)
     if (taken.ok) await rm(join(dir, name), { force: true })
   }

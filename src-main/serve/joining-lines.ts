@@ -6,7 +6,7 @@ import type { Call } from './api-call.ts'
 
 const lookMs = 250
 
-/** How far this device is in joining; nothing when it is not. */
+/** Describes the progress of a join; empty if there is none. */
 export function joiningLines({ state, detail, progress }: PairingState): readonly string[] {
   if (state === 'asking') return [`${detail} (welcome, or turn-away)`]
   if (state !== 'joining') return []
@@ -14,7 +14,7 @@ export function joiningLines({ state, detail, progress }: PairingState): readonl
   return [`${detail ?? 'This device is being added.'}${figures}`]
 }
 
-/** Says what moves, from the code on until this device is in the group or has given up. */
+/** Prints progress until this device has joined or pairing has failed. */
 export async function followJoining(
   call: Call,
   say: (line: string) => void,

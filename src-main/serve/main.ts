@@ -11,24 +11,24 @@ import { startServer } from './server.ts'
 
 /** 256 bits, new at each start. */
 const tokenBytes = 32
-/** How long a disk that did not take api.json is left alone, in ms. */
+/** Retry delay after a failed write of api.json, in ms. */
 const retellMs = 1_000
 
 export interface ServeMain {
   readonly args: readonly string[]
-  /** The folder that relative paths on the command line are meant from. */
+  /** Base directory for relative paths on the command line. */
   readonly from: string
   /** The built window's folder. */
   readonly assets: string
 }
 
-/** The headless shell: a device without a window of its own. Exit codes: 0 a clean end, 1 it could not start or had to stop, 2 bad options. */
+/** Runs a headless device. Exit codes: 0 clean shutdown, 1 failed to start or had to stop, 2 bad options. */
 export async function serveMain({ args, from, assets }: ServeMain): Promise<void> {
   const options = parseServeOptions(args, from, process.env)
   if (!options.ok) return leave(2, options.error)
   const { dataDir, name, peerPort, peerHost, discovery } = options.value
   process.umask(0o077)
-  // Who started us may stop reading what we print; that is no reason to end, and least of all in the middle of closing.
+  // The parent process may close our output pipes. That must not end this process, especially during shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined)
   let serving: Promise<void> | null = null
   const serve = (device: Device): Promise<void> => {
@@ -55,7 +55,7 @@ export async function serveMain({ args, from, assets }: ServeMain): Promise<void
   await serve(opened.value)
 }
 
-/** Resolves when whoever started us knows where the device is. */
+/** Resolves after the ready line is printed. */
 async function serveDevice(
   device: Device,
   { dataDir, apiPort, quietToken }: ServeOptions,
@@ -65,7 +65,7 @@ async function serveDevice(
   const beforeAnswer = (): void => device.checkOwner()
   const start = { device, token, assets, log: device.log, beforeAnswer }
   const listen = (port: number) => startServer({ ...start, port })
-  // The port from before, where nobody else took it: a page that stayed open finds the device again, and brings its words.
+  // Reuse the last port if it is free, so that an open page can reconnect and deliver its unsent edits.
   const usual = apiPort === 0 ? device.apiPort : apiPort
   const server = await listen(usual)
     .catch((error: Error) => (apiPort === 0 && usual !== 0 ? listen(0) : Promise.reject(error)))
@@ -82,7 +82,7 @@ async function serveDevice(
       deviceId: device.id,
       pid: process.pid,
     })
-  // A full disk takes no file until it has space again; what is printed below says the same.
+  // A full disk is not fatal: the write is retried, and the ready line below also gives the address.
   const tell = (): Promise<void> =>
     announce().catch((error: Error) => {
       device.log.error(`serve: api.json: ${error.message}`)
@@ -101,7 +101,7 @@ async function serveDevice(
   })
   process.on('SIGTERM', end)
   process.on('SIGINT', end)
-  // Stopped for a while and now going on, as after a sleep: what the others did meanwhile is still to come.
+  // Treat resuming like waking from sleep: this device may have missed changes.
   process.on('SIGCONT', () => device.woke())
   const ready = {
     event: 'ready',

@@ -27,7 +27,7 @@ const roles: readonly DeviceRole[] = [
   'removed',
 ]
 
-/** What is not known is left out, and never given as zero. */
+/** Unknown values are omitted, never reported as zero. */
 export function metricsText(status: Status, figures: ProcessFigures): string {
   return metricsOf(status, figures)
     .filter(({ samples }) => samples.length > 0)

@@ -1,14 +1,14 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { type DeviceOptions, openDevice } from '../app/device.ts'
 
-/** Where the desktop app sealed the key of a device, a start without that app cannot open it, and says what can be done. */
+/** The error message for a headless start when the desktop app has sealed the device's key in the key ring. */
 export function lockedWords(dataDir: string): string {
   return `The key of this device lies in the system's key ring, which only the desktop app opens. Nothing was changed. Start the desktop app, or go on without that key: npm run device -- --data-dir ${JSON.stringify(dataDir)} recover`
 }
 
 const confirmation = 'new key'
 
-/** The way on without the old key: a group of one with all notes, under a new one that lies in a file. */
+/** Recovers without the old key: founds a one-member group with all notes and a new key stored in a file. */
 export async function goOnWithNewKey(
   options: DeviceOptions,
   confirm: string | undefined,

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
-/** What `npm run serve` was asked to do. Ports 0: any that is free. */
+/** Options of `npm run serve`. Port 0 means any free port. */
 export interface ServeOptions {
   readonly dataDir: string
   /** Null: the name that the device already has, or this machine's. */
@@ -23,7 +23,7 @@ export const usage = [
   '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token]',
 ].join('\n')
 
-/** Reads the command line. `from` is the folder that relative paths are meant from. */
+/** `from`: base directory for relative paths. */
 export function parseServeOptions(
   args: readonly string[],
   from: string,
@@ -44,7 +44,7 @@ export function parseServeOptions(
     return fail(`--peer-host takes an address of this machine, in digits\n${usage}`)
   }
   const dataDir = values['data-dir']
-  // A script's variable that was never set must not make the folder one stands in a data directory.
+  // An unset shell variable must not turn the working directory into a data directory.
   if (dataDir === '') return fail(`--data-dir takes a folder\n${usage}`)
   return ok({
     dataDir:
@@ -90,5 +90,5 @@ function port(text: string | undefined): number | null {
   return /^[0-9]{1,5}$/.test(text) && number <= 65_535 ? number : null
 }
 
-/** Not addresses, but words for all of them. */
+/** Wildcard addresses. */
 const everywhere: ReadonlySet<string> = new Set(['0.0.0.0', '::'])

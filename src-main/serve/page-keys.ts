@@ -1,16 +1,16 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 
-/** How a page names its key when it connects. */
+/** Prefix of the WebSocket subprotocol in which a page sends its key. */
 export const keyProtocolPrefix = 'quire.files.'
 
 /**
- * The addresses of pictures and films cannot carry the token: an address is copied and logged too easily. So each page makes up
- * a key of its own; it only reads files, and it is good for nothing once the page is gone.
+ * Media URLs must not carry the token, because URLs are easily copied and logged. So each page generates its own key, which only
+ * allows reading files and expires when the page disconnects.
  */
 export class PageKeys {
   readonly #keys = new Map<object, Buffer>()
 
-  /** What is not 128 bits in hexadecimal is no key: such a page shows no files. */
+  /** Ignores a key that is not 128 bits in hexadecimal; that page cannot load files. */
   open(page: object, key: string | undefined): void {
     if (key !== undefined && /^[0-9a-f]{32}$/.test(key)) this.#keys.set(page, digest(key))
   }

@@ -1,12 +1,12 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-/** By then a start has read, checked and thrown away all that it does, and texts that nobody reads have left memory; on a slow disk later. In ms. */
+/** When to collect garbage, in ms after start: once startup is over and unread texts have left memory, which a slow disk delays. */
 export const settledMs: readonly number[] = [15_000, 50_000, 100_000]
 
 /**
- * A device without a window runs for months on a small box. A start makes a lot of garbage at once, and the engine would keep
- * the room for it: so what is left is collected once.
+ * Forces a garbage collection. A headless device runs for months on a small machine, and V8 would otherwise keep the heap that
+ * it grew for the garbage of startup.
  */
 export function keepMemorySmall(): void {
   setFlagsFromString('--expose-gc')

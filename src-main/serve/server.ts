@@ -21,15 +21,15 @@ import { historyRoutes } from './routes/history.ts'
 import { noteRoutes } from './routes/notes.ts'
 import { windowSockets } from './window-socket.ts'
 
-/** Time for a request's head and for the whole of it, in ms; an import of 512 MiB is the longest. */
+/** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
 export const headersTimeoutMs = 5_000
 export const requestTimeoutMs = 600_000
 /**
- * An idle connection stays so long. A process that was stopped or slept closes what was idle too long before it reads what
- * came meanwhile, so this is longer than most stops.
+ * Keep-alive timeout. After a suspension, Node closes expired connections before it reads the requests that arrived on them
+ * meanwhile, so this is longer than most suspensions.
  */
 export const idleTimeoutMs = 120_000
-/** So often Node looks whose time is over; each look wakes a device at rest. */
+/** How often Node checks the timeouts. Kept long, because each check wakes an idle process. */
 const timeoutCheckMs = headersTimeoutMs
 
 export interface ApiServer {
@@ -42,7 +42,7 @@ interface Options {
   readonly device: Device
   readonly port: number
   readonly token: string
-  /** The built window. */
+  /** Directory of the built window. */
   readonly assets: string
   readonly log: Log
   /** Called before anything is answered; it may end the process. */
@@ -95,7 +95,7 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   return new Promise((resolve, reject) => {
     const server = serve({ fetch: app.fetch, hostname: '127.0.0.1', port, serverOptions }, () => {
       server.off('error', reject)
-      // Such as no file number left for a new connection: those that are open go on.
+      // For example, no file descriptor is left for a new connection. Open connections keep working.
       server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
       resolve(server)
     }) as Server
@@ -141,7 +141,7 @@ function routes(options: Options, { gate, keys, connections }: Doors): Api {
   return app
 }
 
-/** Every path that some method knows answers 405 to the others, naming those it takes (RFC 9110 §15.5.6). */
+/** Known paths answer unsupported methods with 405 and an Allow header (RFC 9110 §15.5.6). */
 function refuseOtherMethods(app: Api): void {
   const methods = new Map<string, Set<string>>()
   for (const { path, method } of app.routes) {

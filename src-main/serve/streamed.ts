@@ -1,4 +1,4 @@
-/** Bytes as the body of an answer, read only as fast as somebody takes them. */
+/** Wraps the bytes as a response body, with backpressure. */
 export function streamed(bytes: AsyncIterable<Uint8Array>): ReadableStream<Uint8Array> {
   const iterator = bytes[Symbol.asyncIterator]()
   return new ReadableStream({

@@ -16,13 +16,13 @@ import { keyProtocolPrefix, type PageKeys } from './page-keys.ts'
 
 export const windowPath = '/v1/window'
 export const windowProtocol = 'quire.window.v1'
-/** The token travels as a subprotocol: a browser can set no header on a WebSocket, and an address is logged and shared too easily. */
+/** The token is sent as a subprotocol: browsers cannot set WebSocket headers, and URLs are easily logged and shared. */
 export const tokenProtocolPrefix = 'quire.token.'
-/** The largest ask: a text as long as one edit may be, with every unit escaped, or several files of an import in base64. */
+/** Fits the largest request: a maximal edit with every unit escaped, or several files of an import in base64. */
 export const windowFrameBytesMax = jsonBytesMax + 16 * 1024 * 1024
-/** A page that does not read what it hears is let go; it comes back and asks anew. */
+/** Send buffer limit. A page that exceeds it is disconnected; it then reconnects and asks for the state again. */
 export const windowBytesWaitingMax = 64 * 1024 * 1024
-/** Asks of one page under way at one time. */
+/** Concurrent requests per page. */
 export const windowAsksMax = 256
 export const windowsMax = 64
 const pingMs = 20_000
@@ -42,7 +42,7 @@ interface Options {
   readonly beforeAnswer: () => void
 }
 
-/** The contract over a WebSocket on loopback: the second carrier, for pages in a browser. */
+/** Serves the window's IPC contract over a WebSocket on loopback, for pages in a browser. */
 export function windowSockets(options: Options): WindowSockets {
   const server = new WebSocketServer({
     noServer: true,
@@ -55,7 +55,7 @@ export function windowSockets(options: Options): WindowSockets {
     upgrade(request, socket, head) {
       const refused = refuse(options.gate, request, server.clients.size)
       if (refused !== null) {
-        // Not left to the other end, which may hold its half for as long as it likes.
+        // Destroy the socket after the reply, because the client could keep it half-open for ever.
         const answer = `HTTP/1.1 ${refused}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
         socket.end(answer, () => socket.destroy())
         return
@@ -86,7 +86,7 @@ function refuse(gate: Gate, request: IncomingMessage, open: number): string | nu
   return open >= windowsMax ? '503 Service Unavailable' : null
 }
 
-/** What stands behind the prefix in one of the subprotocols that the page offers. */
+/** The rest of the offered subprotocol that starts with `prefix`. */
 function given(request: IncomingMessage, prefix: string): string | undefined {
   const protocols = (request.headers['sec-websocket-protocol'] ?? '').split(',')
   const found = protocols.map((name) => name.trim()).find((name) => name.startsWith(prefix))
@@ -136,7 +136,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   })
 }
 
-/** Notes' steps go to the pages that have the note open; what is for scripts only is not sent. */
+/** Note events go only to pages that have the note open. Events meant for scripts go to no page. */
 function isFor(event: DeviceEvent, window: string): boolean {
   if (!(event.name in eventNames)) return false
   return event.name !== ('note' satisfies EventName) || event.windows.includes(window)
@@ -153,7 +153,7 @@ function parseFrame(text: string): Frame | null {
   try {
     value = JSON.parse(text)
   } catch {
-    return null // answered by closing: a page of ours sends nothing else
+    return null // the caller closes the socket: a Quire page sends only JSON
   }
   if (typeof value !== 'object' || value === null) return null
   const { id, call, ask } = value as Record<string, unknown>

@@ -60,7 +60,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
 
 const start = '/v1/files/'
 
-/** Null: a stray percent sign, or nothing behind the last slash. */
+/** Null if the path is empty or its percent-encoding is invalid. */
 function addressIn(url: string): string | null {
   const path = url.replace(/^[a-z]+:\/\/[^/]*/i, '').replace(/[?#].*$/s, '')
   try {

@@ -30,7 +30,7 @@ const renameShape = z.strictObject({ name: deviceNameShape })
 const reachShape = z.strictObject({ address: z.string().trim().min(1).max(addressUnitsMax) })
 const welcomeShape = z.strictObject({ welcome: z.boolean() })
 const replaceShape = z.strictObject({ by: z.string().refine(isDeviceId) })
-/** Who shall lead, or vote. */
+/** Also used by POST /v1/voters. */
 const leaderShape = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
 
 const microsecondsPerSecond = 1_000_000
@@ -159,7 +159,7 @@ function noDevice(id: string): Response {
   return problemResponse('unknown-device', `there is no device ${id.slice(0, 64)}`)
 }
 
-/** The contract's status without what only a window draws. */
+/** The status without the fields that only the window needs. */
 export function statusOf(status: Status) {
   const { device, cluster, outbox, sentence, version, trouble, loss, diagnostics } = status
   return {

@@ -3,9 +3,9 @@ import type { Device } from '../../app/device.ts'
 import type { Api } from '../api.ts'
 import { memberOf, statusOf } from './devices.ts'
 
-/** A comment line so often keeps the stream open through anything that closes idle ones, in ms. */
+/** Interval of the comment lines that keep an idle stream from being closed, in ms. */
 export const keepAliveMs = 15_000
-/** Bytes that wait for a reader who does not read; then the stream ends, and the reader asks again. */
+/** Buffer limit for a slow client. Beyond it the stream ends, and the client must reconnect. */
 export const eventBytesWaitingMax = 1024 * 1024
 
 /** GET /v1/events: server-sent events `note` {id, rev}, `status`, `member`. */

@@ -11,7 +11,6 @@ import { problemResponse } from '../problem.ts'
 
 const resolveShape = z.strictObject({ resolve: choiceShape, places: placesShape })
 
-/** What a client of the API is told of how long versions stay. */
 function retentionOf({ from, policy }: KeptPast): string {
   return policy === 'everything'
     ? 'every version is kept'

@@ -35,7 +35,7 @@ import { problemResponse } from '../problem.ts'
 import { shown as shownFile } from './attachments.ts'
 
 const title = z.string().max(titleUnitsMax)
-/** How large a text may be is judged in UTF-8 bytes further in, where the answer is 413; this bounds what is parsed. */
+/** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = z.string().max(2 * mergedBodyBytesMax)
 
 const createShape = z.strictObject({
@@ -62,7 +62,7 @@ const editShape = z
     (edit) => Object.keys(edit).length > 0,
     `one of ${Object.keys(edits).join(', ')} is needed`,
   )
-/** The fields say which of the two is meant, so that a refusal names what is wrong with that one. */
+/** Picks the schema by the fields present, so that a validation error refers to the form that the client meant. */
 const patchShape = z.looseObject({}).transform((fields, context) => {
   const isChange = 'changes' in fields || 'baseRev' in fields
   const read = (isChange ? changeShape : editShape).safeParse(fields)
@@ -89,7 +89,7 @@ export function noteRoutes(app: Api, device: Device): void {
     if (wait === null) return badWait()
     const ask = await readJson(c.env.incoming, createShape)
     if (!ask.ok) return ask.error
-    // Null says the same as nothing.
+    // Null means the same as an absent field.
     const given = Object.entries(ask.value).filter(([, value]) => value !== null)
     return written(await device.notes.create(Object.fromEntries(given), wait), 201)
   })
