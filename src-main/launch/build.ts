@@ -1,6 +1,6 @@
 /**
- * Builds what is stale: the window, the programs for Node, the main process and the preload script for Electron.
- * Several may start at once: one builds, the others wait for it.
+ * Rebuilds dist/ if it is stale: the window, the Node programs, and Electron's main process and preload script. If several
+ * processes start at once, one builds and the others wait.
  */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -35,7 +35,7 @@ function isFresh(stamp: string): boolean {
   }
 }
 
-/** True: the lock is ours. A lock whose owner is gone is taken away first. */
+/** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
 function takeLock(): boolean {
   try {
     writeFileSync(lock, String(process.pid), { flag: 'wx' })
@@ -64,7 +64,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** The library that builds is large, so it is loaded only when there is something to build. */
+/** Vite is large, so it is loaded only when a build is needed. */
 async function build(into: string): Promise<void> {
   const { build: vite } = await import('vite')
   const common = {
@@ -127,7 +127,7 @@ interface BuiltIn {
   readonly text?: string
 }
 
-/** What others wrote and travels in the app, fonts included; each text once. */
+/** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicences(into: string): Promise<void> {
   const lists = [join(into, modulesFile), join(into, 'renderer', modulesFile)]
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])

@@ -44,7 +44,7 @@ function exited(child: Headless['process']): Promise<void> {
 process.on('SIGINT', () => void end(0))
 process.on('SIGTERM', () => void end(0))
 
-/** The first founds the group, the others join it by their codes. */
+/** The first device founds the group; the others join with their pairing codes. */
 async function startAll(): Promise<void> {
   for (const name of names) {
     const own = ['--data-dir', join(folder, name), '--name', name]

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 
 interface Look {
   readonly env: Readonly<Record<string, string | undefined>>
-  /** Where the npm package `electron` lies; null: not installed. */
+  /** Directory of the npm package `electron`; null if not installed. */
   readonly packageDir: string | null
   exists(path: string): boolean
   read(path: string): string | null

@@ -1,4 +1,4 @@
-/** For those who change the code: a headless device that is built and started again after every change. */
+/** `npm run dev`: rebuilds and restarts a headless device after every source change. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { watch } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -22,7 +22,7 @@ function restart(): void {
     cwd: root,
     stdio: 'inherit',
   })
-  if (built.status !== 0) return // the reason is on the screen; the device that runs goes on
+  if (built.status !== 0) return // the build has printed its error; keep the old device running
   const start = (): void => {
     device = spawn(process.execPath, ['dist/serve.js', ...args], { cwd: root, stdio: 'inherit' })
   }

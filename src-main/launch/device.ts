@@ -4,7 +4,7 @@ import { speaker } from './say.ts'
 
 process.exitCode = await runDeviceCommand({
   args: process.argv.slice(2),
-  // npm runs its scripts in the project's folder; the person stands elsewhere.
+  // npm runs scripts in the project's folder; INIT_CWD is the user's working directory.
   from: process.env.INIT_CWD ?? process.cwd(),
   say: speaker(),
 })

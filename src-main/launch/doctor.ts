@@ -1,7 +1,7 @@
 /**
- * `npm run doctor -- --data-dir DIR [--repair] [--export FILE]`: is what this directory holds whole? 0 sound, 1 repaired or
- * repairable, 2 damaged. `--repair` does what the next start would do, and never more. `--export` writes the notes that can
- * be read to a zip of Markdown, whatever state the directory is in.
+ * `npm run doctor -- --data-dir DIR [--repair] [--export FILE]` checks a data directory. Exit codes: 0 sound, 1 repaired or
+ * repairable, 2 damaged, 3 not examined. `--repair` does no more than the next start would. `--export` writes all readable notes
+ * to a zip of Markdown, even from a damaged directory.
  */
 import { consult } from './look-through.ts'
 import { speaker } from './say.ts'

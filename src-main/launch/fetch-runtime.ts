@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
-/** Given up when no byte has come for so long, in ms: a slow network is waited for, a silent one is not. */
+/** Idle timeout, in ms. There is no overall timeout, so that a slow download can finish. */
 export const silentMsMax = 20_000
-/** The progress is told so often, in ms. */
+/** Interval between progress lines, in ms. */
 export const tellMs = 2_000
 
 export interface Fetching {
-  /** Where the npm package `electron` lies. */
+  /** Directory of the npm package `electron`. */
   readonly packageDir: string
   readonly env: Readonly<Record<string, string | undefined>>
   say(line: string): void
@@ -17,9 +17,9 @@ export interface Fetching {
 }
 
 /**
- * Fetches Electron's runtime, which the npm package leaves out until it is first needed. The package's own installer would
- * do it without a word; so the archive is brought into its cache first, and the installer finds it there. The variables that
- * name a mirror, a cache and a platform mean what they mean to the installer.
+ * Downloads Electron's runtime, which the npm package does not include. The package's installer shows no progress, so this
+ * function first downloads the archive into the installer's cache. It honours the installer's environment variables for mirror,
+ * cache and platform.
  */
 export async function fetchRuntime({
   packageDir,
@@ -60,7 +60,7 @@ export async function fetchRuntime({
   say('Unpacking it…')
   const installed = spawnSync(process.execPath, [join(packageDir, 'install.js')], {
     cwd: packageDir,
-    // Left to itself it would take another archive on a Mac whose Node is translated, and fetch it without a word.
+    // Pin the architecture: under Rosetta the installer would silently download a different archive.
     env: { ...env, npm_config_arch: arch, force_no_cache: '' },
     stdio: ['ignore', 'ignore', 'inherit'],
   })
@@ -73,7 +73,7 @@ interface Progress {
   readonly total: number | null
 }
 
-/** Tells how far it is, and aborts when nothing moves any more. */
+/** Prints progress, and aborts the download when it stalls. */
 function watched(say: (line: string) => void, silentMs: number) {
   const control = new AbortController()
   let timer = setTimeout(() => control.abort(), silentMs)
@@ -98,7 +98,7 @@ export function progressLine({ transferred, total }: Progress): string {
   return `${percent} % (${megabytes(transferred)} of ${megabytes(total)} MB)`
 }
 
-/** `fetch` says "fetch failed", and the reason in its cause. */
+/** `fetch` throws only "fetch failed"; the real reason is in `cause`. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   return error.cause instanceof Error ? error.cause.message : error.message

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 
-/** What a headless device says when it is ready. */
+/** The JSON line that a headless device prints when it is ready. */
 export interface HeadlessReady {
   readonly event: 'ready'
   readonly api: string

@@ -1,6 +1,6 @@
 /**
- * Makes the icons of the desktop app from the window's drawing: `npx tsx src-main/launch/icons.ts`. The results are committed,
- * so that no build needs the library that draws.
+ * Generates the desktop icons from src-renderer/icon.svg: `npx tsx src-main/launch/icons.ts`. The results are committed, so that
+ * builds do not need the SVG renderer.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -14,7 +14,7 @@ const drawing = readFileSync(join(root, 'src-renderer/icon.svg'), 'utf8')
 /** What desktops look for under share/icons/hicolor. */
 const linuxSizes = [16, 24, 32, 48, 64, 128, 256, 512]
 const windowsSizes = [16, 24, 32, 48, 64, 128, 256]
-/** Apple's names: the points, and how many pixels each has. */
+/** ICNS type codes and their sizes in pixels. */
 const macTypes = [
   ['ic04', 16],
   ['ic05', 32],
@@ -32,9 +32,9 @@ function drawn(svg: string, size: number): Uint8Array {
   return new Resvg(svg, { fitTo: { mode: 'width', value: size } }).render().asPng()
 }
 
-/** Apple's drawings leave a tenth free on each side. */
+/** macOS icons have a margin of 10% on each side. */
 const withMargin = drawing.replace('viewBox="0 0 32 32"', 'viewBox="-4 -4 40 40"')
-/** macOS colours the menu bar's icons itself: black and clear, and only the pages. */
+/** macOS tints menu bar icons itself, so this one is black on transparent, without the background. */
 const template = drawing
   .replace(/<rect[^>]*\/>/, '')
   .replaceAll('#fff', '#000')

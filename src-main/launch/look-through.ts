@@ -23,7 +23,6 @@ const words = {
     'Damaged: Quire does not start on this directory as it is, or not with all that was in it. Nothing was changed.',
 } as const
 
-/** Takes one line of what is to be told. */
 type Say = (line: string) => void
 
 function wording(finding: JournalFinding): string {
@@ -43,7 +42,7 @@ function report(examination: Examination, say: Say): void {
   say(words[examination.verdict])
 }
 
-/** A start puts right all that can be put right; so that is what this does, and stops again. */
+/** Opening the journal performs all its repairs, so this only opens and closes it. */
 async function repair(disk: Disk, say: Say): Promise<number> {
   const opened = await openJournal(disk, { clock: systemClock, random: systemRandom })
   if (!opened.ok) {
@@ -64,7 +63,7 @@ async function examine(disk: Disk, wantsRepair: boolean, say: Say): Promise<numb
   const examination = await checkUp(disk)
   report(examination, say)
   if (examination.verdict !== 'repairable') return exitCodes[examination.verdict]
-  // The other rooms put right what is theirs when they are opened, and only then.
+  // --repair covers only the journal. The other modules repair their files at the next start.
   const isOfJournal = examination.findings.some(
     ({ severity, file }) => severity === 'repairable' && /^(wal|snap)\//.test(file),
   )
@@ -73,7 +72,7 @@ async function examine(disk: Disk, wantsRepair: boolean, say: Say): Promise<numb
   return exitCodes.repairable
 }
 
-/** A file that is there already is not written over. */
+/** Never overwrites an existing file. */
 async function exportTo(disk: Disk, path: string, say: Say): Promise<void> {
   const { notes, files } = await salvaged(disk)
   const file = await open(path, 'wx', 0o600)
@@ -95,7 +94,7 @@ interface Wanted {
   readonly exportTo: string | null
 }
 
-/** Null: these are not arguments of doctor's. */
+/** Null if the arguments are invalid. */
 function wantedBy(args: readonly string[]): Wanted | null {
   try {
     const { values } = parseArgs({
@@ -115,7 +114,7 @@ function wantedBy(args: readonly string[]): Wanted | null {
   }
 }
 
-/** What doctor is asked for on the command line; answers its exit code. */
+/** Runs the doctor command and returns its exit code. */
 export async function consult(args: readonly string[], say: Say): Promise<number> {
   const wanted = wantedBy(args)
   if (wanted === null) {

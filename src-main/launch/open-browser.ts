@@ -15,8 +15,8 @@ export function openerOf(
 }
 
 /**
- * Opens an address that carries a token. Every user of a machine can read the arguments of its processes, so that the browser
- * is given another address, which leads there once.
+ * Opens a URL that contains a token. Other users can read process arguments, so the browser gets a one-time URL that redirects
+ * to the real one.
  */
 export function openBrowser(address: string): void {
   const [command, ...args] = openerOf(process.platform, process.env) ?? []
@@ -34,7 +34,7 @@ export function openBrowser(address: string): void {
       stdio: 'ignore',
       detached: true,
     })
-    opener.on('error', () => undefined) // not installed: the address is on the screen
+    opener.on('error', () => undefined) // no opener installed; the URL has been printed
     opener.unref()
   })
 }

@@ -1,7 +1,4 @@
-/**
- * Lines for whoever reads the standard output. Who stops reading (`| head`) has read enough: that is no error, and what was
- * begun is still finished.
- */
+/** Prints lines to standard output. Ignores a closed pipe (as with `head`), so that the command still finishes its work. */
 export function speaker(): (line: string) => void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error

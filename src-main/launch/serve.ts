@@ -3,7 +3,7 @@ import { serveMain } from '../serve/main.ts'
 
 await serveMain({
   args: process.argv.slice(2),
-  // npm runs its scripts in the project's folder; the person stands elsewhere.
+  // npm runs scripts in the project's folder; INIT_CWD is the user's working directory.
   from: process.env.INIT_CWD ?? process.cwd(),
   assets: join(import.meta.dirname, 'renderer'),
 })

@@ -1,4 +1,4 @@
-/** `npm start`: the desktop app, or, where Electron's runtime is not to be had, the same app in the browser. */
+/** `npm start`: opens the desktop app, or the same app in the browser if Electron's runtime is unavailable. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
@@ -17,18 +17,18 @@ const packageDir = electronDir()
 const look = { env, packageDir, exists: existsSync, read: readText }
 const say = speaker()
 
-// Whoever has to wait for a download has not to wait for the build as well.
+// Build in parallel with the download.
 const built = build()
 const runtime = findElectron(look) ?? (await fetched())
 await built
 if (runtime === null) await openInBrowser()
 else openDesktop(runtime)
 
-/** In a process of its own: what builds is large, and this one lives as long as the app. */
+/** Uses a child process: the bundler needs much memory, and this process lives as long as the app. */
 async function build(): Promise<void> {
   const builder = [...process.execArgv, join(import.meta.dirname, 'build.ts')]
   const [code] = await once(spawn(process.execPath, builder, { stdio: 'inherit' }), 'exit')
-  if (code !== 0) process.exit(1) // it has said why
+  if (code !== 0) process.exit(1) // the build has printed its error
 }
 
 async function fetched(): Promise<string | null> {
@@ -40,9 +40,9 @@ async function fetched(): Promise<string | null> {
 }
 
 /**
- * Electron is given the project's folder, not the built file: the app's name, and with it the folder of the notes, comes from
- * the package.json that it finds there. A group of its own keeps the terminal's Ctrl-C from it, which we pass on: Electron
- * would end at once at a second one, before leadership is handed over.
+ * Electron gets the project's folder, not the built file, because package.json determines the app's name and thus the data
+ * directory. It runs in its own process group and we forward Ctrl-C once: a second signal would end Electron before it has
+ * transferred leadership.
  */
 function openDesktop(executable: string): void {
   const child = spawn(executable, [project, ...process.argv.slice(2)], {
@@ -51,7 +51,7 @@ function openDesktop(executable: string): void {
   })
   const wasTold = endWith(child, 'SIGINT')
   child.once('exit', (code, signal) => {
-    // Without a library, a screen or its sandbox Electron ends before it runs anything of ours, and says why.
+    // If a library, the display or the sandbox is missing, Electron prints an error and exits before our code runs.
     const isUnable = signal !== null || code === 127 || (code !== 0 && !hasScreen())
     if (!isUnable || wasTold()) process.exit(code ?? 1)
     say(`Electron cannot run here (${signal ?? `code ${code}`}).`)
@@ -68,7 +68,7 @@ async function openInBrowser(): Promise<void> {
   const program = join(project, 'dist', headlessProgram)
   const { ready, process: child } = await startHeadless(program, process.argv.slice(2)).catch(
     () => {
-      process.exit(1) // the device has said why
+      process.exit(1) // the device has printed its error
     },
   )
   say(`Open ${ready.open}\nCtrl-C ends it.`)
@@ -77,7 +77,7 @@ async function openInBrowser(): Promise<void> {
   endWith(child, 'SIGTERM')
 }
 
-/** However often we are told to end, the child is told once, and ends in order. Answers whether it was. */
+/** Forwards only the first signal, so that the child shuts down cleanly. The returned function tells whether one was sent. */
 function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
   let isTold = false
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
