@@ -5,14 +5,14 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { noteInLink } from '../../src-shared/ipc/note-link.ts'
 import { parseServeOptions, type ServeOptions, serveFlags } from '../serve/options.ts'
 
-/** What a start asks for: of this process, or of the one that runs already. */
+/** What the command line requests, from this process or from the instance that is already running. */
 export interface StartRequest {
   /** A link to this note was opened. */
   readonly note: NoteId | null
   readonly isQuickNote: boolean
-  /** At login: no window, where there is a tray to open one from. */
+  /** Started at login: opens no window if the system has a tray. */
   readonly isBackground: boolean
-  /** `quire add` has left a text, and wants no window. */
+  /** `quire add` has put a text into the inbox; no window opens. */
   readonly isAdding: boolean
 }
 
@@ -20,7 +20,7 @@ export const quickNoteFlag = '--quick-note'
 export const backgroundFlag = '--background'
 const addVerb = 'add'
 
-/** Chromium adds arguments of its own and changes their order, so that each is looked for anywhere. */
+/** Chromium adds and reorders arguments, so each one is searched for at any position. */
 export function wantedBy(argv: readonly string[]): StartRequest {
   return {
     note: argv.map(noteInLink).find((id) => id !== null) ?? null,
@@ -30,7 +30,7 @@ export function wantedBy(argv: readonly string[]): StartRequest {
   }
 }
 
-/** The text of `quire add TEXT…`; '' : it comes from standard input. Null: nothing is to be added. */
+/** The text of `quire add TEXT…`. Empty: read it from standard input. Null: the command is not `add`. */
 export function textToAdd(args: readonly string[]): string | null {
   const [verb, ...words] = args.filter(
     (arg, at) => at > args.indexOf(addVerb) || !arg.startsWith('-'),
@@ -38,10 +38,7 @@ export function textToAdd(args: readonly string[]): string | null {
   return verb === addVerb ? words.join(' ') : null
 }
 
-/**
- * The options that `npm run serve` takes, out of a command line that also holds Chromium's. `own` are those of this
- * platform, and count where the command line says nothing.
- */
+/** Parses the options of `npm run serve` from a command line that also has Chromium's. `dataDir` is the default. */
 export function deviceOptions(
   args: readonly string[],
   { from, dataDir }: { readonly from: string; readonly dataDir: string },
@@ -49,7 +46,7 @@ export function deviceOptions(
   return parseServeOptions([`--data-dir=${dataDir}`, ...givenOptions(args, from)], from, {})
 }
 
-/** Those of them that the command line has, to be understood from any folder. */
+/** The serve options on the command line, with `--data-dir` made absolute. */
 export function givenOptions(args: readonly string[], from: string): readonly string[] {
   const { tokens } = parseArgs({
     args: [...args],

@@ -1,4 +1,4 @@
-/** A desktop entry (freedesktop.org, 1.5); each argument quoted, for a folder may hold a space. */
+/** A desktop entry (freedesktop.org, 1.5). Each argument is quoted, because a path may contain spaces. */
 export function autostartEntry(command: readonly string[]): string {
   const exec = command
     .map(
@@ -20,12 +20,12 @@ X-GNOME-Autostart-enabled=true
 `
 }
 
-/** The desktop's own settings leave the file and switch it off in there. */
+/** Desktop environments disable an entry with a key in the file, instead of deleting the file. */
 export function isSwitchedOn(entry: string): boolean {
   return !/^(Hidden=true|X-GNOME-Autostart-enabled=false)\s*$/m.test(entry)
 }
 
-/** Behind the program, as they stand in the entry. */
+/** The arguments on the Exec line, still quoted. */
 export function argumentsOf(entry: string): string | null {
   return /^Exec="(?:[^"\\]|\\.)*"(.*)$/m.exec(entry)?.[1] ?? null
 }

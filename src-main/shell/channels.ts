@@ -1,16 +1,16 @@
 import { type EventName, eventNames } from '../../src-shared/ipc/contract.ts'
 
-/** As in electron-builder.yml and, with `.desktop` behind it, in package.json. */
+/** Must match electron-builder.yml and, with the suffix `.desktop`, package.json. */
 export const appId = 'app.quire.Quire'
 
-/** The window's own scheme: standard and secure, so that the page has an origin, and never a file. */
+/** A custom scheme, registered as standard and secure, so that the page has a real origin instead of `file:`. */
 export const windowScheme = 'quire'
 export const windowOrigin = `${windowScheme}://window`
-/** Pictures and files of notes have a scheme of their own, so that nothing in them belongs to a page of ours. */
+/** Attachments have a separate scheme, so that their content never shares the origin of the app's pages. */
 export const fileScheme = 'quire-file'
 export const shownFilesAt = `${fileScheme}://content/`
 
-/** Every call's, with its name as the first argument: the main process knows which there are. */
+/** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'
 /** Channels that only the desktop shell has. */
 export const exportChannel = 'desktop/export'

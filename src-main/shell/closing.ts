@@ -2,7 +2,7 @@ import { leavingDetail } from '../app/group/status-sentence.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 
-/** hide: the window closes and Quire runs on in the tray. minimise: the same where no tray would show the way back. */
+/** `hide`: the window closes and Quire keeps running in the tray. `minimise`: used instead if there is no tray. */
 export type Closing = 'hide' | 'minimise' | 'quit' | 'stay'
 
 export interface ClosingFacts {
@@ -10,18 +10,18 @@ export interface ClosingFacts {
   readonly hasTray: boolean
   /** Other devices of the group. */
   readonly others: number
-  /** Keys that work everywhere open a quick note, as long as Quire runs. */
+  /** The global shortcut for quick notes is enabled. It works only while Quire runs. */
   readonly hasKeys: boolean
-  /** What would be on this device alone, in words; null: nothing. */
+  /** A sentence about the edits that only this device has; null if there are none. */
   readonly unsent: string | null
 }
 
-/** Whether the person is asked, once, if Quire runs on: there is something that it would do. */
+/** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
 export function isKeepAsked({ keepsRunning, others, hasKeys }: ClosingFacts): boolean {
   return keepsRunning === 'ask' && (others > 0 || hasKeys)
 }
 
-/** What becomes of the last window: an answer, or what the person is asked. It is asked while the window is still there. */
+/** What closing the last window does, or the question to ask the user while the window is still open. */
 export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
   const { keepsRunning, hasTray, others, unsent } = standing
   const away = hasTray ? 'hide' : 'minimise'
@@ -45,7 +45,7 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
   }
 }
 
-/** Before Quire ends while something is on this device alone. */
+/** Asked before quitting if some edits are only on this device. */
 export function quitQuestion(unsent: string): Question<'quit' | 'stay'> {
   return {
     message: unsent,

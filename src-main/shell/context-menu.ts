@@ -6,7 +6,7 @@ export interface ContextActs {
   learn(word: string): void
   copy(text: string): void
   openLink(address: string): void
-  /** Null: the system checks spelling, or it is switched on. */
+  /** Enables spell checking. Null if it is already enabled or the system does it. */
   readonly checkSpelling: (() => void) | null
 }
 
@@ -22,7 +22,7 @@ type Params = Pick<
 
 type Items = readonly MenuItemConstructorOptions[]
 
-/** What a right click offers, in the order in which people look for it. Empty: nothing. */
+/** The items of the context menu. Empty: show no menu. */
 export function contextTemplate(params: Params, acts: ContextActs): MenuItemConstructorOptions[] {
   const groups = [spelling(params, acts), link(params, acts), editing(params)]
   return groups

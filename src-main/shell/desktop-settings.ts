@@ -2,18 +2,18 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Placement, parsePlacement } from './window-options.ts'
 
-/** What the desktop app remembers of itself. It lies beside Chromium's profile and holds nothing that a note would miss. */
+/** Stored in Chromium's profile folder. Losing these settings does not affect any note. */
 export interface DesktopSettings {
-  /** When the last window closes. `ask`: the person was not asked yet. */
+  /** Whether Quire keeps running after the last window closes. `ask`: the user has not been asked yet. */
   readonly keepsRunning: 'ask' | 'yes' | 'no'
-  /** Dictionaries may be fetched: macOS has its own, elsewhere Chromium asks a server of Google's for them. */
+  /** The user allows Chromium to download dictionaries from Google. macOS has its own. */
   readonly spelling: boolean
   /** A key combination opens a quick note from anywhere. */
   readonly quickNoteKeys: boolean
   readonly colours: Colours
-  /** Where the system has no key ring, the device's key may lie in a file. */
+  /** The user agreed to store the device key in a plain file if the system has no key ring. */
   readonly isOpenKeyAgreed: boolean
-  /** The windows that were open last, the one in front last. */
+  /** The windows that were last open. The last entry is restored in front. */
   readonly windows: readonly Placement[]
 }
 
@@ -32,7 +32,7 @@ export function isColours(value: unknown): value is Colours {
   return value === 'system' || value === 'light' || value === 'dark'
 }
 
-/** Takes what it knows and leaves the rest: a setting that cannot be read is the usual one. */
+/** Ignores unknown fields, and uses the default for invalid ones. */
 export function parseSettings(value: unknown): DesktopSettings {
   if (typeof value !== 'object' || value === null) return usualSettings
   const given = value as Record<string, unknown>
@@ -62,7 +62,7 @@ export class SettingsFile {
     return this.#settings
   }
 
-  /** A full disk keeps nobody from working: the choice then holds until the end of this run. */
+  /** A failed write (a full disk, for example) is not fatal: the setting then lasts until the app quits. */
   change(part: Partial<DesktopSettings>): void {
     this.#settings = { ...this.#settings, ...part }
     const fresh = `${this.#path}.new`
@@ -79,6 +79,6 @@ function read(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, 'utf8'))
   } catch {
-    return null // never written, or damaged: the usual settings will do
+    return null // missing or corrupt: use the defaults
   }
 }

@@ -23,7 +23,7 @@ export interface DesktopPorts {
   readonly notes: string
   /** The folder of the built files. */
   readonly built: string
-  /** Something went wrong that nobody expected. */
+  /** Reports an unexpected error. */
   failed(error: unknown): void
 }
 
@@ -33,14 +33,14 @@ const closeMsMax = 20_000
 /** Linux gives an app five seconds before it shuts down, of which the device needs most. */
 const shutdownMsMax = 1_000
 
-/** The running app: one device, its windows, and what the system shows of it. */
+/** The running app: one device, its windows, menus and tray icon. */
 export class DesktopApp {
   readonly #ports: DesktopPorts
   readonly #windows: Windows
   readonly #preferences: Preferences
   readonly #tray: TrayIcon
   readonly #handingOver = new HandingOver()
-  /** The person is being asked, or the windows. */
+  /** Quitting waits for an answer from the user or from the windows. */
   #isLeaving = false
   #ending: Promise<void> | null = null
   #hasLeft = false
@@ -99,7 +99,7 @@ export class DesktopApp {
     this.#windows.open({ note: wanted.note, isMinimised: isBackground })
   }
 
-  /** What a second start, or a link, asks of this one. False: it comes too late, and is for the next one. */
+  /** Handles the request of a second instance or a link. False: this instance is quitting, so the next must handle it. */
   async want(wanted: StartRequest): Promise<boolean> {
     const { device, notes } = this.#ports
     if (this.#ending === null) await takeInbox(notes, device)
@@ -111,13 +111,13 @@ export class DesktopApp {
     return true
   }
 
-  /** Whether Electron may end now. If not, everything is brought to its end first, and Electron asked to quit again. */
+  /** Whether Electron may quit now. If not, starts the shutdown, which calls `app.quit` again when it is done. */
   mayQuit(): boolean {
     if (!this.#hasLeft) void this.#leave({ isAgreed: false })
     return this.#hasLeft
   }
 
-  /** `isAgreed`: the person knows what stays on this device alone. */
+  /** `isAgreed`: the user was already warned about edits that only this device has. */
   async #leave({ isAgreed }: { readonly isAgreed: boolean }): Promise<void> {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
@@ -127,14 +127,14 @@ export class DesktopApp {
     this.#isLeaving = false
   }
 
-  /** Nobody can be asked while the machine shuts down. Most pages answer at once; one that is stuck is not waited for. */
+  /** During system shutdown the user cannot be asked. Pages get `shutdownMsMax` to flush their edits. */
   async #endUnasked(): Promise<void> {
     const handedOver = this.#handingOver.of(this.#windows.all)
     await Promise.race([handedOver, wait(shutdownMsMax, null, { ref: false })])
     await this.#end()
   }
 
-  /** False: something would be lost with the windows, and the person stays. */
+  /** Flushes the windows' edits. False: some are still unsaved and the user chose to stay. */
   async #isHandedOver(windows: readonly BrowserWindow[]): Promise<boolean> {
     for (;;) {
       const left = await this.#handingOver.of(windows)
@@ -154,7 +154,7 @@ export class DesktopApp {
   async #endOnce(): Promise<void> {
     globalShortcut.unregisterAll()
     this.#windows.closeAll()
-    // A disk that hangs keeps no process without a window: what was shown as saved is on it.
+    // A hung disk must not keep a windowless process alive. All edits shown as saved are already durable.
     await Promise.race([this.#closeDevice(), wait(closeMsMax, null, { ref: false })])
     this.#tray.remove()
     this.#hasLeft = true

@@ -1,4 +1,4 @@
-/** Files of notes, and exports, that leave the app. */
+/** Writes attachments and exports to files outside the app. */
 import { createWriteStream, rmSync } from 'node:fs'
 import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -24,12 +24,12 @@ export async function saveFile(
   return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytesOf(opened))
 }
 
-/** Of copies that were opened in this run. */
+/** Temporary folders of the copies opened in this run; removed on quit. */
 const openedFolders: string[] = []
 
 /**
- * In the program that the system has for such files. It gets a copy that cannot be written to: what somebody changed in it would
- * be in no note. Programs and pages are only saved, never opened.
+ * Opens a copy in the system's default program. The copy is read-only, because changes to it would not reach the note.
+ * Executables and web pages can only be saved, never opened.
  */
 export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, Refusal>> {
   const { hash, name } = outsideFileShape.parse(asked)
@@ -50,7 +50,7 @@ export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<
   return problem === '' ? ok(null) : fail({ kind: 'not-written', message: problem })
 }
 
-/** All of it, or nothing under that name. The value is the name. */
+/** Writes through a temporary file, so `path` is never partly written. Returns the file name. */
 export async function writeWhole(
   path: string,
   bytes: AsyncIterable<Uint8Array>,
@@ -71,12 +71,12 @@ function bytesOf({ facts, stream }: OpenedFile): AsyncIterable<Uint8Array> {
   return stream(0, facts.size)
 }
 
-/** On Windows a program may still have it open; the system empties its folder of temporary files. */
+/** Best effort: on Windows another program may still have the file open. */
 function removeLeft(folder: string): void {
   try {
     rmSync(folder, { recursive: true, force: true })
   } catch {
-    // it stays until then
+    // left to the system's cleanup of temporary files
   }
 }
 

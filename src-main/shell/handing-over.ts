@@ -3,15 +3,15 @@ import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { leavingChannel } from './channels.ts'
 import type { Question } from './question.ts'
 
-/** A page answers within a second; one that does not in so many ms is stuck, and so is what it holds. */
+/** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
 export const answerMsMax = 5_000
 
 const stuck: Unconfirmed = { notes: 1, why: 'The window does not answer.' }
 
-/** Before a page goes, it gives us what was typed in it, and says what the disk has not confirmed. */
+/** Asks pages to flush their edits before they close, and collects what is still not durable. */
 export class HandingOver {
   readonly #waiting = new Map<number, (unconfirmed: Unconfirmed) => void>()
-  /** A page answers that was taken for stuck. */
+  /** Called when a page replies after its timeout. */
   heardLate: () => void = () => undefined
 
   async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
@@ -42,7 +42,7 @@ export class HandingOver {
   }
 }
 
-/** From a page: anything but a clear "nothing" counts as something. */
+/** Validates a page's reply. Anything other than null counts as unsaved edits. */
 export function parseUnconfirmed(value: unknown): Unconfirmed {
   if (value === null) return null
   const { notes, why } = Object(value) as Record<string, unknown>
@@ -50,7 +50,7 @@ export function parseUnconfirmed(value: unknown): Unconfirmed {
   return { notes, why: why.slice(0, 500) }
 }
 
-/** Words are about to be lost: nobody closes a window for that without knowing. */
+/** Asked before closing a window would lose unsaved edits. */
 export function lossQuestion({
   notes,
   why,

@@ -29,17 +29,17 @@ import { openOutside } from './outside.ts'
 
 type Answer = (event: IpcMainInvokeEvent, ...asked: unknown[]) => Promise<unknown>
 
-/** What a window has the shell do. */
+/** Shell actions that a window can trigger. */
 export interface ShellActs {
   openNote(note: NoteId): void
   choose(colours: Colours): void
-  /** The page has handed over what it held, on being asked before it closes. */
+  /** A page's reply to the request to flush its edits before closing. */
   left(contentsId: number, unconfirmed: Unconfirmed): void
   /** This device was erased. */
   erased(): Promise<void>
 }
 
-/** The contract over Electron's IPC: the first carrier. Every sender is checked, every shape is parsed behind it. */
+/** Serves the window API over Electron's IPC. Every sender is checked here; the handlers validate the arguments. */
 export function serveIpc(device: Device, acts: ShellActs): void {
   const table = handlers(device)
   const erase: (typeof table)['devices/erase'] = async (ask, window) => {
@@ -74,7 +74,7 @@ function guarded(channel: string, answer: Answer): void {
   })
 }
 
-/** Of a window for the device: by its contents' id, which outlives them. */
+/** The device's name for a window. Takes the id, because the WebContents may already be destroyed. */
 export function windowName(contentsId: number): string {
   return `window-${contentsId}`
 }

@@ -6,22 +6,22 @@ export type Vault = NonNullable<DeviceOptions['vault']>
 
 export interface KeyRing {
   readonly vault: Vault
-  /** For the person, where the key lies open; null: the system's key ring keeps it. */
+  /** A warning for the user if the key is stored unencrypted; null if the system's key ring protects it. */
   readonly caution: string | null
 }
 
-/** What is sealed under this name is opened by the same user on the same machine. */
+/** Data sealed by this vault can be decrypted by the same user on the same machine. */
 const name = 'system-key-ring'
-/** Before what Chromium seals on Linux with a password that is in its source. */
+/** Prefix of data that Chromium on Linux encrypted with its hard-coded password. */
 const knownToAll = 'v10'
 
 export const keyLiesOpen =
   'This system has no key ring, so the key of this device lies in a file that only your user can read. Whoever copies that file can pass for this device. With GNOME Keyring or KWallet set up, Quire keeps the key there from its next start.'
 
 /**
- * The system's key ring, where it is one. On Linux that shows only in what it seals: neither the desktop's name nor
- * Electron's word for the backend says whether a secret service runs and is unlocked. What an earlier start had sealed is
- * opened in any case, as far as the ring gives it out.
+ * Uses the system's key ring if there is a real one. On Linux only the ciphertext shows that: neither the desktop's name nor
+ * Electron's backend name says whether a secret service is running and unlocked. In both cases the vault tries to decrypt a key
+ * that an earlier run sealed.
  */
 export async function keyRing(storage: SafeStorage, platform: string): Promise<KeyRing> {
   const open = (sealed: Uint8Array, by: string) => unsealed(storage, sealed, by)
@@ -40,7 +40,7 @@ async function seals(storage: SafeStorage, platform: string): Promise<boolean> {
     const probe = await storage.encryptStringAsync('probe')
     return probe.subarray(0, knownToAll.length).toString('latin1') !== knownToAll
   } catch {
-    return false // a ring that was refused is as good as none
+    return false // access denied counts as no key ring
   }
 }
 
@@ -54,6 +54,6 @@ async function unsealed(
     const { result } = await storage.decryptStringAsync(Buffer.from(sealed))
     return new Uint8Array(Buffer.from(result, 'base64'))
   } catch {
-    return null // locked, or sealed by another user: the refusal says so
+    return null // locked, or sealed by another user: the caller reports that
   }
 }

@@ -6,7 +6,7 @@ import { argumentsOf, autostartEntry, isSwitchedOn } from './autostart-entry.ts'
 import { appId } from './channels.ts'
 import { ownProgram } from './own-program.ts'
 
-/** Linux has no call for it: desktops start what lies in this folder. */
+/** Linux has no login item API: desktops start the entries in the autostart folder. */
 function autostartFile(): string {
   return join(app.getPath('appData'), 'autostart', `${appId}.desktop`)
 }
@@ -30,17 +30,17 @@ export function openAtLogin(platform: string, on: boolean): void {
   writeFileSync(file, ownEntry())
 }
 
-/** macOS passes no arguments to what it starts, but tells that it did. */
+/** macOS passes no arguments to login items, but reports whether the app was started as one. */
 export function isOpenedAtLogin(platform: string): boolean {
   return platform === 'darwin' && app.getLoginItemSettings().wasOpenedAtLogin
 }
 
-/** Windows takes them as they are into one line. */
+/** Windows joins the arguments into one command line without quoting them. */
 function loginArgs(): string[] {
   return ownArguments().map((each) => (/\s/.test(each) ? `"${each}"` : each))
 }
 
-/** After an update an AppImage is another file, and the entry would lead nowhere. */
+/** An update changes the path of an AppImage, so the entry would point to a missing file. */
 export function isLoginItemStale(platform: string): boolean {
   if (platform !== 'linux' || !app.isPackaged || !opensAtLogin(platform)) return false
   return readFileSync(autostartFile(), 'utf8') !== ownEntry()
@@ -50,7 +50,7 @@ function ownEntry(): string {
   return autostartEntry([ownProgram(), ...ownArguments()])
 }
 
-/** From source the project's folder is one. Who keeps the notes elsewhere finds those at login, and not an empty folder. */
+/** Includes the project folder when run from source, and the current options, so that `--data-dir` also applies at login. */
 function ownArguments(): readonly string[] {
   const project = process.defaultApp ? [app.getAppPath()] : []
   const given = givenOptions(process.argv.slice(1 + project.length), process.cwd())

@@ -1,4 +1,4 @@
-/** The desktop app: which folders it uses, whether it is the first, and who hears what Electron tells. */
+/** Entry point of the desktop app: chooses folders, takes the single-instance lock and handles Electron's app events. */
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,7 +20,7 @@ import { askWay, openWithWays } from './starting.ts'
 process.umask(0o077)
 const args = process.argv.slice(process.defaultApp ? 2 : 1)
 const text = textToAdd(args)
-// npm runs its scripts in the project's folder; the person stands elsewhere.
+// npm runs scripts in the project folder; INIT_CWD is the user's working directory.
 const from = process.env.INIT_CWD ?? process.cwd()
 const options = deviceOptions(args, { from, dataDir: app.getPath('userData') })
 
@@ -34,23 +34,23 @@ if (!options.ok) {
   if (text !== null) void add(dataDir, text)
   else if (!prepared.ok) void stop(prepared.error, { notes: dataDir, isStarting: true })
   else if (app.requestSingleInstanceLock()) run(options.value, new SettingsFile(profile))
-  else app.quit() // the other one hears 'second-instance', and what we were asked
+  else app.quit() // the running instance gets our arguments through 'second-instance'
 }
 
-/** Chromium's files lie beside the notes, never among them: they are in use, and not ours to look after. */
+/** Chromium's profile is next to the notes folder, never inside it: Chromium keeps its files open and manages them itself. */
 function settleProfile(folder: string): Outcome<null, unknown> {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     app.setPath('userData', folder)
     return ok(null)
   } catch (error) {
-    // Chromium writes somewhere even to say that.
+    // Chromium needs a writable profile even to show the error dialog.
     app.setPath('userData', mkdtempSync(join(tmpdir(), 'quire-')))
     return fail(error)
   }
 }
 
-/** `quire add`: the text is on the disk before anything else is tried, and the Quire that runs makes a note of it. */
+/** `quire add`: writes the text to disk first; a running Quire then turns it into a note. */
 async function add(notes: string, given: string): Promise<void> {
   const isRunning = (): boolean => !app.requestSingleInstanceLock()
   try {
@@ -69,7 +69,7 @@ interface Stopped {
   readonly isStarting: boolean
 }
 
-/** Says what went wrong, and ends. */
+/** Shows the error and exits. */
 async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<void> {
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error)
   await app.whenReady()
@@ -78,7 +78,7 @@ async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<voi
   app.exit(1)
 }
 
-/** Once this one has ended. */
+/** The new process starts after this one has exited. */
 function startAgain(args: string[]): void {
   app.relaunch({ args, execPath: ownProgram() })
 }
@@ -90,14 +90,14 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   let hasFailed = false
 
   const failed = async (error: unknown): Promise<void> => {
-    if (hasFailed) return // the first one is the cause
+    if (hasFailed) return // report only the first error, which is the cause
     hasFailed = true
-    // Another Quire may have the notes while this one still says what happened.
+    // Close now, so that another Quire can open the notes while the error dialog is still shown.
     device?.close().catch((also: unknown) => process.stderr.write(`${also}\n`))
     await stop(error, { notes, isStarting: desktop === null })
   }
 
-  /** Null: it did not come about, and the person knows. */
+  /** Null: the start failed, and the user has been told. */
   const start = async (): Promise<DesktopApp | null> => {
     try {
       let beginning: Promise<void> | null = null
@@ -111,7 +111,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
       const opened = await openWithWays(options, settings, (early) => void begin(early))
       if (opened === null || opened === 'again') {
         if (opened === 'again') startAgain(process.argv.slice(1))
-        // Its windows would ask a device that never opens whether they may close.
+        // With open windows, quit() would wait for a device that never opens.
         if (desktop === null) app.quit()
         else app.exit()
         return null
@@ -129,21 +129,21 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   }
 
   process.on('uncaughtException', failed)
-  // Electron would only warn, where nobody reads it.
+  // By default Electron only prints a warning, which the user does not see.
   process.on('unhandledRejection', failed)
   registerScheme()
   if (process.platform === 'win32') {
-    // The taskbar knows the app by what the installer's shortcut says.
+    // The taskbar identifies the app by the id in the installer's shortcut.
     app.setAppUserModelId(appId)
-    // Elsewhere the package says which links are ours.
+    // On other platforms the package registers the link scheme.
     if (app.isPackaged) app.setAsDefaultProtocolClient(noteScheme)
   }
-  // Without it Wayland gives no keys to an app (Electron's page on globalShortcut).
+  // Wayland needs this feature for global shortcuts (Electron's page on globalShortcut).
   if (process.env.WAYLAND_DISPLAY) {
     app.commandLine.appendSwitch('enable-features', 'GlobalShortcutsPortal')
   }
   const started = app.whenReady().then(start)
-  /** What is wanted while Quire starts is done when it has; what is wanted while it ends, by the next one. */
+  /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
   const want = async (argv: readonly string[]): Promise<void> => {
     const isDone = await (await started)?.want(wantedBy(argv))
     if (isDone === false) startAgain(argv.slice(1))
@@ -156,7 +156,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
     void want([...own, address])
   })
   app.on('activate', () => void want(own))
-  // Who closed the last window was asked before it closed; without this listener Electron would quit.
+  // Without this listener Electron would quit. Whether to quit was decided before the last window closed.
   app.on('window-all-closed', () => undefined)
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()

@@ -1,7 +1,7 @@
 import type { MenuItemConstructorOptions } from 'electron'
 import { type CommandEntry, type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 
-/** What only the desktop app can be set to. */
+/** Settings that only the desktop app has. */
 export interface Switches {
   readonly keepsRunning: boolean
   readonly atLogin: boolean
@@ -30,7 +30,7 @@ const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
   ['devices', 'Devices'],
 ]
 
-/** The native menu says what the window's palette says, from the same table, and what the desktop shell has beside it. */
+/** Builds the native menu from the palette's command table, plus the desktop-only items. */
 export function menuTemplate(platform: string, switches: Switches, acts: MenuActs): Item[] {
   const isMac = platform === 'darwin'
   const own = ownItems(platform, switches, acts)
@@ -53,8 +53,8 @@ function item(
   acts: MenuActs,
 ): Item {
   const isEverywhere = command.keys === 'everywhere'
-  // Keys that mean something else while typing are left to the page: Windows and Linux show them without claiming them,
-  // macOS claims whatever it shows.
+  // Shortcuts that mean something else while typing must reach the page. Windows and Linux can show a shortcut without
+  // registering it; macOS intercepts every shortcut that it shows.
   const isShown = command.accelerator !== null && (isEverywhere || !isMac)
   return {
     id: command.id,
@@ -67,7 +67,7 @@ function item(
 
 type OwnItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
 
-/** As the keyboards there say it; elsewhere the key is called Super. */
+/** The shortcut with each platform's key names; elsewhere the key is called Super. */
 const quickNoteKeysOn: Readonly<Record<string, string>> = { darwin: '⌥⌘N', win32: 'Windows+Alt+N' }
 
 function ownItems(platform: string, switches: Switches, acts: MenuActs): OwnItems {
@@ -91,7 +91,7 @@ function ownItems(platform: string, switches: Switches, acts: MenuActs): OwnItem
       ...(isMac ? [] : [toggle('keepsRunning', 'Keep running when the window is closed')]),
       toggle('atLogin', 'Start at login'),
       { type: 'separator' },
-      // On macOS the window menu has no way to close a window; elsewhere it has.
+      // Only on macOS does the Window menu lack a Close item.
       isMac ? { role: 'close' } : { role: 'quit' },
     ],
     edit: [
@@ -106,7 +106,7 @@ function ownItems(platform: string, switches: Switches, acts: MenuActs): OwnItem
     view: [
       { type: 'separator' },
       { role: 'zoomIn' },
-      // The key of the plus without Shift, as in every browser.
+      // The plus key without Shift, as in browsers.
       { role: 'zoomIn', accelerator: 'CommandOrControl+=', visible: false },
       { role: 'zoomOut' },
       { role: 'resetZoom' },

@@ -3,7 +3,7 @@ import { withoutAttachments } from '../../src-shared/base/mail-address.ts'
 import { freshPage, noteHash, noteInHash } from '../../src-shared/ipc/note-address.ts'
 import { windowOrigin } from './channels.ts'
 
-/** The page with a note open; null: as it was left. */
+/** The URL that opens this note; with null, the page restores its last note. */
 export function addressOf(note: NoteId | null): string {
   return `${windowOrigin}/${noteHash(note)}`
 }
@@ -15,21 +15,21 @@ export function noteAt(address: string): NoteId | null {
   return noteInHash(parsed(address)?.hash ?? '')
 }
 
-/** The frame that asks: Electron's WebFrameMain, as far as we look at it. */
+/** The sender of an IPC call: the subset of Electron's WebFrameMain used here. */
 export interface AskingFrame {
   readonly url: string
   /** Null for the main frame of its window. */
   readonly parent: unknown
 }
 
-/** Only the main frame of a page of ours may ask (Electron's security checklist, 17). */
+/** Only the main frame of the app's own page may make IPC calls (Electron's security checklist, 17). */
 export function isOwnFrame(frame: AskingFrame | null): boolean {
   if (frame === null || frame.parent !== null) return false
   const url = parsed(frame.url)
   return url !== null && originOf(url) === windowOrigin
 }
 
-/** A window shows the app and nothing else, for its whole life. */
+/** A window may never navigate away from the app's page. */
 export function mayNavigate(to: string): boolean {
   const url = parsed(to)
   return url !== null && originOf(url) === windowOrigin && url.pathname === '/'
@@ -51,7 +51,7 @@ export function outsideAddress(text: unknown): string | null {
   return withoutAttachments(url.href)
 }
 
-/** The file of the built window behind an address of ours; null: there is none, and nothing outside the folder is named. */
+/** Maps an app URL to a file of the built renderer. Null for other URLs and for paths that could leave the folder. */
 export function assetName(address: string): string | null {
   const url = parsed(address)
   if (url === null || originOf(url) !== windowOrigin) return null
@@ -67,7 +67,7 @@ function parsed(text: string): URL | null {
   }
 }
 
-/** `URL.origin` is "null" for schemes that are not the web's. */
+/** `URL.origin` is "null" for custom schemes. */
 function originOf(url: URL): string {
   return `${url.protocol}//${url.host}`
 }

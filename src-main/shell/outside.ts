@@ -9,7 +9,7 @@ export async function openOutside(text: unknown): Promise<void> {
   await shell.openExternal(address).catch((error: Error) => ask(notOpened(address, error.message)))
 }
 
-/** Opens a folder or a file of ours in the program that the system has for it. */
+/** Opens one of the app's files or folders in the system's default program. */
 export async function openPath(path: string): Promise<void> {
   const why = await shell.openPath(path)
   if (why !== '') await ask(notOpened(path, why))

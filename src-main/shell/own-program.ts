@@ -1,8 +1,8 @@
 import { sep } from 'node:path'
 
 /**
- * What starts this app another time. The program of an AppImage lies in a folder that is another one at each start, and gone
- * when it ends. A terminal or an editor may be an AppImage itself, and hands its variables to all that it starts.
+ * The executable that relaunches this app. An AppImage is mounted in a new temporary folder at each start, so the image's path is
+ * used. APPIMAGE alone proves nothing: it may be inherited from a terminal or editor that is an AppImage.
  */
 export function ownProgram(
   execPath = process.execPath,

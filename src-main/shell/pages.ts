@@ -9,18 +9,18 @@ import { shownFile } from '../serve/file-answer.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
 import { assetName } from './navigation.ts'
 
-/** Before the app is ready: the scheme of our pages behaves like the web's. */
+/** Gives the custom schemes the privileges of web schemes. Must be called before the app is ready. */
 export function registerScheme(): void {
   const privileges = { standard: true, secure: true, supportFetchAPI: true }
   const filePrivileges = { standard: true, secure: true, stream: true, corsEnabled: true }
   protocol.registerSchemesAsPrivileged([
     { scheme: windowScheme, privileges },
-    // A film is read in parts.
+    // Videos are streamed.
     { scheme: fileScheme, privileges: filePrivileges },
   ])
 }
 
-/** After the app is ready: what is behind the schemes, and a no to what a page could ask for, but to copy text. */
+/** Installs the scheme handlers and denies all permissions except clipboard writes. Call after the app is ready. */
 export function prepareSession(assets: string, files: FileApi): void {
   protocol.handle(fileScheme, async (request) => {
     const answer = await shownFile(files, request)
@@ -60,10 +60,10 @@ function page(file: string): Response {
 
 /** Where Chromium fetches its dictionaries from, one file for each language. */
 const dictionaries = 'https://redirector.gvt1.com/edgedl/chrome/dict/'
-/** Leads nowhere (RFC 6761). Switched off alone, Electron still fetches them (electron/electron#22995). */
+/** Never resolves (RFC 6761). Electron downloads dictionaries even with spell checking off (electron/electron#22995). */
 const noDictionaries = 'https://dictionaries.invalid/'
 
-/** macOS checks by itself. Elsewhere nothing is fetched before the person has agreed. */
+/** macOS has its own spell checker. Elsewhere no dictionary is downloaded until the user agrees. */
 export function checkSpelling(platform: string, isAgreed: boolean): void {
   if (platform === 'darwin') return
   const pages = session.defaultSession
@@ -71,7 +71,7 @@ export function checkSpelling(platform: string, isAgreed: boolean): void {
   pages.setSpellCheckerEnabled(isAgreed)
 }
 
-/** What windows leave behind: their storage, their cache, and the words that the person taught the spelling checker. */
+/** Clears the windows' storage and cache, and the words that the user added to the spell checker. */
 export async function forgetPages(pages: Session = session.defaultSession): Promise<void> {
   await pages.clearStorageData()
   await pages.clearCache()

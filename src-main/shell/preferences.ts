@@ -19,11 +19,11 @@ export interface PreferencesPorts {
   readonly built: string
 }
 
-/** Free on the three platforms' own desktops. Never Control and Alt: on Windows they are the key that types ń and €. */
+/** Not used by the three platforms' desktops. Ctrl+Alt is avoided: on Windows it acts as AltGr, which types ń and €. */
 export const quickNoteKeys = 'Super+Alt+N'
 const { platform } = process
 
-/** What the person set this app to, and the menus in which that is done. */
+/** The user's desktop settings and the menus that change them. */
 export class Preferences {
   readonly #ports: PreferencesPorts
 
@@ -69,7 +69,7 @@ export class Preferences {
     this.#showMenu()
   }
 
-  /** A right click in a window. */
+  /** Installs the window's context menu. */
   offerMenu(contents: WebContents): void {
     contents.on('context-menu', (_event, params) => {
       const isChecked = platform === 'darwin' || this.#ports.settings.get().spelling
@@ -92,7 +92,7 @@ export class Preferences {
     }
   }
 
-  /** False: another app has them, or, under Wayland, the desktop does not know who asks. It gives no reason. */
+  /** False: another app has the shortcut, or a Wayland desktop cannot identify this app. Electron gives no reason. */
   #takeKeys(): boolean {
     return globalShortcut.register(quickNoteKeys, () => this.#ports.windows.openQuick())
   }
@@ -118,7 +118,7 @@ export class Preferences {
   }
 }
 
-/** Other programs do not see into the package, so that it lies beside it. */
+/** Other programs cannot read inside the app's archive, so the file is stored next to it. */
 function licencesFile(built: string): string {
   return join(app.isPackaged ? process.resourcesPath : built, 'licences.txt')
 }

@@ -18,20 +18,20 @@ import {
   shownFilesAt,
 } from './channels.ts'
 
-/** A page that is still loading holds nothing. */
+/** A page that is still loading has no unsaved edits. */
 let handOver = async (): Promise<Unconfirmed> => null
 listen(leavingChannel, () => {
   const tell = (left: Unconfirmed) => ipcRenderer.invoke(leftChannel, left)
   handOver().then(tell, (error: Error) => tell({ notes: 1, why: error.message }))
 })
 
-/** Chosen in the menu before the page could hear it. */
+/** A menu command that arrived before the page registered its listener. */
 let early: CommandId | null = null
 const endEarly = listen(commandChannel, (id) => {
   if (typeof id === 'string' && isCommandId(id)) early = id
 })
 
-/** All that a page gets: calls, events and a few acts. Nothing of Electron's own. */
+/** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
   call: (name, ask) => ipcRenderer.invoke(callChannel, name, ask),
   hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {

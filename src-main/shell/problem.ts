@@ -1,7 +1,7 @@
 import type { DeviceRefused } from '../app/device.ts'
 import type { Question } from './question.ts'
 
-/** What a person can do where Quire could not start or had to stop. */
+/** The user's options when Quire could not start or had to stop. */
 export type Way = 'again' | 'new-key' | 'in-file' | 'folder' | 'copy' | 'quit'
 
 const acts: Question<Way>['ways'] = [
@@ -10,7 +10,7 @@ const acts: Question<Way>['ways'] = [
   ['Quit', 'quit'],
 ]
 
-/** Every refusal leaves a way on, and says what was kept. */
+/** Every such dialog offers a next step and says that the notes are kept. */
 export function refusalQuestion({ kind, message }: DeviceRefused): Question<Way> {
   if (kind === 'locked') return lockedQuestion
   return {
@@ -24,8 +24,8 @@ export function refusalQuestion({ kind, message }: DeviceRefused): Question<Way>
 }
 
 /**
- * The notes do not need the key, only the other devices do: they know this one by it. So without it the way on is a new one,
- * and to be let in by the others once more.
+ * The key only identifies this device to the others; the notes are readable without it. So if the key is lost, the user can
+ * create a new one and pair the device again.
  */
 const lockedQuestion: Question<Way> = {
   type: 'warning',
@@ -41,7 +41,7 @@ const lockedQuestion: Question<Way> = {
   cancel: 'quit',
 }
 
-/** Asked once, before a key is written to where it lies open. */
+/** Asked once, before the key is stored unencrypted. */
 export const openKeyQuestion: Question<Way> = {
   type: 'warning',
   message: 'Keep the key of this device in a file?',
@@ -56,7 +56,7 @@ export const openKeyQuestion: Question<Way> = {
   cancel: 'quit',
 }
 
-/** For an error that nobody expected: before the window is there, or at any later moment. */
+/** For an unexpected error, during startup or later. */
 export function failureQuestion(error: unknown, isStarting: boolean): Question<Way> {
   const what = error instanceof Error ? error.message : String(error)
   return {

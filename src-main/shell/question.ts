@@ -1,11 +1,11 @@
 import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
 
-/** A question with its answers by name. */
+/** A message box whose answers are names instead of button indices. */
 export interface Question<Answer extends string> {
   readonly type?: MessageBoxOptions['type']
   readonly message: string
   readonly detail: string
-  /** The buttons, in order: what each says, and what it means. */
+  /** The buttons, in order. */
   readonly ways: readonly (readonly [label: string, answer: Answer])[]
   /** For the Enter key. */
   readonly usual: Answer
@@ -16,7 +16,7 @@ export interface Question<Answer extends string> {
 export async function ask<Answer extends string>(
   question: Question<Answer>,
   window?: BrowserWindow | null,
-  /** Takes the question back, as if it had been closed. */
+  /** Aborting closes the dialog with the `cancel` answer. */
   signal?: AbortSignal,
 ): Promise<Answer> {
   const { type = 'question', message, detail, ways, usual, cancel } = question
@@ -31,7 +31,7 @@ export async function ask<Answer extends string>(
     noLink: true,
     ...(signal === undefined ? {} : { signal }),
   }
-  // A question belongs to its window, and would be as hidden as that one.
+  // A dialog attached to a hidden or minimised window would be hidden too.
   const { response } =
     window?.isVisible() && !window.isMinimized()
       ? await dialog.showMessageBox(window, options)

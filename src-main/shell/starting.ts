@@ -10,8 +10,8 @@ import { openKeyQuestion, refusalQuestion, type Way } from './problem.ts'
 import { ask, type Question } from './question.ts'
 
 /**
- * Opens the device. What stands in the way is said, and asked about, until it is gone or the person gives up: null. After
- * `early` (see `DeviceOptions`) another try is for another process: this one has a window to the device that did not open.
+ * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). Once `early` was called (see
+ * `DeviceOptions`), a retry needs a new process ('again'), because a window is already bound to the failed device.
  */
 export async function openWithWays(
   options: ServeOptions,
@@ -55,7 +55,7 @@ export async function openWithWays(
   }
 }
 
-/** Asks until the person goes on or gives up; a look at the folder or the details is neither. */
+/** Asks again after "Open the folder" and "Copy details", until the user continues or quits. */
 export async function askWay(
   question: Question<Way>,
   { notes, details }: { readonly notes: string; readonly details: string },

@@ -8,7 +8,7 @@ export interface TrayActs {
   quit(): void
 }
 
-/** The menu behind the icon. Its first line says how the notes stand. */
+/** The tray menu. Its first line is the status sentence. */
 export function trayTemplate(sentence: string, acts: TrayActs): MenuItemConstructorOptions[] {
   return [
     { label: sentence, enabled: false },
@@ -30,7 +30,7 @@ export class TrayIcon {
     this.#tray = new Tray(join(built, 'icons', file))
     this.#tray.setToolTip('Quire')
     this.#acts = acts
-    // Some Linux desktops never send it: everything is in the menu as well.
+    // Some Linux desktops never send 'click', so the menu has the same action.
     if (platform !== 'darwin') this.#tray.on('click', () => acts.open())
   }
 
@@ -51,8 +51,8 @@ const property = 'IsStatusNotifierHostRegistered'
 const askMs = 1_000
 
 /**
- * Whether an icon in the tray is seen at all. Windows and macOS always show it; plain GNOME never does, and Electron does not
- * say so. The session's bus knows; where it cannot be asked, there is none.
+ * Whether tray icons are visible. Windows and macOS always show them; plain GNOME never does, and Electron does not report that.
+ * So on Linux this asks the D-Bus session bus, and assumes no tray if it gets no answer.
  */
 export async function isTrayShown(platform: string): Promise<boolean> {
   if (platform !== 'linux') return true
@@ -71,7 +71,7 @@ export async function isTrayShown(platform: string): Promise<boolean> {
   return answers.some((answer) => /\btrue\b/.test(answer))
 }
 
-/** '': it is not installed, or was refused. */
+/** Empty if the command is missing or fails. */
 function output(command: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve) => {
     execFile(command, args, { timeout: askMs }, (error, stdout) => {

@@ -1,7 +1,7 @@
 import type { BrowserWindowConstructorOptions, Rectangle } from 'electron'
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 
-/** Where a window was left, and with what. */
+/** The saved state of a window. */
 export interface Placement {
   readonly bounds: Rectangle
   readonly maximised: boolean
@@ -12,14 +12,14 @@ export interface Placement {
 
 export const smallest = { width: 400, height: 420 } as const
 const usual = { width: 1240, height: 820 } as const
-/** For one note and nothing beside it: the page shows one pane at a time below 620 pixels. */
+/** For a window with a single note: below 620 pixels the page shows one pane at a time. */
 export const noteSize = { width: 600, height: 760 } as const
 export const quickSize = { width: 480, height: smallest.height } as const
 
-/** The page's own colours, so that a window does not flash before its page is there. */
+/** The page's background colours, so that a window does not flash while loading. */
 const paper = { light: '#fffefb', dark: '#1c1b19' } as const
 
-/** Everything that Electron's security list asks of a window (1-12), said once, defaults included, so that a test can hold it. */
+/** Sets all options of Electron's security checklist (1-12) explicitly, defaults included, so that a test can check them. */
 export function windowOptions(
   preload: string,
   place: Partial<Rectangle> | null,
@@ -50,10 +50,10 @@ export function windowOptions(
   }
 }
 
-/** So much of a window's upper edge must be on a screen for a hand to move it, in pixels. */
+/** How much of the title bar must be on a screen for the user to drag the window, in pixels. */
 const gripSize = { width: 100, height: 30 } as const
 
-/** The remembered place, or its size alone where today's screens would not show enough of it. */
+/** The saved bounds, or only the size if the current screens would not show enough of the window. */
 export function placeOn(
   screens: readonly Rectangle[],
   { x, y, width, height }: Rectangle,
@@ -68,7 +68,7 @@ export function placeOn(
   return isInReach ? { x, y, width, height } : { width, height }
 }
 
-/** Reads what was remembered; null for anything that is not a placement. */
+/** Null if the stored value is invalid. */
 export function parsePlacement(value: unknown): Placement | null {
   if (typeof value !== 'object' || value === null) return null
   const { bounds, maximised, fullScreen, note } = value as Record<string, unknown>

@@ -7,23 +7,23 @@ import { noteSize, type Placement, placeOn, quickSize, windowOptions } from './w
 
 export interface WindowsPorts {
   readonly preload: string
-  /** For Linux; elsewhere it is the program's. */
+  /** For Linux; other platforms use the executable's icon. */
   readonly icon: string
-  /** The person closes the last window: whether it closes now. */
+  /** Called when the user closes the last window. */
   mayCloseLast(window: BrowserWindow): Promise<boolean>
-  /** Whether its page has nothing left that would be lost. */
+  /** False keeps the window open, because its page has unsaved edits. */
   mayClose(window: BrowserWindow): Promise<boolean>
   /** The windows that were open last. */
   remembered(): readonly Placement[]
-  /** Where the windows are now, to be remembered. Never none: after the last one that one is remembered. */
+  /** Saves the placements. Never called with an empty list, so the last window's placement is kept. */
   changed(placements: readonly Placement[]): void
   opened(window: BrowserWindow): void
   closed(contentsId: number): void
-  /** Its page cannot be shown. */
+  /** A page failed to load, or keeps crashing. */
   broken(reason: string): void
 }
 
-/** A page that dies so often within so many ms is not opened again by itself. */
+/** A page that crashes more than `deathsMax` times within `deathsWithinMs` is not reloaded again. */
 export const deathsMax = 3
 export const deathsWithinMs = 60_000
 
@@ -32,15 +32,15 @@ interface Opening {
   readonly isMinimised?: boolean
 }
 
-/** The windows of the app. Which note a window shows stands in its address, so that whatever opens it again opens that. */
+/** The app's windows. Each window's URL names its note, so a reload or restart opens the same note. */
 export class Windows {
   readonly #ports: WindowsPorts
   readonly #all = new Set<BrowserWindow>()
   readonly #asking = new Set<BrowserWindow>()
-  /** They may close. */
+  /** Windows whose closing has been approved. */
   readonly #closing = new Set<BrowserWindow>()
   #quick: BrowserWindow | null = null
-  /** Quire ran without a window before the quick note, and does so after it. */
+  /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
   #isQuickGuest = false
   #isOver = false
 
@@ -52,13 +52,13 @@ export class Windows {
     return [...this.#all]
   }
 
-  /** The one in front, or that was last. */
+  /** The focused window, or else the newest. */
   get front(): BrowserWindow | null {
     const focused = BrowserWindow.getFocusedWindow()
     return focused !== null && this.#all.has(focused) ? focused : (this.all.at(-1) ?? null)
   }
 
-  /** All but the one for quick notes, which opens afresh each time. */
+  /** All windows except the quick note, which is never restored. */
   get #lasting(): readonly BrowserWindow[] {
     return this.all.filter((window) => window !== this.#quick)
   }
@@ -69,13 +69,13 @@ export class Windows {
   }
 
   #remember(): void {
-    // While they all close, each that is left would be the only one to be remembered.
+    // During closeAll, each closing window would overwrite the saved list with a shorter one.
     if (this.#isOver) return
     const placements = this.#lasting.filter((window) => !window.isDestroyed()).map(placementOf)
     if (placements.length > 0) this.#ports.changed(placements)
   }
 
-  /** As they were left; the one in front with this note, if there is one. Minimised: nobody asked to see them yet. */
+  /** Restores the saved windows. The front window opens `note`, if given. */
   open({ note = null, isMinimised = false }: Opening = {}): void {
     const remembered = this.#ports.remembered()
     const screens = screen.getAllDisplays().map((display) => display.workArea)
@@ -87,13 +87,13 @@ export class Windows {
         address,
         isMinimised,
       )
-      if (isMinimised) continue // showing it larger would show it
+      if (isMinimised) continue // maximising would show the window
       if (placement?.maximised) window.maximize()
       if (placement?.fullScreen) window.setFullScreen(true)
     }
   }
 
-  /** In a window of its own: the one that there is already beside the window in front, else a new one. */
+  /** Focuses another window that already shows the note, or else opens a new window. */
   openNote(note: NoteId): void {
     const { front } = this
     const others = this.all.filter((window) => window !== front)
@@ -102,16 +102,16 @@ export class Windows {
     else bringForward(showing)
   }
 
-  /** In the window in front. */
+  /** Opens the note in the front window. */
   showNote(note: NoteId): void {
     const window = this.#main
     if (window === null) return this.open({ note })
-    // Only the # changes, which Electron may call a load that came to nothing.
+    // Only the fragment changes, which Electron may report as a failed load.
     window.webContents.loadURL(addressOf(note)).catch(() => undefined)
     bringForward(window)
   }
 
-  /** A small window with a fresh page. Escape closes it, and what was typed is a note. */
+  /** Opens a small window with a draft. Escape closes it; any typed text is kept as a note. */
   openQuick({ isStart = false } = {}): void {
     if (this.#quick !== null) return bringForward(this.#quick)
     this.#isQuickGuest = this.#all.size === 0 && !isStart
@@ -132,7 +132,7 @@ export class Windows {
     else bringForward(window)
   }
 
-  /** A command of the menu, which macOS shows without a window as well. */
+  /** Runs a menu command. On macOS the menu exists without a window, so one may have to open first. */
   run(id: CommandId): void {
     const send = (): void => this.front?.webContents.send(commandChannel, id)
     if (this.#all.size > 0) return send()
@@ -140,7 +140,7 @@ export class Windows {
     this.front?.webContents.once('did-finish-load', send)
   }
 
-  /** Closes them all without a question. */
+  /** Closes all windows without asking the user. */
   closeAll(): void {
     this.#remember()
     this.#isOver = true
@@ -163,7 +163,7 @@ export class Windows {
     this.#reopenAfterDeath(window)
     window.once('ready-to-show', () => {
       if (!isMinimised) return window.show()
-      window.showInactive() // one that was never shown has no place among the minimised ones
+      window.showInactive() // a window must be shown before it can be minimised
       window.minimize()
     })
     window.on('close', (event) => {
@@ -181,14 +181,14 @@ export class Windows {
     })
     this.#ports.opened(window)
     window.loadURL(address).catch((error: Error) => {
-      // Who closes a window, or opens a note in it, ends a load as well.
+      // Closing the window or opening a note also aborts a load; that is not a failure.
       const isReplaced = error.message.includes('ERR_ABORTED')
       if (!isReplaced && !window.isDestroyed()) this.#ports.broken(error.message)
     })
     return window
   }
 
-  /** The question comes while the window is still there: whoever stays has lost nothing. */
+  /** Asks while the window is still open, so that cancelling loses nothing. */
   async #close(window: BrowserWindow): Promise<void> {
     if (this.#asking.has(window)) return
     this.#asking.add(window)
@@ -201,13 +201,13 @@ export class Windows {
     window.close()
   }
 
-  /** Whether Quire would be without a window, and was not before. */
+  /** A quick note that was opened from the background does not count as the last window. */
   #isLast(window: BrowserWindow): boolean {
     if (window === this.#quick) return this.#all.size === 1 && !this.#isQuickGuest
     return this.#lasting.length === 1
   }
 
-  /** The text is the main process's, so that a fresh page has all of it that left the old one. */
+  /** Reloads a crashed page. The main process owns the text, so all edits that the old page had sent are kept. */
   #reopenAfterDeath(window: BrowserWindow): void {
     const deaths: number[] = []
     window.webContents.on('render-process-gone', (_event, { reason }) => {
@@ -236,7 +236,7 @@ function bringForward(window: BrowserWindow): void {
   window.focus()
 }
 
-/** No navigation, no windows, no webviews: the page stays ours (Electron's security checklist, 12-14). */
+/** Blocks navigation, new windows and webviews (Electron's security checklist, 12-14). */
 function fence({ webContents }: BrowserWindow): void {
   webContents.on('will-navigate', (event) => {
     if (!mayNavigate(event.url)) event.preventDefault()
