@@ -12,30 +12,30 @@ import { createStore, type Readable } from './ui/store.ts'
 
 export { CallProblem, type Connection, LostConnection } from './socket-bridge.ts'
 
-/** The contract, and what depends on the shell around the window. Nothing else knows which shell that is. */
+/** The device API, plus the operations that differ between the desktop app and a browser. */
 export interface WindowBridge extends Bridge {
   readonly shell: 'desktop' | 'browser'
   readonly connection: Readable<Connection>
   retryNow(): void
-  /** Takes a pasted address or token. Answers why it does not; null: it does. */
+  /** Accepts a pasted address or token. Returns an error message, or null on success. */
   unlock(pasted: string): string | null
-  /** These notes, or all, as a zip of Markdown: by a dialogue in the desktop app, as a download in a browser. */
+  /** Exports these notes (null: all) as a zip of Markdown: through a save dialog on the desktop, as a download in a browser. */
   exportNotes(ids: readonly NoteId[] | null): Promise<Exported>
-  /** Begins the addresses of pictures, sounds and films; see `shownFile` in src-main/serve. */
+  /** URL prefix of pictures, audio and video; see `shownFile` in src-main/serve. */
   readonly filesAt: string
-  /** A copy for outside the app: by a dialogue in the desktop app, as a download in a browser. */
+  /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
   saveFile(file: OutsideFile): Promise<Exported>
-  /** Whether `openFile` takes it: a browser opens only what it can show. */
+  /** Whether `openFile` supports the file: a browser opens only PDFs. */
   opensFile(file: FileFacts): boolean
-  /** In another program, or in a tab of its own. Answers why not, in words. */
+  /** Opens the file in another program or a new tab. */
   openFile(file: OutsideFile): Promise<WhyNot>
   openLink(address: URL): void
-  /** In a window, or a tab, of its own. */
+  /** Opens the note in a separate window or tab. */
   openNote(id: NoteId): void
-  /** Colours for what the system draws around the page. */
+  /** Sets the theme of the native window frame and menus. */
   choose(theme: 'system' | 'light' | 'dark'): void
   hearCommand(listener: (command: CommandId) => void): () => void
-  /** Who closes the window asks for what is not saved first. A browser does not. */
+  /** The desktop shell calls the listener to flush edits before the window closes. A browser never calls it. */
   hearLeaving(listener: () => Promise<Unconfirmed>): () => void
 }
 
@@ -58,7 +58,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
   let visits = 1
   keepAsking({
-    ask: () => desktop.call('status/alive', null).catch(() => null), // who refuses is there too
+    ask: () => desktop.call('status/alive', null).catch(() => null), // an error also proves that it is alive
     after,
     now: () => performance.now(),
     silent: () => connection.set({ kind: 'lost', attempt: 1 }),
@@ -122,7 +122,7 @@ function browserBridge(): WindowBridge {
     bridge.unlock(found)
     return null
   }
-  // The newly printed address, opened in this very tab, differs behind the # alone: the page stays, and takes it.
+  // Opening a newly printed address in this tab changes only the fragment, so the page does not reload.
   addEventListener('hashchange', () => {
     const found = takeToken()
     if (found !== null && found !== token) unlock(found)
@@ -151,7 +151,7 @@ function browserBridge(): WindowBridge {
       return null
     },
     openLink: openOutside,
-    // With its opener: so the new tab has the token as well.
+    // No `noopener`: the new tab must inherit the token in sessionStorage.
     openNote: (id) => void window.open(`${location.pathname}${noteHash(id)}`, '_blank'),
     choose: () => {},
     hearCommand: () => () => {},
@@ -160,8 +160,8 @@ function browserBridge(): WindowBridge {
 }
 
 /**
- * The printed address carries the token behind the #, where it is not sent anywhere. It is taken out of sight at once, so
- * that it stays neither in the history nor in a copied address, and kept for this tab alone.
+ * The printed address has the token in its fragment, which browsers never send. This moves the token to the tab's sessionStorage
+ * at once, so that it appears neither in the history nor in a copied address.
  */
 function takeToken(): string | null {
   const found = tokenIn(location.hash)
@@ -182,7 +182,7 @@ export function tokenIn(text: string): string | null {
   return inAddress?.[1] ?? bare?.[1] ?? null
 }
 
-/** Null: it names none. */
+/** Null if the text is not a URL. */
 function originIn(text: string): string | null {
   return URL.canParse(text.trim()) ? new URL(text.trim()).origin : null
 }
@@ -207,7 +207,7 @@ async function takesToken(token: string): Promise<'yes' | 'no' | 'silent'> {
     const answer = await fetch('/v1/status', { headers: bearer(token) })
     return answer.status === 401 ? 'no' : 'yes'
   } catch {
-    return 'silent' // nobody listens there now; that is what the back-off is for
+    return 'silent' // the server is unreachable; the caller retries with back-off
   }
 }
 
@@ -260,7 +260,7 @@ function bearer(token: string): Record<string, string> {
 const noAnswer =
   'Quire on this machine does not answer. Nothing was changed; try again when it is back.'
 
-/** For callers that show a sentence either way. */
+/** The message to show the user for any error. */
 export function inWords(error: unknown): string {
   if (error instanceof LostConnection) {
     return noAnswer
@@ -268,7 +268,7 @@ export function inWords(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-/** Why it was not done, for the person to read; null: it was. */
+/** An error message for the user; null on success. */
 export type WhyNot = string | null
 
 export async function refusalOf(answering: Promise<Outcome<null, Refusal>>): Promise<WhyNot> {

@@ -25,20 +25,20 @@ followAddress(notes, layout)
 bridge.choose(looks.get().theme)
 looks.subscribe(() => bridge.choose(looks.get().theme))
 
-// A browser waits for nobody: it is made to ask, and a reload finds the words again. The desktop app asks by itself.
+// A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
   notes.keeping.now()
   const mayLose = bridge.connection.get().kind !== 'elsewhere' && notes.unconfirmed.isAtRisk()
   if (bridge.shell === 'browser' && mayLose) event.preventDefault()
 })
-// The page begins anew with the other device; what was typed on the one before stays in the tab, for that one.
+// Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
 bridge.connection.subscribe(() => {
   if (bridge.connection.get().kind === 'elsewhere') location.reload()
 })
 addEventListener('pagehide', () => notes.keeping.now())
 bridge.hearLeaving(() => notes.unconfirmed.handOver())
 
-/** How long the first picture waits for its faces, in ms: they lie on this machine, and text that jumps is worse. */
+/** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
 
 const place = document.getElementById('page')
@@ -58,7 +58,7 @@ if (place !== null) {
   )
 }
 
-/** The editor measures its text once; so the faces of the text and of the chrome are there before it is drawn. */
+/** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */
 async function facesLoaded(): Promise<void> {
   const { face } = looks.get()
   const text = {
@@ -78,7 +78,7 @@ async function facesLoaded(): Promise<void> {
   ])
 }
 
-/** The server gives each page a nonce of its own; the browser hides it from everything but this property. */
+/** The server's CSP nonce for this page. Browsers expose it only through the `nonce` property. */
 function nonceOfPage(): string {
   return document.querySelector<HTMLElement>('meta[property="csp-nonce"]')?.nonce ?? ''
 }

@@ -1,20 +1,20 @@
-/** How often the main process is asked whether it is there, and how long it may take to say so, in ms. */
+/** Interval and timeout of the heartbeat to the main process, in ms. */
 export const beatMs = 1_000
 export const silenceMsMax = 1_500
 
 export interface HeartbeatPorts {
-  /** Resolves when it has answered; rejects when the connection is lost. */
+  /** Resolves when the main process replies; rejects when the connection is lost. */
   ask(): Promise<unknown>
   after(ms: number, call: () => void): () => void
-  /** In ms, at any start. */
+  /** Monotonic time, in ms. */
   now(): number
-  /** It was asked, and has not answered in time. It may be stopped, or stuck. */
+  /** A heartbeat timed out. The main process may be suspended or hung. */
   silent(): void
-  /** It was silent, and answers again. */
+  /** The main process replies again after a timeout. */
   back(): void
 }
 
-/** A process that hangs keeps its connections open: only an answer says that it is there. The answer stops the asking. */
+/** Sends heartbeats, because a hung process keeps its connections open. Returns a function that stops them. */
 export function keepAsking(ports: HeartbeatPorts): () => void {
   let cancel: () => void = () => {}
   let isStopped = false
@@ -33,7 +33,7 @@ export function keepAsking(ports: HeartbeatPorts): () => void {
       cancel = ports.after(beatMs, beat)
     }
     ports.ask().then(answered, () => {
-      // Lost: whoever keeps the connection has noticed, and stops this.
+      // The connection is lost; its owner notices that and stops the heartbeat.
     })
     listen(() => isAnswered)
   }
@@ -41,7 +41,7 @@ export function keepAsking(ports: HeartbeatPorts): () => void {
     const due = ports.now() + silenceMsMax
     cancel = ports.after(silenceMsMax, () => {
       if (isAnswered()) return
-      // A page that slept itself finds its timers first, and the answers behind them.
+      // After the page itself was suspended, timers fire before queued replies arrive. So wait again.
       if (ports.now() - due > beatMs) return listen(isAnswered)
       isSilent = true
       ports.silent()

@@ -3,15 +3,15 @@ import { type EventName, type Events, eventNames } from '../src-shared/ipc/contr
 import { keepAsking } from './process-check.ts'
 import { createStore, type Readable } from './ui/store.ts'
 
-/** How this window stands with the main process. A window of the desktop app is always `open`. */
+/** State of the connection to the main process. In the desktop app it is only `open` or `lost`. */
 export type Connection =
   | { readonly kind: 'connecting' }
-  /** `visit` counts: at each new one everything heard before may have missed something. */
+  /** `visit` increases with each reconnect; events may have been missed in between. */
   | { readonly kind: 'open'; readonly visit: number }
   | { readonly kind: 'lost'; readonly attempt: number }
-  /** It answers, but not to us: the address is from an earlier start, or has no token. */
+  /** The token is missing, or was rejected because it is from an earlier start. */
   | { readonly kind: 'locked' }
-  /** Another device than before answers at this address: nothing of this page is meant for it. */
+  /** A different device now answers at this address; it must not receive this page's edits. */
   | { readonly kind: 'elsewhere' }
 
 /** The call got no answer; whether it was done is not known. */
@@ -19,7 +19,7 @@ export class LostConnection extends Error {
   override readonly name = 'LostConnection'
 }
 
-/** The main process refused the call as such: a bug in the window, or another version of it. */
+/** The main process rejected the call as invalid: a bug in the window, or a version mismatch. */
 export class CallProblem extends Error {
   override readonly name = 'CallProblem'
   readonly kind: string
@@ -29,13 +29,13 @@ export class CallProblem extends Error {
   }
 }
 
-/** The things of the outside world that this carrier needs, handed in so that a test can own them. */
+/** Network, timers and randomness, injected so that tests can control them. */
 export interface SocketDoors {
   connect(token: string): SocketLike
   /** Whether the main process takes the token: a failed WebSocket does not say why it failed. */
   takesToken(token: string): Promise<'yes' | 'no' | 'silent'>
   after(ms: number, call: () => void): () => void
-  /** In ms, at any start. */
+  /** Monotonic time, in ms. */
   now(): number
   /** In [0, 1). */
   random(): number
@@ -51,9 +51,9 @@ export interface SocketLike {
 
 export interface SocketBridge extends Bridge {
   readonly connection: Readable<Connection>
-  /** Does not wait for the back-off: the person, or the machine that woke, says that now is a good time. */
+  /** Skips the back-off, for example when the user asks or the network returns. */
   retryNow(): void
-  /** A new token, typed in; connects with it. */
+  /** Reconnects with a new token. */
   unlock(token: string): void
 }
 
@@ -128,7 +128,7 @@ class Carrier implements SocketBridge {
     this.#socket = socket
     socket.onopen = () => {
       this.#opened(socket).catch((error: unknown) => {
-        if (!(error instanceof LostConnection)) throw error // closed at once: the next one asks again
+        if (!(error instanceof LostConnection)) throw error // closed already: the next socket retries
       })
     }
     socket.onmessage = (event) => this.#heard(event.data)
@@ -146,7 +146,7 @@ class Carrier implements SocketBridge {
     this.connect()
   }
 
-  /** Before anything else is said, the page makes sure that it speaks with the device that it spoke with before. */
+  /** Before any other call, checks that the device is the same as on the previous connection. */
   async #opened(socket: SocketLike): Promise<void> {
     const { install } = await this.#send(socket, 'status/alive', null)
     if (socket !== this.#socket) return
@@ -159,7 +159,7 @@ class Carrier implements SocketBridge {
       ask: () => this.#send(socket, 'status/alive', null),
       after: (ms, call) => this.#doors.after(ms, call),
       now: () => this.#doors.now(),
-      // The socket stays: what was sent through it waits there in its order, and is answered when the process goes on.
+      // Keep the socket: sent calls stay queued in order, and are answered when the process resumes.
       silent: () => this.connection.set({ kind: 'lost', attempt: 1 }),
       back: () => this.#isHere(),
     })
@@ -183,13 +183,13 @@ class Carrier implements SocketBridge {
     for (const { reject } of lost) reject(new LostConnection('the connection was lost'))
     const token = this.#token
     const taken = wasOpen || token === null ? 'silent' : await this.#doors.takesToken(token)
-    // While we asked, the person may have given another token, or asked for another try.
+    // During the await, the user may have entered another token or retried.
     if (this.#socket !== null || token !== this.#token) return
     if (taken === 'no') this.connection.set({ kind: 'locked' })
     else this.#cancelRetry = this.#doors.after(this.#backOff(), () => this.connect())
   }
 
-  /** Doubles up to a bound; the dice keep several windows from knocking at the same moment. */
+  /** Capped exponential back-off. Jitter keeps several windows from reconnecting at the same moment. */
   #backOff(): number {
     const ms = Math.min(retryMsMax, firstRetryMs * 2 ** (this.#attempt - 1))
     return Math.round(ms * (0.75 + this.#doors.random() * 0.25))
@@ -199,7 +199,7 @@ class Carrier implements SocketBridge {
     const frame = parseFrame(data)
     if (frame === null) return
     if ('hear' in frame) {
-      // It may be another device, and who is met again is asked anew.
+      // Drop the event: it may be from another device, and the stores reload their state on reconnect.
       if (this.connection.get().kind !== 'open') return
       for (const listener of this.#listeners.get(frame.hear) ?? []) listener(frame.event as never)
       return
@@ -219,7 +219,7 @@ type Frame =
       readonly problem?: { readonly kind: string; readonly message: string }
     }
 
-/** Null for what this version of the window does not know: a newer main process may say more. */
+/** Null for unknown frames, which a newer main process may send. */
 function parseFrame(data: unknown): Frame | null {
   if (typeof data !== 'string') return null
   const frame = JSON.parse(data) as Record<string, unknown>

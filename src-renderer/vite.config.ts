@@ -9,7 +9,7 @@ export default defineConfig({
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
   plugins: [react()],
-  // The server puts a fresh nonce in its place for every page; the strict policy lets nothing else in.
+  // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
     outDir: '../dist/renderer',

@@ -3,8 +3,8 @@ import type { Notes } from '../notes/notes.ts'
 import type { Layout } from './layout-store.ts'
 
 /**
- * The note that this window shows stands behind the # of its address, so that whatever loads the window again, after a crash
- * or a restart, loads it with that note; and an address that is given names the note to open.
+ * Keeps the URL fragment and the open note in sync, in both directions, so that a reload after a crash or restart opens the same
+ * note.
  */
 export function followAddress(notes: Notes, layout: Layout): void {
   const go = (focus?: 'text'): void => {
@@ -21,7 +21,7 @@ export function followAddress(notes: Notes, layout: Layout): void {
   if (avoided === null || noteInHash(location.hash) !== avoided) go()
   notes.browse.subscribe(() => {
     const hash = noteHash(notes.browse.get().current)
-    if (hash === location.hash) return // to write what stands there already costs the browser a word
+    if (hash === location.hash) return // even an unchanged URL costs a message to the browser process
     history.replaceState(null, '', `${location.pathname}${location.search}${hash}`)
   })
 }

@@ -38,7 +38,7 @@ export interface Models {
   readonly looks: Looks
 }
 
-/** The shell: it alone knows all the features, and lays them side by side. */
+/** The root component: the only one that knows all features. */
 export function App({ models }: { readonly models: Models }) {
   return (
     <StatusContext value={models.status}>
@@ -74,7 +74,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
   useEffect(() => followTitle(notes), [notes])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
   const { draft } = useStore(notes.browse)
-  // A fresh page is there to be written on: where only one pane fits, it comes forward.
+  // In the narrow layout, a new draft must bring the editor into view.
   useEffect(() => {
     if (draft > 0) layout.reveal('main')
   }, [draft, layout])
@@ -142,11 +142,11 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
   )
 }
 
-/** Another face is as wide as it is: once it is there, the editor looks again where everything stands. */
+/** Fonts differ in width, so the editor measures its text again once a font has loaded. */
 function useMeasuredFace(looks: Looks, notes: Notes): void {
   useEffect(() => {
     const measure = () => void document.fonts.ready.then(() => notes.editor.get()?.requestMeasure())
-    // The first picture waits for its faces only so long; what was drawn in another one is measured again.
+    // The first render waits only briefly for fonts, and may have used a fallback font.
     measure()
     return looks.subscribe(measure)
   }, [looks, notes])
@@ -171,7 +171,7 @@ function Note({ layout, keysOf }: BarProps) {
   )
 }
 
-/** The ways back to what is hidden on the left, before a pane's title. */
+/** Buttons before a pane's title that reveal the hidden panes to its left. */
 function BeforeList({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
   if (state.room === 'narrow') return <Back label="Devices and places" layout={layout} />

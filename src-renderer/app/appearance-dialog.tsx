@@ -24,7 +24,7 @@ const sizes: readonly (readonly [Appearance['size'], string])[] = [
   ['larger', 'Larger'],
 ]
 
-/** Both ways at once: who does not show, does not see. */
+/** One switch for both directions: a device that does not share its presence does not see that of others. */
 const sharing: readonly (readonly ['on' | 'off', string])[] = [
   ['on', 'Shown on all devices'],
   ['off', 'Not told, not shown'],

@@ -3,7 +3,7 @@ import { createStore, type Readable } from '../ui/store.ts'
 export interface Appearance {
   readonly theme: 'system' | 'light' | 'dark'
   readonly face: 'serif' | 'sans' | 'mono'
-  /** Of the note's text. */
+  /** Font size of the note's text. */
   readonly size: 'small' | 'usual' | 'large' | 'larger'
 }
 
@@ -54,6 +54,6 @@ function remembered(): Partial<Appearance> {
       ...(sizes.includes(kept.size ?? '') ? { size: kept.size } : {}),
     } as Partial<Appearance>
   } catch {
-    return {} // not what we wrote: the usual look
+    return {} // corrupt value: use the defaults
   }
 }

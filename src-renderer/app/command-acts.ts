@@ -16,7 +16,7 @@ import type { Store } from '../ui/store.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
 
-/** What lies over the panes. */
+/** The overlay that is open above the panes. */
 export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | null
 
 export interface WindowParts {
@@ -139,7 +139,7 @@ export function createActs(parts: WindowParts): Acts {
   return acts
 }
 
-/** Null: it can be run. Otherwise why not. */
+/** Why the command cannot run now; null if it can. */
 export function whyNot(command: CommandId, { notes, layout }: WindowParts): string | null {
   const { byId } = notes.store.get()
   const note = byId.get(notes.session.get()?.id ?? '')
@@ -202,7 +202,7 @@ function cyclePane({ layout, notes }: WindowParts, step: number): void {
   const next = panes[(at + step + panes.length) % panes.length]
   if (next === undefined) return
   layout.reveal(next)
-  // What lay under the sidebar can be reached once that is away.
+  // Panes under the sidebar overlay can take the focus only after it has closed.
   requestAnimationFrame(() => focusPane(next, notes))
 }
 

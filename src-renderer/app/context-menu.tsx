@@ -4,7 +4,7 @@ import { Menu } from '../ui/menu.tsx'
 import { count } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
 
-/** What can be done to what was clicked: commands that the palette has too, in the same words. */
+/** The commands offered for each kind of target. The palette has the same commands and labels. */
 const about: Readonly<Record<MenuAsked['about'], readonly CommandId[]>> = {
   note: [
     'note.pin',
@@ -23,7 +23,7 @@ const about: Readonly<Record<MenuAsked['about'], readonly CommandId[]>> = {
   tag: ['tag.rename', 'list.export', 'tag.remove'],
 }
 
-/** Of several notes they would mean one, and nobody sees which. */
+/** Commands that act on a single note; hidden when several are selected. */
 const ofOneNote: ReadonlySet<CommandId> = new Set([
   'note.title',
   'note.link',

@@ -1,7 +1,7 @@
 import { type CommandEntry, type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 import { matches, shownKeys } from '../ui/keys.ts'
 
-/** The keys as this shell has them: a browser tab keeps some to itself. */
+/** Shortcut labels for this shell. Some differ in a browser, which reserves keys for itself. */
 export function keysIn(shell: 'desktop' | 'browser'): (command: CommandId) => string | null {
   const shown = new Map<string, string>()
   for (const command of commands as readonly CommandEntry[]) {
@@ -15,7 +15,7 @@ function acceleratorIn(shell: 'desktop' | 'browser', command: CommandEntry): str
   return shell === 'browser' ? (command.inBrowser ?? command.accelerator) : command.accelerator
 }
 
-/** Runs commands by their keys, wherever the focus is. The editor's own come first, and say so by preventing the default. */
+/** Handles shortcuts wherever the focus is. The editor's bindings take priority by calling preventDefault. */
 export function listenForKeys(
   shell: 'desktop' | 'browser',
   run: (command: CommandId) => void,
@@ -24,7 +24,7 @@ export function listenForKeys(
     if (event.defaultPrevented || event.isComposing) return
     const command = commands.find((candidate) => isMeant(candidate, shell, event))
     if (command === undefined) return
-    event.preventDefault() // even where nothing is run: the browser's own meaning would surprise
+    event.preventDefault() // even if no command runs: the browser's default action would surprise the user
     if (document.querySelector('dialog[open]') === null) run(command.id)
   }
   window.addEventListener('keydown', listener)

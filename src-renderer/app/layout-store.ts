@@ -8,9 +8,9 @@ export interface LayoutState {
   readonly room: Room
   readonly sidebar: boolean
   readonly list: boolean
-  /** In the middle room: the sidebar lies over the rest. */
+  /** In the `middle` layout: the sidebar is open as an overlay. */
   readonly isSidebarOver: boolean
-  /** In the narrow room: which pane is shown. */
+  /** In the `narrow` layout: the visible pane. */
   readonly pane: Pane
   readonly sidebarWidth: number
   readonly listWidth: number
@@ -20,11 +20,11 @@ export interface LayoutState {
 export interface Layout extends Readable<LayoutState> {
   toggleSidebar(): void
   toggleList(): void
-  /** The note and nothing else; again: everything back. */
+  /** Toggles between the main pane alone and all panes. */
   justMain(): void
-  /** Brings a pane forward, in whatever way this room has. */
+  /** Makes a pane visible in the current layout. */
   reveal(pane: Pane): void
-  /** Where one pane is shown: the one before it. */
+  /** In the `narrow` layout: goes to the previous pane. */
   back(): void
   closeOver(): void
   show(screen: LayoutState['screen']): void
@@ -60,7 +60,7 @@ export function createLayout(): Layout {
   }
   const reveal = (pane: Pane): void => {
     const { room } = store.get()
-    // Also where all are shown: a window that becomes narrow goes on showing what one was at.
+    // Set in every layout, so that a window that becomes narrow shows the pane last used.
     store.merge({ pane })
     if (room === 'narrow') return
     store.merge({ isSidebarOver: pane === 'sidebar' && room === 'middle' })
@@ -106,7 +106,7 @@ export function createLayout(): Layout {
   }
 }
 
-/** Which panes one can get to with F6 now, in order. */
+/** The visible panes, in the order in which F6 visits them. */
 export function panesShown({
   room,
   sidebar,
@@ -137,7 +137,7 @@ function remembered(): Partial<LayoutState> {
       ...(isWidth('list', kept.listWidth) ? { listWidth: kept.listWidth } : {}),
     }
   } catch {
-    return {} // not what we wrote: the usual layout
+    return {} // corrupt value: use the defaults
   }
 }
 

@@ -10,11 +10,11 @@ interface PanesProps {
   readonly sidebar: ReactNode
   readonly list: ReactNode
   readonly main: ReactNode
-  /** What lies over them. */
+  /** Overlays. */
   readonly children: ReactNode
 }
 
-/** Three panes in the room there is. All stay mounted, so that nothing is lost by looking elsewhere; hidden ones are inert. */
+/** The three panes. Hidden panes stay mounted, so that they keep their state. */
 export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
   const state = useStore(layout)
   const frame = useRef<HTMLElement>(null)

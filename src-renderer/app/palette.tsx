@@ -3,7 +3,7 @@ import { useNoteChoices } from '../notes/list/switcher.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 
-/** Notes below the commands: a few, for there is a field for them alone. */
+/** Only a few notes are listed below the commands; the switcher lists more. */
 const notesMax = 8
 
 interface PaletteProps {
@@ -11,11 +11,11 @@ interface PaletteProps {
   readonly blockedOf: (command: CommandId) => string | null
   readonly run: (command: CommandId) => void
   readonly onClose: () => void
-  /** A note was chosen, and is to be seen. */
+  /** Called when the user chose a note, to reveal the note pane. */
   readonly onNote: () => void
 }
 
-/** Everything one can do, and once something is typed the notes that are called so: people look for both here. */
+/** Lists all commands and, once the user types, matching notes too: users look for both here. */
 export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProps) {
   const notes = useNotes()
   const named = useNoteChoices(notesMax)

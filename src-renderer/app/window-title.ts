@@ -1,12 +1,12 @@
 import type { Notes } from '../notes/notes.ts'
 import { plainly } from '../ui/number-format.ts'
 
-/** The open note's name in the title of the window and of the tab. The answer stops. */
+/** Keeps the open note's title in the window or tab title. Returns a function that unsubscribes. */
 export function followTitle({ store, browse }: Notes): () => void {
   let shown: string | null = null
   const show = (): void => {
     const title = store.get().byId.get(browse.get().current ?? '')?.title ?? ''
-    if (title === shown) return // to set what it is already costs a word to the browser
+    if (title === shown) return // even an unchanged title costs a message to the browser process
     shown = title
     document.title = title === '' ? 'Quire' : `${plainly(title)} · Quire`
   }

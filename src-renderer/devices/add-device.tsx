@@ -15,11 +15,11 @@ interface Target {
 /** "192.168.1.20:4711", "[fe80::1]:4711", "desk.local:4711". */
 const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 
-/** The new device shows a code; here it is picked, or its address is typed, and then the code. */
+/** The user picks the new device or types its address, then enters the code that it shows. */
 export function AddDevice({ blocked }: { readonly blocked: string | null }) {
   const devices = useDevices()
   const { nearby, status } = useStore(devices)
-  // A device that is alone is added to the other one by the code that it shows below.
+  // A device that is alone does not host pairing: it joins the other device through `OwnCode`.
   const isGroup = (status?.members.filter(({ removed }) => !removed).length ?? 0) > 1
   const [target, setTarget] = useState<Target | null>(null)
   return (

@@ -6,7 +6,7 @@ import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
 import { OwnCode } from './own-code.tsx'
 
-/** What one needs once in years, when devices are gone for good. */
+/** Rarely needed: recovery after devices were lost permanently. */
 export function Advanced() {
   const devices = useDevices()
   const { status } = useStore(devices)

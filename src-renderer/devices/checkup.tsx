@@ -11,7 +11,7 @@ const signs = {
   bad: { Sign: CircleX, word: 'Does not work' },
 } as const
 
-/** What stands between this device and the others, looked into when one asks. */
+/** Diagnoses connection problems between this device and the others, on request. */
 export function Checkup() {
   const devices = useDevices()
   const now = useNow()

@@ -22,7 +22,7 @@ type Step =
   | { readonly kind: 'has-notes' }
   | { readonly kind: 'added'; readonly id: DeviceId }
 
-/** The way of one new device: its code, perhaps its notes, catching up, done. */
+/** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
   const devices = useDevices()
   const [code, setCode] = useState('')
@@ -86,7 +86,7 @@ export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
   )
 }
 
-/** It is a member, and its notes are on their way. The dialogue can be closed meanwhile. */
+/** Shows the new member catching up. The user may close the dialog meanwhile. */
 function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: () => void }) {
   const { status } = useStore(useDevices())
   const member = status?.members.find((candidate) => candidate.id === id)

@@ -1,6 +1,6 @@
 import { first } from '../ui/first-focus.ts'
 
-/** Ten when somebody used the code before up by guessing. */
+/** A code has ten digits if wrong guesses used up the previous one. */
 const codeLengths: readonly number[] = [6, 10]
 
 export function isWhole(code: string): boolean {
@@ -13,7 +13,7 @@ interface CodeFieldProps {
   readonly onChange: (code: string) => void
 }
 
-/** One field for all digits, drawn as six places: it can be pasted into, and is one thing to a screen reader. */
+/** A single input styled as six boxes, so that pasting works and a screen reader sees one field. */
 export function CodeField({ value, isBusy, onChange }: CodeFieldProps) {
   return (
     <input

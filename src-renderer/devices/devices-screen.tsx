@@ -13,11 +13,11 @@ import './adding.css'
 import './devices.css'
 
 interface DevicesScreenProps {
-  /** Buttons of the layout that stand before the title. */
+  /** Layout buttons shown before the title. */
   readonly before: ReactNode
 }
 
-/** Who is in the group, how another device joins it, how this one joins another. */
+/** Lists the members, and lets the user add a device or join another group. */
 export function DevicesScreen({ before }: DevicesScreenProps) {
   const devices = useDevices()
   const { status } = useStore(devices)
@@ -25,7 +25,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
   const members = status?.members.filter((member) => !member.removed) ?? []
   const blocked = whyNotNow(status)
   const isRemoved = status?.device.role === 'removed'
-  // Then a code is shown under Advanced, for it would take this device out of its group.
+  // A stranded device offers its code under Advanced, because joining takes it out of its group.
   const isStranded = members.length > 1 && status?.cluster.leaderId === null
   return (
     <>
@@ -83,7 +83,7 @@ function leadWords(status: Status | null, members: readonly MemberStatus[]): str
 
 function Gone({ status }: { readonly status: Status | null }) {
   const present = new Set(status?.members.filter(({ removed }) => !removed).map(({ name }) => name))
-  // One that came back, or that recovered, stands here under its former id; a person knows it by its name.
+  // A device that rejoined or recovered is still listed as removed under its old id. Hide it by name.
   const gone = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
   if (gone.length === 0) return null
   return (

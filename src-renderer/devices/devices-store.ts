@@ -24,20 +24,20 @@ export interface DevicesState {
 
 export type Added =
   | { readonly kind: 'added'; readonly id: DeviceId }
-  /** It has notes of its own: ask whether to bring them along. The code is not spent. */
+  /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
   | { readonly kind: 'has-notes' }
   | { readonly kind: 'refused'; readonly message: string }
 
 export interface Devices extends Readable<DevicesState> {
   add(address: string, code: string, bring: boolean): Promise<Added>
-  /** A member is at this address: what came of it, in words. */
+  /** Tries to reach a member at this address. */
   reach(id: DeviceId, address: string): Promise<Done>
   rename(id: DeviceId, name: string): Promise<WhyNot>
   consequences(id: DeviceId): Promise<Consequences>
-  /** `successor`: the copy that takes its place; null: whichever can. */
+  /** `successor`: the learner that replaces the removed voter; null: chosen automatically. */
   remove(id: DeviceId, successor: DeviceId | null): Promise<WhyNot>
   lead(id: DeviceId): Promise<WhyNot>
-  /** A copy votes from now on, where all places are taken in that of another. */
+  /** Promotes a learner to voter. At the voter limit, it replaces another voter. */
   letVote(id: DeviceId): Promise<WhyNot>
   wishVoters(most: VotersMost): Promise<WhyNot>
   recovering(): Promise<Drastic>
@@ -45,14 +45,14 @@ export interface Devices extends Readable<DevicesState> {
   erasing(): Promise<Drastic>
   erase(confirm: string): Promise<Done>
   unsent(): Promise<readonly Unsent[]>
-  /** A text: why there is none. */
+  /** A string is an error message. */
   doctor(): Promise<DoctorReport | string>
   openPairing(): Promise<WhyNot>
   closePairing(): Promise<void>
   /** Shows a code here, for a new device that cannot be reached. */
   hostPairing(): Promise<WhyNot>
   answerPairing(welcome: boolean): Promise<void>
-  /** Looks around while the screen is shown; the answer stops. */
+  /** Polls for nearby devices. Returns a function that stops polling. */
   lookAround(): () => void
 }
 
@@ -171,7 +171,7 @@ export function createDevices(bridge: WindowBridge): Devices {
   }
 }
 
-/** Null: changes to the group can be made. Otherwise why not, for a greyed action. */
+/** Why the group cannot be changed now, shown on disabled actions; null if it can. */
 export function whyNotNow(status: Status | null): string | null {
   if (status === null) return 'Still finding out how your devices stand.'
   if (status.device.role === 'removed') return 'This device was removed from the group.'
@@ -189,7 +189,7 @@ async function would(asking: Promise<Drastic>): Promise<Drastic> {
   }
 }
 
-/** For what is asked again anyway: with the next connection, or the next look around. */
+/** Ignores a lost connection: the next connection or poll fetches the state again. */
 function quietly(asking: Promise<void>): void {
   asking.catch((error: unknown) => {
     if (!(error instanceof LostConnection)) throw error

@@ -4,21 +4,21 @@ import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
 import { first } from '../ui/first-focus.ts'
 
-/** What became of it, in words, or why it was not done. */
+/** The result of an action, with a message for the user. */
 export type Done =
   | { readonly kind: 'done'; readonly words: string }
   | { readonly kind: 'refused'; readonly words: string }
 
 interface DrasticDialogProps {
   readonly title: string
-  /** The act by its name. */
+  /** Label of the confirm button. */
   readonly act: string
   readonly ask: () => Promise<Drastic>
   readonly run: (confirm: string) => Promise<Done>
   readonly onClose: () => void
 }
 
-/** For what cannot be undone: says what it means, and is done only when the device's name was typed. */
+/** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
 export function DrasticDialog({ title, act, ask, run, onClose }: DrasticDialogProps) {
   const [would, setWould] = useState<Drastic | null>(null)
   const [typed, setTyped] = useState('')

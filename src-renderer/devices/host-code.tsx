@@ -5,7 +5,7 @@ import { useStore } from '../ui/store.ts'
 import { useDevices } from './devices-store.ts'
 import { ShownCode } from './shown-code.tsx'
 
-/** For a new device that cannot be reached: the code is shown here, typed there, and a person here says yes. */
+/** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. */
 export function HostCode({ blocked }: { readonly blocked: string | null }) {
   const devices = useDevices()
   const { pairing } = useStore(devices)

@@ -4,7 +4,7 @@ import { Button } from '../ui/button.tsx'
 import { useDevices } from './devices-store.ts'
 import type { Done } from './drastic-dialog.tsx'
 
-/** Where a member is, as far as it is known; of one that is missing a person may know better. */
+/** Shows a member's last known address. If the member is offline, the user can enter another. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   const devices = useDevices()
   const [state, setState] = useState<'calm' | 'typing' | 'looking'>('calm')

@@ -107,7 +107,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   )
 }
 
-/** Three vote, so that two are enough; the others hold everything and decide nothing, until they are needed. */
+/** Explains learners, which the screen calls copies. */
 const copyWords =
   'It holds everything, and steps in when another device leaves or is away for a day.'
 
@@ -144,7 +144,7 @@ const deviceNameUnitsMax = 64
 
 interface RenameFieldProps {
   readonly name: string
-  /** Null: as it was. */
+  /** Null: the name is unchanged. */
   readonly onDone: (name: string | null) => void
 }
 

@@ -7,7 +7,7 @@ import { useStore } from '../ui/store.ts'
 import { useDevices } from './devices-store.ts'
 import { ShownCode } from './shown-code.tsx'
 
-/** Why this device may join another group; else it leaves its own first. */
+/** Why this device may join another group. In all other cases it must leave its group first. */
 export type WhyJoin = 'alone' | 'removed' | 'stranded'
 
 const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly words: string }>> = {
@@ -28,20 +28,20 @@ const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly w
   },
 }
 
-/** The other way round: this device is the new one, and shows the code that is typed on a device of the group. */
+/** Pairing as the new device: shows the code that the user types on a member of the group. */
 export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
   const devices = useDevices()
   const { pairing: current } = useStore(devices)
-  // One that lets others in is shown where they are added.
+  // `HostCode` shows the pairings that this device hosts.
   const pairing = current?.isHost ? null : current
   const [problem, setProblem] = useState<string | null>(null)
   const open = async (): Promise<void> => setProblem(await devices.openPairing())
-  // Removed or alone since: what came of an earlier code is no news.
+  // An earlier success is not shown if the device has since been removed or left alone.
   if (pairing?.state === 'joined' && why === null) {
     return <Joined pairing={pairing} onClose={() => void devices.closePairing()} />
   }
   const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
-  // In a group, there is nothing to join; one leaves it first.
+  // A member must leave its group before it can join another.
   if (why === null && !isOpen) return null
   const { title, words } = invitations[why ?? 'alone']
   return (
@@ -65,7 +65,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
   )
 }
 
-/** From here on the device stands among the others above; this is said until it was read. */
+/** The success message, shown until the user dismisses it. */
 function Joined({ pairing, onClose }: NowProps) {
   return (
     <section className="devices-part">
@@ -113,7 +113,7 @@ function Now({ pairing, onClose }: NowProps) {
   )
 }
 
-/** The code was right: the group's notes are coming in. The figures are not read out, for they never rest. */
+/** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
 function Arriving({ pairing }: { readonly pairing: PairingState }) {
   const { detail, progress } = pairing
   const words = progress === null ? 'Looking for your other devices…' : joiningWords(progress)

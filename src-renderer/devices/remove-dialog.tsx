@@ -14,7 +14,7 @@ interface RemoveDialogProps {
   readonly onClose: () => void
 }
 
-/** Says what it will mean before it can be done. */
+/** Shows the consequences before the user can remove a member. */
 export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const devices = useDevices()
   const [consequences, setConsequences] = useState<Consequences | null>(null)
@@ -24,7 +24,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const [isRecovering, setRecovering] = useState(false)
   const { status } = useStore(devices)
   const copies = status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
-  // Two that only agree together, and one of them gone: removing it is not the way.
+  // Without a leader no removal can commit (one of two devices is lost, for example), so offer recovery.
   const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
   useEffect(() => {
     let isCurrent = true

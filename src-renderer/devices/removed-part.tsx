@@ -6,7 +6,7 @@ import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
 import { OwnCode } from './own-code.tsx'
 
-/** This device was removed: what is here still, what nobody else has, and the two ways on. */
+/** Shown on a removed device: lists its unsent edits, and offers to rejoin or erase. */
 export function RemovedPart({ sentence }: { readonly sentence: string }) {
   const devices = useDevices()
   const [unsent, setUnsent] = useState<readonly Unsent[]>([])

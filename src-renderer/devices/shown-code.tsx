@@ -5,15 +5,15 @@ import { useSeconds } from '../ui/time.ts'
 
 interface ShownCodeProps {
   readonly pairing: PairingState
-  /** Where it is to be typed. */
+  /** Tells the user where to type the code. */
   readonly children: ReactNode
   readonly onClose: () => void
 }
 
-/** Beside the best; more only confuse. */
+/** Addresses shown besides the best one; more would confuse the user. */
 const otherAddressesMax = 2
 
-/** A code that is typed on another device, and where this one is found if it does not appear there. */
+/** Shows the pairing code, and this device's addresses in case discovery fails. */
 export function ShownCode({ pairing, children, onClose }: ShownCodeProps) {
   const now = useSeconds()
   const code = pairing.code ?? ''

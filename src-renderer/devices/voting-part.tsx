@@ -13,11 +13,11 @@ interface VotingPartProps {
   readonly voting: Voting
   /** With four devices there is no choice: a fourth voter would need three that are awake. */
   readonly hasChoice: boolean
-  /** Why nothing can be changed now; null: it can. */
+  /** Why the setting cannot be changed now; null if it can. */
   readonly blocked: string | null
 }
 
-/** Why these devices vote and not the others, and how many may. */
+/** Explains which devices vote, and lets the user set the number of voters. */
 export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
   const devices = useDevices()
   const [wished, setWished] = useState<VotersMost | null>(null)

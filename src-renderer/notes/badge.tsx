@@ -27,7 +27,7 @@ export function durabilityWords(durability: Durability): string {
   }
 }
 
-/** The whole truth in a sentence or two. */
+/** The longer explanation of the badge. */
 export function durabilitySentence(durability: Durability): string {
   const { state, holders, members, filesOn } = durability
   if (state === 'unsaved') {
@@ -53,8 +53,8 @@ export function isWaitingLong(note: NoteSummary, now: number): boolean {
 }
 
 /**
- * The badge never claims more than is true, and does not flicker with every key: what is worse shows at once, what is
- * better when it has stayed so for a moment.
+ * Shows lower durability at once, but higher durability only after `settledMs`. So the badge never overstates, and does not
+ * flicker with every keystroke.
  */
 function useSettled({ durability, updatedAt }: NoteSummary): Durability {
   const [shown, setShown] = useState(durability)
@@ -75,7 +75,7 @@ function standing({ state, holders }: Durability): number {
 interface BadgeProps {
   readonly note: NoteSummary
   readonly now: number
-  /** With why it is not saved. */
+  /** Also shows why the note is not saved. */
   readonly full?: boolean
 }
 
@@ -92,7 +92,7 @@ export function Badge({ note, now, full = false }: BadgeProps) {
   )
 }
 
-/** Of what was typed in this window; `id` null: on a page that is no note yet. */
+/** Covers edits typed in this window. `id` is null for a draft. */
 export function useNotSaved(id: string | null): NotSaved | null {
   const { unconfirmed } = useNotes()
   return useSelected(unconfirmed.notSaved, (known) => (known?.notes.has(id) ? known : null))
@@ -110,7 +110,7 @@ export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: bo
   )
 }
 
-/** Each state has a shape of its own: an empty ring, a clock, a pie of those who hold it, a full disc with a tick. */
+/** Each state has its own shape: an empty ring, a clock, a pie for the share of holders, a full disc with a tick. */
 function Shape({
   durability,
   waits,

@@ -16,7 +16,6 @@ import { TagPicker } from './list/tag-picker.tsx'
 import { type Notes, useNotes } from './notes.ts'
 import './note-dialogs.css'
 
-/** What the notes ask before they act. */
 export function NoteDialogs() {
   const notes = useNotes()
   const asked = useStore(notes.asked)
@@ -67,7 +66,7 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
   )
 }
 
-/** Files that no other note shows than those that are about to go: the person may have them go as well. */
+/** Offers to also delete the files that are used only by the notes being deleted. */
 function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
   const [files, setFiles] = useState<readonly ListedFile[]>([])
   const [isChosen, choose] = useState(false)

@@ -6,7 +6,7 @@ import { classes } from '../ui/button.tsx'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useNotes } from './notes.ts'
 
-/** Some to begin with; any other character can be typed. */
+/** Suggestions; the user can type any other character. */
 const common: readonly (readonly [icon: string, words: string])[] = [
   ['⭐', 'Star'],
   ['❤️', 'Heart'],
@@ -30,7 +30,7 @@ interface NoteIconProps {
   readonly isWritable: boolean
 }
 
-/** What stands before the title, and the way to another one. */
+/** The icon before the title. A click opens the icon picker. */
 export function NoteIcon({ note, isWritable }: NoteIconProps) {
   const notes = useNotes()
   const [isChoosing, setChoosing] = useState(false)

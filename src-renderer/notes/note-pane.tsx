@@ -18,18 +18,18 @@ import { TitleField } from './title-field.tsx'
 import './note-pane.css'
 
 interface NotePaneProps {
-  /** Buttons of the layout that stand before the title. */
+  /** Layout buttons shown before the title. */
   readonly before: ReactNode
-  /** Null: the note may be written in. Otherwise why not. */
+  /** Why the note is read-only; null if it is editable. */
   readonly closed: string | null
-  /** The name of a device that is a step's author; null when it is not one of them. */
+  /** The device name for the author of a step; null if the author is not a member. */
   readonly nameOf: (client: string) => string | null
   readonly keysOf: (
     command: 'note.pin' | 'note.trash' | 'note.saved' | 'note.history' | 'note.new',
   ) => string | null
 }
 
-/** The right pane: one note, or what to do when there is none. */
+/** The right pane: the open note, or an empty state. */
 export function NotePane(props: NotePaneProps) {
   const notes = useNotes()
   const session = useStore(notes.session)
@@ -91,7 +91,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
   )
 }
 
-/** How long "Desktop is writing" stays after the last foreign step, in ms: about one renewal of the shared clock. */
+/** How long "Being edited on …" stays after the last remote step, in ms: about one update of `useNow`. */
 const foreignMs = 20_000
 
 interface EditedProps {
@@ -131,7 +131,7 @@ interface NoteActionsProps extends Pick<NotePaneProps, 'closed' | 'keysOf'> {
   readonly note: NoteSummary
 }
 
-/** A page that is no note yet: the first words may have found nobody. */
+/** A draft needs a badge too: its first edits may not have reached the device. */
 function Unlisted({ session }: { readonly session: NoteSession }) {
   const notSaved = useNotSaved(session.id)
   return (
@@ -188,7 +188,7 @@ function HistoryOf(props: {
   return <HistoryDialog key={props.note.id} {...props} onClose={() => asked.set(null)} />
 }
 
-/** What stands between the person and the text: the trash, a deletion elsewhere, a refusal. One line, above the text. */
+/** A banner above the text if the note is in the trash, was deleted, or an edit was refused. */
 function NoteStrip({
   session,
   note,

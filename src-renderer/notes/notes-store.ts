@@ -6,13 +6,13 @@ import { createStore, type Readable } from '../ui/store.ts'
 export interface NotesShown {
   /** `loading` until the first list is here. */
   readonly phase: 'loading' | 'ready'
-  /** The top of the list as it stood last time, to be looked at while it is `loading`. */
+  /** The top of the list from the previous run, shown while `loading`. */
   readonly first: readonly FirstRow[]
   readonly byId: ReadonlyMap<NoteId, NoteSummary>
 }
 
 export interface NotesStore extends Readable<NotesShown> {
-  /** A note with this text; the answer is its id, or why not. */
+  /** Returns the new note's id, or an error message. */
   create(body: string): Promise<{ readonly id: NoteId } | string>
   edit(edit: NoteEdit): Promise<WhyNot>
   editAll(edits: readonly NoteEdit[]): Promise<WhyNot>
@@ -26,7 +26,7 @@ export function createNotesStore(
   onGone: (ids: readonly NoteId[]) => void,
 ): NotesStore {
   const store = createStore<NotesShown>({ phase: 'loading', first: [], byId: new Map() })
-  /** Events that came while a list was on its way: they may be newer than what it says. */
+  /** Events received while the list was loading; they may be newer than the list. */
   let early: Events['notes'][] | null = null
 
   const take = (events: readonly Events['notes'][]): void => {
@@ -41,7 +41,7 @@ export function createNotesStore(
   }
   const gather = gathering(take)
   const showFirst = async (): Promise<void> => {
-    const first = await bridge.call('notes/first', null).catch(() => []) // the whole list says what is wrong
+    const first = await bridge.call('notes/first', null).catch(() => []) // `notes/list` reports errors
     if (store.get().phase === 'loading') store.merge({ first })
   }
   const load = async (): Promise<void> => {
@@ -83,17 +83,17 @@ export function createNotesStore(
     },
     edit: (edit) => refusalOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => refusalOf(bridge.call('notes/edit-all', { edits })),
-    // Whoever asks here has asked the person.
+    // Callers have already asked the user where needed.
     trash: (ids) => refusalOf(bridge.call('notes/trash', { ids, confirmed: true })),
     restore: (ids) => refusalOf(bridge.call('notes/restore', { ids })),
     purge: (ids) => refusalOf(bridge.call('notes/purge', { ids, confirmed: true })),
   }
 }
 
-/** How often the list is drawn anew at most, in ms, however fast the bridge tells: drawing it takes as long as a few keystrokes. */
+/** Minimum interval between list updates, in ms: rendering the list costs as much as several keystrokes. */
 const gatherMs = 200
 
-/** The first event goes through at once; those that follow close upon it go together. */
+/** Throttles events: delivers the first at once, and later ones in batches. */
 function gathering<E>(take: (events: readonly E[]) => void): (event: E) => void {
   let waiting: E[] | null = null
   const release = (): void => {

@@ -23,7 +23,7 @@ import type { NoteSession } from './session/session.ts'
 import { createSessions, type Sessions } from './session/sessions.ts'
 import { followUnconfirmed, type UnconfirmedWords } from './session/unconfirmed.ts'
 
-/** What one wants to do with the open note and must confirm, look at, or edit, first. */
+/** The dialog or field that the user has asked to open. */
 export type NoteDialog =
   | 'purge'
   | 'empty-trash'
@@ -46,7 +46,7 @@ export interface MenuAsked {
   readonly y: number
 }
 
-/** The feature as one thing: what is known, what is looked at, what is open, and what can be done. */
+/** All stores and actions of the notes feature. */
 export interface Notes {
   readonly store: NotesStore
   readonly browse: BrowseStore
@@ -60,27 +60,26 @@ export interface Notes {
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
   readonly notices: Notices
-  /** The note, or the fresh page, in the editor. */
+  /** The note or draft in the editor. */
   readonly session: Readable<NoteSession | null>
   /** The editor while it is on the screen. */
   readonly editor: Store<EditorView | null>
-  /** An address that was clicked and waits for a yes. */
+  /** A clicked address that waits for the user's confirmation. */
   readonly link: Store<string | null>
   readonly asked: Store<NoteDialog>
   readonly organise: Organise
-  /** Where a menu was asked for, and about what. */
+  /** Position and target of the open context menu. */
   readonly menu: Store<MenuAsked | null>
   openLink(url: URL): void
   open(id: NoteId, focus?: 'text' | undefined): void
   newNote(): void
-  /** Into the text of what is open. */
   focusText(): void
   trash(id: NoteId): Promise<void>
-  /** What is picked in the list, else all that it shows. */
+  /** The selected notes, or all notes in the list if none is selected. */
   listed(): readonly NoteId[]
-  /** The same without what is in the trash already. */
+  /** `listed`, without trashed notes. */
   shown(): readonly NoteId[]
-  /** Many at once, and back as one. */
+  /** Trashes the notes with a single Undo. */
   trashAll(ids: readonly NoteId[]): Promise<void>
   restore(ids: readonly NoteId[]): Promise<void>
   purge(ids: readonly NoteId[]): Promise<void>
@@ -89,7 +88,7 @@ export interface Notes {
 interface NotesPorts {
   readonly notices: Notices
   readonly nonce: string
-  /** Null until it was first heard. */
+  /** Null until the first status arrives. */
   readonly status: Readable<Status | null>
 }
 
@@ -115,10 +114,10 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     void store.edit({ id, notebook }).then(say)
   })
 
-  /** What the list still shows, as it was when somebody took it away. */
+  /** Summaries of notes that are being removed but are still in the list. */
   const leaving = new WeakSet<NoteSummary>()
 
-  /** What takes its place comes first, so that the hands stay where they are. */
+  /** Opens a neighbouring note before removing these, so that the keyboard focus is kept. */
   const takeAway = async (
     ids: readonly NoteId[],
     act: (ids: readonly NoteId[]) => Promise<WhyNot>,
@@ -167,7 +166,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       const { current, query } = browse.get()
       const view = editor.get()
       browse.open(id)
-      // Chosen once more, it shows what was found in it meanwhile.
+      // Choosing the open note again scrolls to the first match of the current search.
       if (id === current && view !== null) markFound(view, query, true)
       if (focus === 'text') notes.focusText()
     },
@@ -207,7 +206,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     },
     purge: async (ids) => void (await takeAway(ids, store.purge)),
   }
-  // Who opens another note means that one; and what leaves the list is not picked any more: nobody means what they do not see.
+  // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
   let looked = browse.get().current
   const prune = (): void => {
     const { current } = browse.get()

@@ -1,4 +1,4 @@
-/** Which note is open: it follows what is looked at, something takes the place of what goes, and the focus finds the text. */
+/** Decides which note is open, replaces it when it is removed, and moves the focus to the editor. */
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
@@ -15,7 +15,7 @@ export function idsInList(store: NotesStore, browse: BrowseStore): readonly Note
   return rowsOf(store.get().byId, filter, query, found.hits).map(({ note }) => note.id)
 }
 
-/** What is open follows what is looked at; a draft that became a note keeps its session. */
+/** Keeps the session in step with the browse store. A draft that becomes a note keeps its session. */
 export function followSession(
   browse: BrowseStore,
   sessions: Sessions,
@@ -43,8 +43,8 @@ export function followSession(
 }
 
 /**
- * Once the first list is here, something is open: the note of last time, else the newest, and with no note at all a fresh
- * page. Later only an empty editor is filled: what was deleted elsewhere while it was open stays until one turns away.
+ * After the first list arrives, opens the last used note, else the top of the list, or a draft if there are no notes. Later calls
+ * only fill an empty editor: a note deleted on another device stays open until the user leaves it.
  */
 export function openSomething(notes: Notes, isFirst: boolean, leaving: WeakSet<NoteSummary>): void {
   const { store, browse } = notes
@@ -61,7 +61,7 @@ export function openSomething(notes: Notes, isFirst: boolean, leaving: WeakSet<N
   }
 }
 
-/** The note that takes the place of those that leave the list: the next one below them that stays, else above. */
+/** The note to open when `taken` leave the list: the next remaining one below them, else above. */
 export function neighbour(
   { store, browse }: Notes,
   taken: readonly NoteId[],
@@ -76,10 +76,10 @@ export function neighbour(
   return ids.slice(last + 1).find(stays) ?? ids.slice(0, Math.max(0, last)).findLast(stays) ?? null
 }
 
-/** A note that is being opened is on the screen within so many frames. */
+/** How many frames `focusSoon` waits for the editor. */
 const openingFramesMax = 60
 
-/** Into the text that is open, once it is on the screen: the text before it may still be there. */
+/** Focuses the editor once it shows the current session; the previous note may still be mounted. */
 export function focusSoon(
   session: Readable<NoteSession | null>,
   editor: Readable<EditorView | null>,

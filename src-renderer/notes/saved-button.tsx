@@ -7,7 +7,7 @@ import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from './badge.t
 import { useNotes } from './notes.ts'
 import './saved-button.css'
 
-/** The badge of the open note; pressed, or asked with the keys of "save", it says what it means. */
+/** The open note's badge. A click or the Save shortcut opens its explanation. */
 export function SavedButton({
   note,
   keys,

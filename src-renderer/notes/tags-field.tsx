@@ -18,7 +18,7 @@ import { useNotes } from './notes.ts'
 import './tags-field.css'
 import { plainly } from '../ui/number-format.ts'
 
-/** The note's tags, each with a way off, and a field for one more that knows those of the other notes. */
+/** The note's tags with remove buttons, and an input that suggests the tags of other notes. */
 export function TagsField({
   note,
   isWritable,
@@ -102,7 +102,7 @@ export function TagsField({
   )
 }
 
-/** In pixels: a narrower tag is one that says nothing, unless that is all of it. */
+/** In pixels. A tag truncated to less than this is unreadable. */
 const tagWidthMin = 80
 
 function isShortened(tag: HTMLElement): boolean {
@@ -112,11 +112,11 @@ function isShortened(tag: HTMLElement): boolean {
 
 interface Fitting {
   readonly fitting: number
-  /** In pixels: behind the last of them, too little for the next one. */
+  /** Unused width after the last tag that fits, in pixels. */
   readonly spare: number
 }
 
-/** How many of the tags have room on the first line; the others wrap out of sight, and are counted. */
+/** Measures how many tags fit on the first line; the others wrap out of sight. */
 function useFitting(
   list: { readonly current: HTMLUListElement | null },
   tags: readonly string[],
@@ -129,7 +129,7 @@ function useFitting(
     const look = (): void => {
       const items = [...box.children] as HTMLElement[]
       const first = items[0]
-      // Of the first there may be room for two letters, which say nothing.
+      // Hide even the first tag if only a few of its letters fit.
       const isCut = first !== undefined && box.clientWidth < tagWidthMin && isShortened(first)
       const seen = isCut ? [] : items.filter((item) => item.offsetTop === first?.offsetTop)
       const end = seen.at(-1)?.getBoundingClientRect().right ?? box.getBoundingClientRect().left
@@ -150,11 +150,11 @@ function useFitting(
 interface TagInputProps {
   readonly taken: readonly string[]
   readonly onAdd: (tag: string) => void
-  /** By mouse, whatever was clicked has the focus. */
+  /** `isByKey` is false after a click, when the clicked element keeps the focus. */
   readonly onEnd: (isByKey: boolean) => void
 }
 
-/** Enter ends it, a comma goes on to the next tag. */
+/** Enter adds the tag and closes the input; a comma adds it and starts the next tag. */
 function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
   const notes = useNotes()
   const places = placesOf(useStore(notes.store).byId)

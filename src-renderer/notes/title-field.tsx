@@ -9,7 +9,7 @@ export const titleUnitsMax = 1_000
 
 interface TitleFieldProps {
   readonly session: NoteSession
-  /** Undefined while the page is fresh. */
+  /** Undefined for a draft. */
   readonly note: NoteSummary | undefined
   readonly isWritable: boolean
 }
@@ -20,8 +20,8 @@ function untitled(session: NoteSession, note: NoteSummary | undefined): string {
 }
 
 /**
- * A title that was given stands in ink; one that follows from the text or its file stands back, and is given by typing over it.
- * Taking all of it away lets it follow again.
+ * An explicit title is the field's value. A title derived from the text or the file name is only its placeholder. Typing sets an
+ * explicit title; clearing the field returns to the derived one.
  */
 export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const notes = useNotes()
@@ -45,7 +45,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       const refused = await session.retitle(wanted)
       if (refused === null) return
       notes.notices.say(refused.message)
-      setTyped((since) => since ?? wanted) // to be shortened, or tried again
+      setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
     } catch (error) {
       notes.notices.say(inWords(error))
     }

@@ -10,13 +10,13 @@ import './details.css'
 type Row = readonly [label: string, value: string]
 
 interface Section {
-  /** Two devices may have one name. */
+  /** Separate from the title, because two devices may have the same name. */
   readonly key: string
   readonly title: string
   readonly rows: readonly Row[]
 }
 
-/** Everything there is to know, in the engineers' own words: complete, live, and to be copied. */
+/** The full, live technical status, with a button to copy it. */
 export function Details({ onClose }: { readonly onClose: () => void }) {
   const status = useStatus()
   const [isCopied, setCopied] = useState(false)

@@ -16,11 +16,11 @@ interface GroupPanelProps {
   readonly isDevicesShown: boolean
   readonly onDevices: () => void
   readonly onDetails: () => void
-  /** What was typed in this window and is not on the disk; null: all is. */
+  /** This window's unsaved edits; null if there are none. */
   readonly notSaved: Readable<{ readonly why: string } | null>
 }
 
-/** The upper part of the sidebar: the one sentence, what is only here, one line for each device. */
+/** The upper part of the sidebar: the status sentence, and one line per device. */
 export function GroupPanel(props: GroupPanelProps) {
   const { isDevicesShown, onDevices, onDetails, notSaved } = props
   const model = useStatusModel()
@@ -31,7 +31,7 @@ export function GroupPanel(props: GroupPanelProps) {
   const unsaved = useStore(notSaved)
   const words = unsaved === null ? sentence(status, isLost) : `Not saved yet. ${unsaved.why}`
   const said = useSettled(words, unsaved !== null)
-  // Where there is little room the sentence says enough, until somebody wants to know.
+  // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
   const devices = status?.members.filter((member) => !member.removed).length ?? 0
   return (
@@ -78,12 +78,12 @@ function sentence(status: Status | null, isLost: boolean): string | null {
   return status?.steady.sentence ?? null
 }
 
-/** A note that was changed a moment ago is held as long as the change is on its way. */
+/** Counts a recently changed note as held while the change is in transit, so that the number does not flicker. */
 function heldBy(member: MemberStatus, { steady, notes }: Status): MemberStatus {
   return steady.whole.includes(member.id) ? { ...member, holds: notes.total } : member
 }
 
-/** Alone, everything is only here, and nothing waits for anyone. */
+/** Null for a device that is alone: its edits do not wait for other devices. */
 function unsentOf({ outbox, members, steady }: Status): Status['outbox'] | null {
   const isAlone = members.filter((member) => !member.removed).length <= 1
   return !steady.isWaiting || outbox.pending === 0 || isAlone ? null : outbox

@@ -3,7 +3,7 @@ import { Button } from '../ui/button.tsx'
 import { useStatusModel } from './status-store.ts'
 import './locked.css'
 
-/** The page was opened without its key, or with one of an earlier start. */
+/** Shown when the page has no token, or a token from an earlier start. */
 export function Locked() {
   const model = useStatusModel()
   const [pasted, setPasted] = useState('')

@@ -3,7 +3,7 @@ import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { inFigures } from '../ui/number-format.ts'
 import { relativeTimeInWords } from '../ui/time.ts'
 
-/** What stands after a device's name: "holds 1,204 of 1,204 · leads". */
+/** The text after a device's name: "holds 1,204 of 1,204 · leads". */
 export function memberWords(member: MemberStatus, total: number, now: number): string {
   return [whereabouts(member, total, now), member.isLeader ? 'leads' : '']
     .filter((part) => part !== '')

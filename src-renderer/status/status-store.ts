@@ -3,13 +3,13 @@ import type { Status } from '../../src-shared/ipc/contract.ts'
 import { type Connection, LostConnection, type WindowBridge } from '../bridge.ts'
 import { createMapOf, createStore, type Readable, useStore } from '../ui/store.ts'
 
-/** How the group stands, as this device knows it; null until it was first heard. */
+/** The group's status as this device knows it. `status` is null until first received. */
 export interface StatusModel {
   readonly status: Readable<Status | null>
-  /** What the members are called, by id. */
+  /** Member names by id. */
   readonly names: Readable<ReadonlyMap<string, string>>
   readonly connection: Readable<Connection>
-  /** For the page that asks for the address again. Answers why what was pasted does not open it; null: it does. */
+  /** Accepts a pasted address or token. Returns an error message, or null on success. */
   unlock(pasted: string): string | null
   retryNow(): void
   /** The caution was read, and is not shown again on this device. */

@@ -7,13 +7,13 @@ import './trouble-strip.css'
 interface TroubleStripProps {
   /** Steps typed in this window that the main process has not taken. */
   readonly unsent: Readable<number>
-  /** A device whose unsaved words this tab keeps, while it shows another one. */
+  /** The name of another device for which this tab still stores unsent edits. */
   readonly strangers: Readable<string | null>
 }
 
 /**
- * What is wrong, what is kept, what to do: over the foot of the window, so that nothing moves when it comes or goes.
- * Never a dialogue, for one can go on writing. What is only worth knowing waits until nothing is wrong.
+ * Shows the current problem and what to do about it. The strip overlays the bottom of the window, so the layout does not shift,
+ * and it is not modal, so the user can keep writing. A caution is shown only when there is no problem.
  */
 export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const model = useStatusModel()

@@ -1,6 +1,6 @@
 import { createStore, type Readable } from './store.ts'
 
-/** A short message at the foot of the window, said to screen readers too. At most one thing can be done about it. */
+/** A short message at the bottom of the window, also announced to screen readers. It has at most one action. */
 export interface Notice {
   readonly id: number
   readonly text: string

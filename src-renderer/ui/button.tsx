@@ -3,7 +3,7 @@ import './button.css'
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly look?: 'plain' | 'quiet' | 'main' | 'danger'
-  /** Why it cannot be pressed now. It stays focusable, so that the reason can be read by everyone. */
+  /** Why the button is disabled. It stays focusable, so that keyboard and screen reader users can get the reason. */
   readonly blocked?: string | null
   readonly children: ReactNode
   readonly ref?: Ref<HTMLButtonElement>

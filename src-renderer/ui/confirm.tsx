@@ -6,7 +6,7 @@ import { first } from './first-focus.ts'
 interface ConfirmProps {
   readonly title: string
   readonly children: ReactNode
-  /** The act by its name, never "OK". */
+  /** Label of the confirm button: names the action, never "OK". */
   readonly act: string
   readonly destroys?: boolean
   readonly blocked?: string | null
@@ -14,7 +14,7 @@ interface ConfirmProps {
   readonly onClose: () => void
 }
 
-/** Asks once. What destroys something has the focus on the way back, not on the deed. */
+/** A confirmation dialog. For a destructive action, Cancel has the initial focus. */
 export function Confirm(props: ConfirmProps) {
   const { title, children, act, destroys = false, blocked = null, onConfirm, onClose } = props
   return (

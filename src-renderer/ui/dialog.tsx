@@ -6,7 +6,7 @@ import './dialog.css'
 
 interface DialogProps {
   readonly title: string
-  /** Where the dialogue stands and how wide: `top` for what is typed into at once, `side` for what one reads beside the work, `wide` for what is compared. */
+  /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons. */
   readonly place?: 'middle' | 'top' | 'side' | 'wide'
   readonly onClose: () => void
   readonly children: ReactNode
@@ -14,7 +14,7 @@ interface DialogProps {
   readonly bare?: boolean
 }
 
-/** The browser's own modal dialogue: it traps the focus, closes on Escape and gives the focus back. */
+/** A native modal dialog: it traps the focus, closes on Escape and restores the focus. */
 export function Dialog({ title, place = 'middle', onClose, children, bare = false }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null)
   const heading = useId()

@@ -6,7 +6,7 @@ interface Stands {
   readonly isSelf: boolean
 }
 
-/** A device at a glance: full and awake, hollow and asleep, half while it catches up, dashed when nobody knows. The words stand beside it. */
+/** A device's status dot: filled if online, hollow if offline, half while catching up, dashed if unknown. */
 export function Dot(device: Stands) {
   return <span className={`dot ${kindOf(device)}`} aria-hidden="true" />
 }

@@ -1,6 +1,6 @@
 /**
- * For the control of a dialogue that has the focus when it opens. A modal dialogue gives the focus to its first control by
- * itself, and React's `autoFocus` comes before it is open; so it is marked, too.
+ * Props for the control that gets a dialog's initial focus. React's `autoFocus` runs before the dialog opens, and `showModal`
+ * then focuses the first control. So the control is also marked for `focusFirst`.
  */
 export const first = { autoFocus: true, 'data-first': '' } as const
 

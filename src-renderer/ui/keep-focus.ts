@@ -1,18 +1,17 @@
-/** What can have the focus. */
 const focusable =
   'button:not([disabled]), input:not([disabled]), a[href], [tabindex="0"], [contenteditable="true"]'
-/** So many of the things that had the focus are remembered, with where they stood. */
+/** How many recently focused elements are remembered. */
 const trailMax = 8
 
 interface Place {
   readonly element: HTMLElement
-  /** From the nearest one outwards, each with the place among what can have the focus in it. */
+  /** The element's ancestors, nearest first, each with the element's index among its focusable descendants. */
   readonly around: readonly { readonly box: HTMLElement; readonly at: number }[]
 }
 
 /**
- * When what has the focus goes away, the focus goes to what takes its place, and never to nowhere: to the same place in the
- * nearest thing around it that is still there. `within`: what holds all that may be named so, like a pane.
+ * When the focused element disappears, moves the focus to the element at the same index in the nearest visible ancestor.
+ * `within`: a selector for the outermost ancestor to consider, such as a pane.
  */
 export function keepFocus(root: HTMLElement, within: string): () => void {
   let trail: Place[] = []
@@ -22,11 +21,11 @@ export function keepFocus(root: HTMLElement, within: string): () => void {
   }
   const look = (changes: readonly MutationRecord[]): void => {
     const focused = document.activeElement
-    // What was hidden keeps the focus until the browser draws again.
+    // A hidden element keeps the focus until the next frame.
     const isHidden = changes.some(({ type }) => type === 'attributes') && !isShown(focused)
     if ((focused !== document.body && !isHidden) || trail.length === 0) return
     const [last] = trail
-    // Somebody clicked beside everything: that is meant.
+    // The element is still visible, so the user removed the focus on purpose by clicking the background.
     if (last !== undefined && isShown(last.element)) return
     for (const place of trail) {
       const next = isShown(place.element) ? place.element : successor(place)

@@ -1,4 +1,4 @@
-/** Electron's way of writing keys, understood and shown in a window. */
+/** Matches and formats shortcuts written in Electron's accelerator syntax. */
 
 const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform)
 
@@ -11,7 +11,7 @@ interface Pressed {
   readonly shiftKey: boolean
 }
 
-/** Whether the pressed keys are the accelerator's. Letters are compared by what they type, so that other layouts keep their own. */
+/** Whether the event matches the accelerator. Letters are compared by character, to respect the keyboard layout. */
 export function matches(accelerator: string, event: Pressed, apple = isApple()): boolean {
   const parts = accelerator.split('+')
   const key = parts.at(-1) ?? ''
@@ -28,7 +28,7 @@ export function matches(accelerator: string, event: Pressed, apple = isApple()):
 function isKey(key: string, event: Pressed): boolean {
   if (key === 'Up' || key === 'Down') return event.key === `Arrow${key}`
   if (/^\d$/.test(key)) return event.code === `Digit${key}` || event.key === key
-  // With Alt, macOS types another letter; the place on the keyboard says which was meant.
+  // With Alt, macOS types another character, so compare the physical key.
   if (/^[A-Z]$/.test(key) && event.altKey) return event.code === `Key${key}`
   return event.key.toLowerCase() === key.toLowerCase()
 }

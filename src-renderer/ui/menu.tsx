@@ -8,7 +8,7 @@ export interface MenuItem {
 }
 
 interface MenuProps {
-  /** What it is about, where that is not in sight. */
+  /** Names the menu's target if that is not obvious. */
   readonly label: string | null
   /** In the window, in CSS pixels. */
   readonly at: { readonly x: number; readonly y: number }
@@ -17,7 +17,7 @@ interface MenuProps {
   readonly onClose: () => void
 }
 
-/** A menu where somebody asked for one, by mouse or by keyboard. The focus goes back to where it was. */
+/** A context menu. It restores the previous focus when it closes. */
 export function Menu({ label, at, items, onChoose, onClose }: MenuProps) {
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {

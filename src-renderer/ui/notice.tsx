@@ -7,7 +7,7 @@ import { useStore } from './store.ts'
 import './notice.css'
 
 const noticeMs = 7_000
-/** How often it is looked whether somebody is still at it, in ms. */
+/** How often to check whether the pointer or focus has left the notice, in ms. */
 const leftMs = 1_000
 
 export function NoticeBar({ notices }: { readonly notices: Notices }) {
@@ -39,7 +39,7 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
   )
 }
 
-/** It stays while the pointer or the focus is on it. */
+/** Clears the notice after `noticeMs`, but not while it is hovered or focused. */
 function goInTime(notices: Notices): () => void {
   let timer = setTimeout(look, noticeMs)
   function look(): void {
@@ -50,7 +50,7 @@ function goInTime(notices: Notices): () => void {
   return () => clearTimeout(timer)
 }
 
-/** The undo of a notice has the keys of every undo, until one types again: then they are for the text. */
+/** Ctrl/Cmd-Z runs the notice's Undo until the user types again; after that it applies to the text. */
 function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | undefined {
   const act = notice?.act
   if (act?.label !== 'Undo') return undefined

@@ -1,6 +1,6 @@
 const numbers = new Intl.NumberFormat('en')
 
-/** "1,204". To look the language up for each number takes longer than to draw it. */
+/** "1,204". Reuses one formatter, because a locale lookup per number is slow. */
 export function inFigures(number: number): string {
   return numbers.format(number)
 }
@@ -19,8 +19,8 @@ export function listed(names: readonly string[]): string {
 const turning = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu
 
 /**
- * Of somebody else's making, and shown between words of ours: characters that reverse the direction of reading stand there as
- * signs, so that "invoice\u202Efdp.exe" is not read as another name.
+ * Replaces bidirectional control characters in untrusted text with a visible sign, so that "invoice\u202Efdp.exe" cannot appear
+ * as another name.
  */
 export function plainly(text: string): string {
   return text.replace(turning, '•')

@@ -21,7 +21,7 @@ interface PickerProps {
   readonly onClose: () => void
 }
 
-/** One field, one list, the arrow keys: what the switcher and the palette are made of. */
+/** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
 export function Picker({ title, placeholder, choices, nothing, onChoose, onClose }: PickerProps) {
   const [typed, setTyped] = useState('')
   const [active, setActive] = useState(0)
@@ -35,7 +35,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
 
   const choose = (choice: PickerItem | undefined): void => {
     if (choice === undefined || (choice.blocked ?? null) !== null) return
-    // The dialogue gives the focus back before what was chosen takes it, and all within this key.
+    // Close synchronously, so that the dialog restores the focus before the chosen action moves it.
     flushSync(onClose)
     onChoose(choice.key, typed)
   }

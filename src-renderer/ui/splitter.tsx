@@ -12,7 +12,7 @@ interface SplitterProps {
 
 const step = 16
 
-/** The line between two panes: drawn with the pointer, moved with the arrow keys, put back by a double click. */
+/** The divider between two panes. Dragging or the arrow keys move it; a double click resets it. */
 export function Splitter({ label, width, min, max, onResize, onReset }: SplitterProps) {
   const grab = (event: PointerEvent<HTMLDivElement>): void => {
     const line = event.currentTarget

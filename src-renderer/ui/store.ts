@@ -1,15 +1,15 @@
 import { useCallback, useSyncExternalStore } from 'react'
 
-/** State outside of React: what a feature knows, readable by any part of it. */
+/** Observable state outside React. */
 export interface Readable<S> {
   get(): S
-  /** Called after every change; the answer stops. */
+  /** Calls the listener after every change. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void
 }
 
 export interface Store<S> extends Readable<S> {
   set(next: S): void
-  /** Takes the fields that change; an equal state is not told to anyone. */
+  /** Updates the given fields. Listeners are not called if no field changes. */
   merge(part: Partial<S>): void
 }
 
@@ -37,7 +37,7 @@ export function createStore<S>(initial: S): Store<S> {
   }
 }
 
-/** A map that follows another store, and is another one only when an entry is. */
+/** A map derived from another store. Its identity changes only when an entry changes. */
 export function createMapOf<S, V>(
   source: Readable<S>,
   mapOf: (state: S) => ReadonlyMap<string, V>,
@@ -58,7 +58,7 @@ export function useStore<S>(store: Readable<S>): S {
   return useSyncExternalStore(store.subscribe, store.get)
 }
 
-/** Renders again only when the selected value changes, so `select` must answer the same object for the same state. */
+/** Renders again only when the selected value changes, so `select` must return the same object for the same state. */
 export function useSelected<S, T>(store: Readable<S>, select: (state: S) => T): T {
   const get = useCallback(() => select(store.get()), [store, select])
   return useSyncExternalStore(store.subscribe, get)

@@ -4,7 +4,7 @@ const minute = 60_000
 const hour = 60 * minute
 const day = 24 * hour
 
-/** "now", "5 min", "3 h", "yesterday", "Tue", "14 Mar", "14 Mar 2024": as short as it can be without a question. */
+/** The shortest unambiguous form: "now", "5 min", "3 h", "yesterday", "Tue", "14 Mar", "14 Mar 2024". */
 export function relativeTime(iso: string, now: number): string {
   const at = Date.parse(iso)
   if (Number.isNaN(at)) return ''
@@ -26,14 +26,14 @@ export function relativeTimeInWords(iso: string, now: number): string {
   return short === 'yesterday' || short === '' ? short : `on ${short}`
 }
 
-/** With seconds and weekday, in the person's own time and manner: for a tooltip. */
+/** Local date and time with weekday and seconds, for a tooltip. */
 export function exactTime(iso: string): string {
   const at = Date.parse(iso)
   if (Number.isNaN(at)) return iso
   return format(at, manners.exact)
 }
 
-/** "14:03", in the person's own time. */
+/** "14:03", in local time. */
 export function clockTime(iso: string): string {
   const at = Date.parse(iso)
   return Number.isNaN(at) ? '' : format(at, manners.clock)
@@ -51,10 +51,10 @@ const manners = {
   exact: { dateStyle: 'full', timeStyle: 'medium' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>
 
-/** Making one takes longer than drawing a row of the list, so each manner has its own and keeps it. */
+/** Cached, because creating a formatter takes longer than rendering a row of the list. */
 const formats = new WeakMap<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>()
 
-/** In the person's own English, or else in one: the words around it are English too. */
+/** Uses the user's English locale, or else en-GB, because the surrounding text is English. */
 function format(at: number, options: Intl.DateTimeFormatOptions): string {
   const known = formats.get(options)
   if (known !== undefined) return known.format(at)
@@ -66,12 +66,12 @@ function format(at: number, options: Intl.DateTimeFormatOptions): string {
 
 const coarse = 20_000
 
-/** Now in ms, renewed every 20 seconds while anyone looks: one timer for all. */
+/** The current time in ms, rounded up to 20 seconds and updated as often. */
 export function useNow(): number {
   return useSyncExternalStore(subscribeCoarse, nowCoarse)
 }
 
-/** Now in ms, renewed every second: for a countdown. */
+/** The current time in ms, updated every second, for a countdown. */
 export function useSeconds(): number {
   return useSyncExternalStore(subscribeSeconds, nowInSeconds)
 }

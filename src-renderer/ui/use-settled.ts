@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react'
 
-/** What is said has been so for this long, in ms: nobody can read faster, and a screen reader reads each change aloud. */
+/** A value must be stable this long before it is shown, in ms: users need time to read, and screen readers announce each change. */
 export const settledMs = 1_000
-/** What is not so any more is not said for longer than this, in ms, however restless things are. */
+/** The longest time that an outdated value is shown while the value keeps changing, in ms. */
 export const outdatedMsMax = 3_000
 
-/** The value once it has settled. The first one, and an urgent one, at once. */
+/** Debounces a value. The first value and urgent values are returned at once. */
 export function useSettled<T extends string | null>(value: T, isUrgent = false): T {
   const [said, say] = useState(value)
   const outdatedSince = useRef<number | null>(null)

@@ -14,10 +14,9 @@ import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { difference, textOf } from '../session/difference.ts'
 
 /**
- * What is done in one go and takes more than the place where one types: a version that is brought back, a line that is moved,
- * a task that is ticked. It is undone in one go too. By then others may have written in the middle of it; the letters that
- * were moved or replaced are not there any more as they were, so taking back place by place would tear their words apart.
- * An act therefore remembers the text before and after it, and is taken back by merging, by words and whole lines.
+ * An edit that spans more than the cursor position and is undone as one step: restoring a version, moving a line, ticking a task.
+ * Other devices may edit inside it before the undo, and inverting it position by position would then split their words. So an act
+ * stores the text before and after it, and undo is a three-way merge by words and lines.
  */
 interface Act {
   readonly before: Text
@@ -26,7 +25,7 @@ interface Act {
 
 const act = StateEffect.define<Act>()
 
-/** The undo history, with acts in it. */
+/** The undo history, extended to invert acts. */
 export function actHistory(): Extension {
   return [
     history(),
@@ -48,7 +47,7 @@ export function actHistory(): Extension {
   ]
 }
 
-/** A change as an act of its own. */
+/** Makes the changes one act, with its own undo step. */
 export function actOf(state: EditorState, changes: ChangeSpec): Transaction {
   const set = state.changes(changes)
   return state.update({
@@ -59,7 +58,7 @@ export function actOf(state: EditorState, changes: ChangeSpec): Transaction {
   })
 }
 
-/** Makes what was done elsewhere at the wish of this window an act of it: the text is what it became already. */
+/** Records an already applied change, which the main process made at this window's request, as an act that can be undone. */
 export function actDone(state: EditorState, { before, after }: Act): Transaction {
   return state.update({
     effects: act.of({ before, after }),
@@ -67,7 +66,7 @@ export function actDone(state: EditorState, { before, after }: Act): Transaction
   })
 }
 
-/** The same command, whose whole effect is one act. */
+/** Wraps a command so that its changes form one act. */
 export function inOneGo(command: StateCommand): StateCommand {
   return ({ state, dispatch }) =>
     command({
@@ -101,7 +100,7 @@ function stepping(step: StateCommand): (target: Target) => boolean {
     })
 }
 
-/** What the history takes back, and then what is left to do where others wrote meanwhile. */
+/** The undo or redo transaction, followed by a correction if others have edited the text since the act. */
 function withOthersKept(transaction: Transaction): readonly Transaction[] {
   const known = transaction.effects.find((effect) => effect.is(act))
   if (known === undefined) return [transaction]

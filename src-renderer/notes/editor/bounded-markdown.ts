@@ -1,7 +1,7 @@
 /**
- * Markdown for texts that nobody wrote by hand. The parser works in steps that nothing can interrupt, and a step takes as
- * long as its line or its block is large: machine-written data would hang the window for half a minute, at every key. So long
- * lines, and what is nested deeply, are plain text that the parser is not asked about, and long blocks are taken line by line.
+ * Markdown parsing with bounded work per step. A parser step cannot be interrupted and takes longer with the size of its line or
+ * block, so machine-generated data would freeze the window for half a minute per keystroke. Therefore long lines and deeply
+ * nested content are treated as plain text, and long blocks are parsed a few lines at a time.
  */
 import { markdownLanguage } from '@codemirror/lang-markdown'
 import { Language, LanguageDescription, ParseContext } from '@codemirror/language'
@@ -18,20 +18,20 @@ import {
   parseCode,
 } from '@lezer/markdown'
 
-/** All in UTF-16 units. A longer line is plain text. */
+/** All lengths are in UTF-16 units. A longer line is plain text. */
 export const lineUnitsMax = 4_096
-/** Above this a paragraph without an empty line is highlighted as several: the parser takes it as a whole at every key in it. */
+/** A longer paragraph is split for highlighting, because each keystroke reparses the whole paragraph. */
 export const paragraphUnitsMax = 4_096
-/** Code and HTML up to this are one block. Longer code is of no language. */
+/** Code and HTML up to this length are parsed as one block. Longer code gets no syntax highlighting. */
 export const blockUnitsMax = 65_536
-/** In a longer text no code is: to look for it takes one step, through all of the text. */
+/** In a longer note no code is highlighted: finding the code blocks scans the whole text in one step. */
 export const colouredUnitsMax = 524_288
-/** A line that closes a fence is shorter. */
+/** Maximum length of a line that closes a fence. */
 const fenceUnitsMax = 256
-/** Quotes and lists within one another; what is deeper is plain text. */
+/** Maximum depth of quotes and lists; deeper content is plain text. */
 export const nestingMax = 24
 
-/** Markdown with code of every common language in it. */
+/** Markdown, with syntax highlighting for code in common languages. */
 export function boundedMarkdown(): Extension {
   const { data, parser } = markdownLanguage
   const extensions = [longFences, boundedBlocks, tagMarks, colouredCode, readAhead]
@@ -40,8 +40,8 @@ export function boundedMarkdown(): Extension {
 }
 
 /**
- * What of an older tree can be used again ends with a line. The parser goes back to the last line end unit by unit, which in a
- * long line costs more than all the rest: here it is found at once.
+ * Trims reusable tree fragments to whole lines. Otherwise the parser searches backwards for the line end one unit at a time,
+ * which dominates the cost on a long line.
  */
 class WholeLines extends Parser {
   readonly #parser: Parser
@@ -75,7 +75,7 @@ function lineStartBefore(input: Input, to: number): number {
   return 0
 }
 
-/** What each parse reads, for looking further than its line. */
+/** The input of each parse, for reading beyond the current line. */
 const inputs = new WeakMap<PartialParse, Input>()
 const readAhead: MarkdownExtension = {
   wrap: (parse, input) => {
@@ -91,10 +91,13 @@ function isEndless(context: BlockContext, end: RegExp): boolean {
   return ahead.length === blockUnitsMax && !end.test(ahead)
 }
 
-/** What stands before a line within quotes and lists. */
+/** The prefix of a line inside quotes and lists. */
 const inner = '[ \\t>]*'
 
-/** The fence that begins here as a number, for a composite block can keep nothing else; 0: none does, or it is closed soon. */
+/**
+ * The length of the fence that opens here, negative for tildes: a composite block can store only a number. 0 if no fence opens
+ * here, or if it closes within the limit.
+ */
 function endlessFence(context: BlockContext, { text, pos }: Line): number {
   const marks = /^(?:`{3,}(?=[^`]*$)|~{3,})/.exec(text.slice(pos))?.[0] ?? ''
   const fence = marks.startsWith('~') ? -marks.length : marks.length
@@ -108,7 +111,7 @@ function closing(fence: number): string {
 
 const anyFence = /^ {0,3}(?:`{3,}|~{3,})[ \t]*$/
 
-/** Several lines are one step: a tree of as many nodes as lines is slow to go through. Answers where they end. */
+/** Consumes several lines as one node, because a node per line makes the tree slow to traverse. Returns their end position. */
 function takeLines(
   context: BlockContext,
   line: Line,
@@ -123,8 +126,8 @@ function takeLines(
 }
 
 /**
- * A fence that is closed far below, or never: a block of lines, each of which is a step. It holds the line that closes it, so
- * it is over behind that.
+ * Parses a fence that closes far below, or never, as a composite block in many small steps. The block includes its closing line,
+ * so it ends when the previous line was the closing fence.
  */
 const longFences: MarkdownExtension = {
   defineNodes: [
@@ -154,7 +157,7 @@ const longFences: MarkdownExtension = {
         const fence = context.depth > 1 ? 0 : endlessFence(context, line)
         if (fence === 0) return false
         const mark = context.elt('LongCodeLines', start, start + line.text.length)
-        // Of the line behind it is known that it does not close the fence, and it would not be asked.
+        // The parser skips the composite check for the next line, which is known not to close the fence.
         context.nextLine()
         context.startComposite('LongCode', start - context.lineStart, fence)
         context.addElement(mark)
@@ -164,7 +167,7 @@ const longFences: MarkdownExtension = {
   ],
 }
 
-/** How blocks of HTML begin, and what ends them; any other one ends with an empty line. */
+/** Start and end patterns of HTML blocks. The last pair is the default: the block ends at an empty line. */
 const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<(?:script|pre|style|textarea)\b/i, /<\/(?:script|pre|style|textarea)>/i],
   [/^<!--/, /-->/],
@@ -173,10 +176,10 @@ const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<![A-Z]/i, />/],
   [/^</, /\n[ \t>]*\n/],
 ]
-/** A line that is no indented code, in quotes or not. */
+/** A line that is not indented code, inside or outside a quote. */
 const notIndented = /\n(?:> ?)* {0,3}[^\s>]/
 
-/** Blocks that the parser would take as a whole, and that nobody can divide. */
+/** Whether a block over the size limit starts here that the parser would consume in one step. */
 function isEndlessBlock(context: BlockContext, line: Line): boolean {
   if (line.indent >= line.baseIndent + 4) return isEndless(context, notIndented)
   const text = line.text.slice(line.pos)
@@ -194,7 +197,7 @@ const boundedBlocks: MarkdownExtension = {
         if (isShort && !isEndlessBlock(context, line)) return false
         const from = context.lineStart + line.pos
         let end = context.lineStart + line.text.length
-        // Within quotes and lists the next line may be in none of them.
+        // Inside a quote or list take only one line: the next may be outside the container.
         if (isShort && context.depth === 1) end = takeLines(context, line)
         else context.nextLine()
         context.addElement(context.elt('Paragraph', from, end))
@@ -206,7 +209,7 @@ const boundedBlocks: MarkdownExtension = {
   ],
 }
 
-/** HTML is seen as marks: a parser of its own for every tag would cost more than all the rest. */
+/** HTML tags are styled like Markdown marks: a nested parser per tag would dominate the cost. */
 const tagMarks: MarkdownExtension = {
   props: [styleTags({ HTMLTag: tags.processingInstruction })],
 }
@@ -219,7 +222,7 @@ const colouredCode: MarkdownExtension = {
       : coloured(parse, input, fragments, ranges),
 }
 
-/** By the word after the fence. Loaded when it is first needed; until then the code is plain. */
+/** Chooses the parser by the fence's info string. It loads on first use; until then the code is plain. */
 function codeParser(info: string): Parser | null {
   const name = /^\S*/.exec(info)?.[0] ?? ''
   const found = name === '' ? null : LanguageDescription.matchLanguageName(languages, name, true)

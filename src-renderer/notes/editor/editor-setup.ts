@@ -24,7 +24,7 @@ import { markdownLook } from './markdown-look.ts'
 import { othersLayer } from './other-cursors.ts'
 import { shortenedLines } from './shortened-lines.ts'
 
-/** Whether the note may be written in: not while it lies in the trash, nor on a device that was removed. */
+/** A note is read-only while it is in the trash, and on a removed device. */
 const writable = new Compartment()
 
 export interface EditorPorts {
@@ -45,7 +45,7 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     drawSelection(),
     dropCursor(),
     EditorView.lineWrapping,
-    // All control characters but the carriage return of a line end, which is no one's business on the screen.
+    // Shows control characters, except tabs and carriage returns.
     highlightSpecialChars({ specialChars: specialCharacters }),
     boundedMarkdown(),
     pasteURLAsLink,
@@ -71,17 +71,17 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
       autocapitalize: 'sentences',
     }),
     linkClicks(openLink),
-    // A clipboard of another system brings CR LF; a text of LF lines stays one.
+    // Normalises pasted CR LF, so that a text with LF line ends keeps them.
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
     keymap.of([...markdownKeys, ...markdownKeymap, ...editorKeys]),
   ]
 }
 
-/** Joiners and tags inside of emoji and of some scripts belong to what one sees. */
+/** Excludes joiners and tag characters, which are part of emoji and of some scripts. */
 const specialCharacters =
   /(?![\t\r]|\u200c|\u200d|[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\u2028\u2029]/gu
 
-/** What the window's own table of commands gives these keys wins. */
+/** CodeMirror's default bindings for these keys are dropped in favour of the app's commands. */
 const claimed = new Set(['Mod-i', 'Shift-Mod-k', 'Mod-d', 'Mod-Shift-l', 'Mod-Alt-g'])
 
 const editorKeys = [

@@ -5,10 +5,10 @@ import { busyWith } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
 import { type KeptPlace, keepPlace, placeOf } from './places-kept.ts'
 
-/** A composition's last change is read from the page a moment after it ended. */
+/** CodeMirror reads the last change of an IME composition from the DOM shortly after the composition ends. */
 const afterCompositionMs = 80
 
-/** Puts the session's text on the screen, where it was last time. The answer takes it off again. */
+/** Mounts an editor for the session at its last scroll position. Returns a function that unmounts it. */
 export function showEditor(
   session: NoteSession,
   presence: PresenceStore,
@@ -54,7 +54,7 @@ export function showEditor(
   }
 }
 
-/** Cursors in one note that the others are told of at most. */
+/** Maximum number of cursors per note that are sent to other devices. */
 const cursorsToldMax = 8
 
 function whereIs(session: NoteSession, view: EditorView) {
@@ -63,7 +63,7 @@ function whereIs(session: NoteSession, view: EditorView) {
   return { id, version, cursors: view.hasFocus ? inMainText(state, cursorsToldMax) : [] }
 }
 
-/** Only what was said of the very text that this window has: anything else is soon said anew. */
+/** Ignores cursors reported for another version of the text; an update will follow soon. */
 function showOthers(session: NoteSession, presence: PresenceStore, view: EditorView): void {
   if (view.composing) return
   const here = presence.get().present.filter(({ note }) => note === session.id)
@@ -78,7 +78,7 @@ function topAt(session: NoteSession, { top }: KeptPlace) {
   return EditorView.scrollIntoView(at, { y: 'start', yMargin: 0 })
 }
 
-/** Only where the session does not remember better: it was opened anew. */
+/** Applies only to a newly opened session; an existing session has its own selection. */
 function restoreCursor(view: EditorView, kept: KeptPlace | null): void {
   const { main } = view.state.selection
   if (kept === null || main.anchor !== 0 || main.head !== 0) return

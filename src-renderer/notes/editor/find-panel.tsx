@@ -19,10 +19,10 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { createStore, type Readable, useStore } from '../../ui/store.ts'
 import './find-panel.css'
 
-/** More matches than these are not counted: one does not walk through them either. */
+/** Counting stops here: users do not step through more matches. */
 export const countedMatchesMax = 999
 
-/** Find in this note: the editor's search, with a panel of the window's own. */
+/** CodeMirror's search, with a custom panel. */
 export function findPanel(): Extension {
   return search({ top: true, literal: true, createPanel })
 }
@@ -31,7 +31,7 @@ function createPanel(view: EditorView): Panel {
   const dom = document.createElement('div')
   const changes = createStore(0)
   const root = createRoot(dom)
-  // At once, so that the next key already goes into the field and not into the note.
+  // Render synchronously, so that the next keystroke goes into the field and not into the note.
   flushSync(() => root.render(<FindBar view={view} changes={changes} />))
   return {
     dom,
@@ -42,7 +42,7 @@ function createPanel(view: EditorView): Panel {
       field?.select()
     },
     update: () => changes.set(changes.get() + 1),
-    // Not within the editor's own update: React may be drawing at this moment.
+    // Deferred, because React may be rendering during the editor's update.
     destroy: () => void setTimeout(() => root.unmount()),
   }
 }

@@ -8,7 +8,7 @@ import {
 } from '@codemirror/view'
 import { readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
 
-/** Marks in the open note what the search of all notes was for. */
+/** Highlights the terms of the list's search in the open note. */
 export function foundMarks(): Extension {
   return [patterns, marks]
 }
@@ -20,7 +20,7 @@ const patterns = StateField.define<readonly RegExp[]>({
   update: (value, { effects }) => effects.find((effect) => effect.is(setPatterns))?.value ?? value,
 })
 
-/** `isScrolled`: to the first of them. */
+/** `isScrolled`: also scrolls to the first match. */
 export function markFound(view: EditorView, query: string, isScrolled: boolean): void {
   const words = wantedWords(readQuery(query))
   if (words.length === 0 && view.state.field(patterns).length === 0) return
@@ -34,7 +34,7 @@ interface Match {
   readonly to: number
 }
 
-/** In order; where two are for the same letters the first one counts. */
+/** Sorted by position. Of overlapping matches, the first is kept. */
 export function matchesOf(words: readonly RegExp[], text: string): readonly Match[] {
   const all = words.flatMap((word) =>
     [...text.matchAll(new RegExp(word, 'giu'))].map(({ index, 0: { length } }) => {

@@ -1,13 +1,12 @@
 /**
- * Which note a window was busy with when it last did not answer any more. Whoever ends a window that hangs and opens it again
- * is not to meet the same note first. Each window has a mark of its own, which stands only while it works on something; a page
- * that is closed in order takes it away.
+ * Records which note a window was working on when it hung, so that the next start does not open that note and hang again. Each
+ * window has its own mark in localStorage, set only while it is busy and removed on a clean close.
  */
 const prefix = 'quire.busy.'
 const own = prefix + crypto.randomUUID()
-/** The page has drawn what was asked of it, and had time for another turn. */
+/** The mark is removed after this delay: by then the page has rendered and its event loop runs again. */
 const calmMs = 300
-/** A window that answers renews its mark more often than this. */
+/** A responsive window renews its mark more often than this. */
 const hungMs = 2_000
 
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -24,19 +23,19 @@ export function busyWith(id: string): void {
   timer = setTimeout(calm, calmMs)
 }
 
-/** The note that a window hung on last time; null: none did. Told once. */
+/** The note on which a window last hung, or null. Clears the mark. */
 export function hungOn(): string | null {
   let hung: string | null = null
   for (const key of Object.keys(localStorage).filter((each) => each.startsWith(prefix))) {
     const [at, id = null] = localStorage.getItem(key)?.split(' ') ?? []
-    if (Date.now() - Number(at) < hungMs) continue // another window, which is well
+    if (Date.now() - Number(at) < hungMs) continue // another window, still responsive
     localStorage.removeItem(key)
     hung = id
   }
   return hung
 }
 
-/** Also for a page that is closed in order. */
+/** Removes this window's mark. Also called on a clean close. */
 export function calm(): void {
   clearTimeout(timer)
   timer = undefined

@@ -7,7 +7,7 @@ import {
   type ViewUpdate,
 } from '@codemirror/view'
 
-/** Lines that begin in a script that is written from right to left are laid out so, each by itself. */
+/** Lays out each line right to left if it starts in a right-to-left script. */
 export function lineDirections(): Extension {
   return [EditorView.perLineTextDirection.of(true), directions]
 }

@@ -10,9 +10,8 @@ import {
 import { Decoration, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 
 /**
- * A carriage return before a line feed is an ordinary unit of the text, so that a file comes back byte for byte; but to the
- * hand the two are one line end. The cursor never stands between them, one key deletes both, and Enter in such a text
- * gives both. Nothing of this touches what others write.
+ * The CR of a CR LF stays in the text, so that a file is exported byte for byte, but editing treats the pair as one line end: the
+ * cursor never stops between them, one key deletes both, and Enter inserts both. Remote edits are not altered.
  */
 export function lineEnds(): Extension {
   return [atomicLineEnds, EditorState.transactionFilter.of(keepTogether)]
@@ -81,15 +80,15 @@ export function splitsLineEnd(doc: Text, at: number): boolean {
   return at > 0 && at < doc.length && doc.sliceString(at - 1, at + 1) === '\r\n'
 }
 
-/** How far what stands behind `at`, in the text as the transaction would have left it, moves. */
+/** Positions after `at`, in the text that the original transaction would produce, move by `by`. */
 interface Shift {
   readonly at: number
   readonly by: number
 }
 
 /**
- * What a hand does to the text, with whole line ends: lines typed or pasted among CR LF lines end as theirs do, and a
- * change that would take only half of a line end leaves it, or takes both. Null: nothing to mend.
+ * Rewrites a user's edit to keep line ends whole: lines inserted among CR LF lines get CR LF, and a deletion removes both halves
+ * of a pair or neither. Null if the edit needs no change.
  */
 function withWholeLineEnds(transaction: Transaction) {
   const doc = transaction.startState.doc
@@ -122,7 +121,7 @@ function withWholeLineEnds(transaction: Transaction) {
   }
 }
 
-/** Judged by the line itself, and for the last line, which has no end, by the one before it. */
+/** Whether the line ends in CR LF. The last line has no line end, so the previous line decides. */
 function endsInPairs(doc: Text, at: number): boolean {
   const line = doc.lineAt(at)
   if (line.number < doc.lines) return line.text.endsWith('\r')

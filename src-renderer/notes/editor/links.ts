@@ -5,17 +5,17 @@ import { withoutAttachments } from '../../../src-shared/base/mail-address.ts'
 const schemes = new Set(['https:', 'http:', 'mailto:'])
 const addressUnitsMax = 2_048
 
-/** The address as a URL if it may be opened at all: https, http and mailto, nothing else, and never by guessing. */
+/** Parses an address that is safe to open: only with an explicit https, http or mailto scheme. */
 export function safeLink(address: string): URL | null {
   if (address.length > addressUnitsMax || !URL.canParse(address)) return null
   const url = new URL(withoutAttachments(address))
   if (!schemes.has(url.protocol)) return null
-  // A name before the host is there to be mistaken for the host.
+  // A user name before the host is a phishing trick: it looks like the host.
   if (url.protocol !== 'mailto:' && (url.username !== '' || url.password !== '')) return null
   return url
 }
 
-/** What the confirmation shows large: where it really goes. */
+/** The host or mail recipient, which the confirmation dialog shows prominently. */
 export function destination(url: URL): string {
   return url.protocol === 'mailto:' ? decoded(url.pathname) : url.host
 }
@@ -28,7 +28,7 @@ function decoded(text: string): string {
   }
 }
 
-/** The address that the text names at a place: of the link around it, or the bare address itself. */
+/** The target of the link or bare URL at this position. */
 export function addressAt(state: EditorState, at: number): string | null {
   let node = syntaxTree(state).resolveInner(at, 1)
   while (node.parent !== null && !['Link', 'Image', 'URL', 'Autolink'].includes(node.name)) {

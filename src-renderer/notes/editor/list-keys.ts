@@ -1,4 +1,4 @@
-/** Lists under one's hands: Tab nests an item so that Markdown agrees, and numbers go on counting. */
+/** List editing: Tab nests an item by Markdown's rules, and ordered lists are renumbered. */
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { ensureSyntaxTree, indentUnit, syntaxTreeAvailable } from '@codemirror/language'
 import {
@@ -12,10 +12,10 @@ import {
 import type { KeyBinding } from '@codemirror/view'
 
 const linePattern = /^((?: {0,3}> ?)*)([ \t]*)(?:([-*+]|(\d{1,9})[.)])([ \t]{1,4}|$))?/
-/** To Markdown, a Tab goes on to the next of these columns. */
+/** Markdown's tab width, in columns. */
 export const tabStop = 4
 
-/** As one list sees them: what is quoted more often than it, or less, is none of its lines. */
+/** The text as seen by one list: lines at another quote depth are not part of the list. */
 interface Lines {
   readonly doc: Text
   readonly quotes: number
@@ -24,11 +24,11 @@ interface Lines {
 interface Item {
   /** In columns. */
   readonly indent: number
-  /** The column where its text begins, and what belongs to it has to begin. */
+  /** The column where the item's text starts. Nested content must start there too. */
   readonly text: number
-  /** Null: it has a sign and no number. */
+  /** Null for a bullet item. */
   readonly number: number | null
-  /** How many letters stand before its sign. */
+  /** Number of characters before the list marker. */
   readonly before: number
 }
 
@@ -58,7 +58,7 @@ function itemAt({ doc, quotes }: Lines, line: number): Item | null {
   }
 }
 
-/** Null: there is nothing on the line. */
+/** Null for a blank line. */
 function indentAt({ doc, quotes }: Lines, line: number): number | null {
   const { all, margin, white, quotes: own } = parted(doc, line)
   const isEmpty = all.length === doc.line(line).length && all === margin + white
@@ -66,7 +66,7 @@ function indentAt({ doc, quotes }: Lines, line: number): number | null {
   return own === quotes ? columnsOf(white) : 0
 }
 
-/** The last line of what belongs to the item at this line. */
+/** The last line of the item, including nested content. */
 function endOfItem(lines: Lines, line: number, { indent }: Item): number {
   let end = line
   for (let next = line + 1; next <= lines.doc.lines; next++) {
@@ -77,7 +77,7 @@ function endOfItem(lines: Lines, line: number, { indent }: Item): number {
   return end
 }
 
-/** Of the items above this line the nearest that is at most so far in. */
+/** The nearest item above this line that is indented by at most `indentMax`. */
 function itemAbove(lines: Lines, line: number, indentMax: number): Item | null {
   for (let above = line - 1; above >= 1; above--) {
     const item = itemAt(lines, above)
@@ -91,14 +91,14 @@ const tabbedItem = /^[ >]*\t+(?:[-*+]|\d{1,9}[.)])[ \t]/m
 /** In UTF-16 units. */
 const lookedMax = 20_000
 
-/** Many programs indent lists with Tabs: a text that begins so goes on so. */
+/** Many programs indent lists with tabs. If the start of the text does, the editor indents with tabs too. */
 export function indentAsWritten(): Extension {
   return indentUnit.compute(['doc'], (state) =>
     tabbedItem.test(state.sliceDoc(0, lookedMax)) ? '\t' : '  ',
   )
 }
 
-/** Moves the items with all that belongs to them; true also where Markdown has no place for them, for they are in a list. */
+/** Indents or outdents items with their nested content. Inside a list the key counts as handled even if nothing can move. */
 function shifted(isIn: boolean): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false
@@ -135,7 +135,7 @@ function indented(columns: number, isTabbed: boolean): string {
   return '\t'.repeat(tabs) + ' '.repeat(Math.max(0, columns - tabs * tabStop))
 }
 
-/** What stays of the space before it stays next to the words. */
+/** Changes only the start of the indentation, and keeps the whitespace next to the text. */
 function reindented(doc: Text, line: number, wanted: string): ChangeSpec {
   const { margin, white } = parted(doc, line)
   let same = 0
@@ -147,26 +147,26 @@ function reindented(doc: Text, line: number, wanted: string): ChangeSpec {
 export const nest = shifted(true)
 export const unnest = shifted(false)
 
-/** A key waits so long for the text before the cursor to be parsed. */
+/** How long a keystroke may wait for the text before the cursor to be parsed. */
 const parseMsMax = 100
 
 /**
- * For commands that ask what the cursor is in. The editor parses for 20 ms at a change and goes on later: on a busy machine
- * Enter would see no list, and Tab no code.
+ * Wraps a command that needs the syntax tree at the cursor. The editor parses for 20 ms per change and continues later, so on a
+ * busy machine Enter would miss a list, and Tab a code block.
  */
 export function onParsedText(command: StateCommand): StateCommand {
   return ({ state, dispatch }) => {
     const { to } = state.selection.main
     if (syntaxTreeAvailable(state, to)) return command({ state, dispatch })
     ensureSyntaxTree(state, to, parseMsMax)
-    // The tree is in the state from its next transaction on.
+    // The state gets the new tree only with its next transaction.
     const parsed = state.update({})
     dispatch(parsed)
     return command({ state: parsed.state, dispatch })
   }
 }
 
-/** Enter goes on with a list, and on an empty item ends it, after one item as after ten. */
+/** Enter continues a list. On an empty item it ends the list, however many items there are. */
 export const listKeys: readonly KeyBinding[] = [
   {
     key: 'Enter',
@@ -174,10 +174,10 @@ export const listKeys: readonly KeyBinding[] = [
   },
 ]
 
-/** Above this, in lines, a list is not counted anew. */
+/** Renumbering covers at most this many lines. */
 const countedMax = 1_000
 
-/** What moves, takes out, nests or puts in numbered items counts them anew, within the same step of undo. */
+/** Renumbers an ordered list after items are moved, deleted, nested or pasted, in the same undo step. */
 export function countedLists(): Extension {
   return EditorState.transactionFilter.of((transaction) => {
     const { startState, newDoc, changes } = transaction
@@ -197,7 +197,7 @@ export function countedLists(): Extension {
     const oldLines = linesAround(startState.doc, oldAt)
     const old = listStart(oldLines, oldAt)
     const begins = itemAt(oldLines, old)?.number ?? null
-    // A list that comes into plain text is as it was where it comes from.
+    // A list pasted into plain text keeps its numbers.
     if ((isMore && begins === null) || isUniform(oldLines, old)) return transaction
     const counted = recounted(lines, listStart(lines, at), begins)
     return counted.length === 0
@@ -206,7 +206,7 @@ export function countedLists(): Extension {
   })
 }
 
-/** The first line of the list that this one is in. */
+/** The first line of the list that contains `line`. */
 function listStart(lines: Lines, line: number): number {
   let start = line
   for (let above = line - 1; above >= Math.max(1, line - countedMax); above--) {
@@ -217,7 +217,7 @@ function listStart(lines: Lines, line: number): number {
   return start
 }
 
-/** Many write `1.` before every item, and leave the counting to Markdown. */
+/** Many users write `1.` before every item and let Markdown do the numbering. */
 function isUniform(lines: Lines, first: number): boolean {
   const item = itemAt(lines, first)
   let [items, line] = [0, first]
@@ -229,7 +229,7 @@ function isUniform(lines: Lines, first: number): boolean {
   return items > 1
 }
 
-/** `begins`: the number that the list had first. */
+/** `begins`: the list's start number before the edit. */
 function recounted(lines: Lines, first: number, begins: number | null): readonly ChangeSpec[] {
   const { doc } = lines
   const changes: ChangeSpec[] = []

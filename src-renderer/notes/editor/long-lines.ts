@@ -7,13 +7,13 @@ import {
   type ViewUpdate,
 } from '@codemirror/view'
 
-/** A word of so many UTF-16 units was not written by a person. */
+/** A word of this many UTF-16 units is assumed to be machine-generated. */
 export const wordUnitsMax = 256
 const longWord = new RegExp(`\\S{${wordUnitsMax}}`)
 
 /**
- * Lines with endless words are set without kerning and ligatures. With them the browser shapes the rest of the word anew for
- * each row that it breaks it into: ten thousand letters take it seconds.
+ * Turns off kerning and ligatures on lines with very long words. Otherwise the browser reshapes the rest of the word for every
+ * wrapped row, which takes seconds for ten thousand letters.
  */
 export const longLines: Extension = [
   ViewPlugin.fromClass(

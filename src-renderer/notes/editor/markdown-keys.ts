@@ -6,8 +6,8 @@ import type { SyntaxNode } from '@lezer/common'
 import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
 
 /**
- * Puts the mark around the words that are selected, line by line, or takes it away where all of them are marked, wherever in
- * the marked words the selection is. With nothing selected the cursor ends up between two marks, and from there behind them.
+ * Wraps the selected text in the mark, line by line, or removes the marks if the whole selection is inside marked text. With an
+ * empty selection, inserts two marks around the cursor; after typing, the same key moves past the closing mark.
  */
 export function toggleMark(mark: string): StateCommand {
   return onParsedText(({ state, dispatch }) => {
@@ -44,8 +44,8 @@ export function toggleMark(mark: string): StateCommand {
 }
 
 /**
- * Over the mark that ends what one has just written, and back to go on with it. Spaces before it go behind it: Markdown takes
- * `**so **` for plain text.
+ * Moves the cursor past the closing mark, or back inside it. Trailing spaces move after the mark, because Markdown treats `**so
+ * **` as plain text.
  */
 function leaving(state: EditorState, at: number, mark: string) {
   const line = state.doc.lineAt(at)
@@ -66,7 +66,7 @@ function leaving(state: EditorState, at: number, mark: string) {
 
 const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[ xX]\]\s+)?)?/
 
-/** A mark ends with its line, does not begin before a list item, and has no space at its inner side. */
+/** The spans to mark: one per line, without list, quote or heading prefixes and without outer spaces. */
 function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
   const spans: Span[] = []
   for (let at = range.from; at <= range.to; ) {
@@ -81,7 +81,7 @@ function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
   return spans
 }
 
-/** Lines of one paragraph may be within the same two marks. */
+/** Several lines of a paragraph may share one pair of marks. */
 function distinct(marks: readonly Span[]): readonly Span[] {
   return [...new Map(marks.map((each) => [each.from, each])).values()]
 }
@@ -93,7 +93,7 @@ interface Span {
 
 const marked: Readonly<Record<string, string>> = { '**': 'StrongEmphasis', '*': 'Emphasis' }
 
-/** The marks of the bold or slanted words that the selection is in, or that it is. */
+/** The marks of the bold or italic span that contains the selection. */
 function marksAround(state: EditorState, chosen: Span, mark: string): readonly Span[] | null {
   const range = withoutMarks(state, chosen)
   const at = range.from === range.to ? range.from : range.from + 1
@@ -112,7 +112,7 @@ function marksAround(state: EditorState, chosen: Span, mark: string): readonly S
   return null
 }
 
-/** Words that are both bold and slanted have the marks of the one within those of the other. */
+/** Trims marks from both ends of the span: text that is both bold and italic has nested marks. */
 function withoutMarks(state: EditorState, { from, to }: Span): Span {
   const text = state.sliceDoc(from, to)
   const words = text.replace(/^[*_~]+/, '')
@@ -122,7 +122,7 @@ function withoutMarks(state: EditorState, { from, to }: Span): Span {
     : { from: start, to: start + words.replace(/[*_~]+$/, '').length }
 }
 
-/** Of words that are marked already among those that will be. */
+/** The marks that already exist inside the range. */
 function marksWithin(state: EditorState, range: Span, mark: string): readonly Span[] {
   const marks: Span[] = []
   syntaxTree(state).iterate({
@@ -135,7 +135,7 @@ function marksWithin(state: EditorState, range: Span, mark: string): readonly Sp
   return marks
 }
 
-/** Between two marks with nothing in them yet, which are no words to Markdown. */
+/** Marks directly beside the range. Needed for an empty pair, which Markdown does not parse as emphasis. */
 function marksBeside(state: EditorState, range: Span, mark: string): readonly Span[] | null {
   const before = state.sliceDoc(range.from - mark.length, range.from)
   const after = state.sliceDoc(range.to, range.to + mark.length)
@@ -196,7 +196,7 @@ function isInCode(state: EditorState): boolean {
   return node !== null
 }
 
-/** Within a line a Tab is one. At its start it would make code of it, and does nothing. Escape and then Tab leaves the text. */
+/** Inserts a tab, except at the start of a line, where it would make a code block. Escape and then Tab leaves the editor. */
 const insertTab: StateCommand = ({ state, dispatch }) => {
   const { from, empty } = state.selection.main
   const line = state.doc.lineAt(from)
@@ -212,7 +212,7 @@ export const markdownKeys: readonly KeyBinding[] = [
   { key: 'Mod-b', run: toggleMark('**'), preventDefault: true },
   { key: 'Mod-i', run: toggleMark('*'), preventDefault: true },
   { key: 'Mod-Shift-k', run: makeLink, preventDefault: true },
-  // With words selected, the palette's key makes a link of them; without, it is the palette's.
+  // With a selection this key makes a link; without one it opens the palette.
   { key: 'Mod-k', run: (view) => !view.state.selection.main.empty && makeLink(view) },
   {
     key: 'Tab',

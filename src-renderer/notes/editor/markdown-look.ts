@@ -12,7 +12,7 @@ import { tagHighlighter, tags } from '@lezer/highlight'
 import { frontMatterLengthMax, frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
 import { tabStop } from './list-keys.ts'
 
-/** Markdown as calm type: the words are set, the marks step back. Classes only; how they look is in markdown.css. */
+/** Assigns CSS classes to Markdown syntax. The styles are in markdown.css. */
 export function markdownLook(): Extension {
   return [syntaxHighlighting(spans), blockLook]
 }
@@ -43,7 +43,7 @@ const spans = tagHighlighter([
   },
 ])
 
-/** Looks of whole lines, by the block that they belong to. */
+/** Line classes by block type. */
 const blocks: Readonly<Record<string, string>> = {
   ATXHeading1: 'md-line-h1',
   ATXHeading2: 'md-line-h2',
@@ -81,7 +81,7 @@ function decorate(view: EditorView): DecorationSet {
   const hashes = new Map<number, number>()
   const text = frontMatterOf(state.sliceDoc(0, frontMatterLengthMax))?.end ?? 0
   for (const { from, to } of view.visibleRanges) {
-    // To Markdown front matter is a heading, or a list.
+    // Skips front matter, which Markdown would parse as a heading or a list.
     const enter = (node: SyntaxNodeRef): void => {
       if (node.from < text) return
       const look = blocks[node.name]
@@ -117,18 +117,18 @@ function markLines(
   }
 }
 
-/** The widest mark that hangs, in columns: deeper ones simply wrap to the margin. */
+/** The widest hanging indent, in columns. Deeper items wrap to the margin. */
 const hangColumnsMax = 18
 
 /** The mark of a list item with the space around it. */
 interface Hang {
   readonly letters: number
   readonly columns: number
-  /** In another item. */
+  /** Nested in another item. */
   readonly isInner: boolean
 }
 
-/** A wrapped list item continues under its words, not under its mark: the mark with its spaces gets a fixed width. */
+/** Gives the list marker and its spaces a fixed width, so that wrapped lines align with the item's text. */
 function hang(state: EditorState, from: number, to: number, hangs: Map<number, Hang>): void {
   const line = state.doc.lineAt(from)
   const indent = state.sliceDoc(line.from, from)
@@ -140,7 +140,7 @@ function hang(state: EditorState, from: number, to: number, hangs: Map<number, H
   hangs.set(line.from, { letters, columns, isInner: indent !== '' })
 }
 
-/** The hashes of a heading stand in the margin, where there is one, so that the words keep the line. */
+/** Moves a heading's # marks into the margin, so that its text aligns with the body text. */
 function outdent(state: EditorState, from: number, to: number, hashes: Map<number, number>): void {
   const line = state.doc.lineAt(from)
   const after = /^ +/.exec(state.sliceDoc(to, line.to))?.[0] ?? ''

@@ -33,7 +33,7 @@ export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   useEffect(() => {
     const view = isHere ? editor.get() : null
     if (view === null) return
-    // To what was found when the note is opened, and not while somebody searches on beside it.
+    // Scroll to the first match only when the note opens, not while the user keeps typing the query.
     markFound(view, query, marked.current !== session)
     marked.current = session
   }, [isHere, session, query, editor])

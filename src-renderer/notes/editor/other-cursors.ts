@@ -1,6 +1,6 @@
 /**
- * Cursors and selections of other devices, drawn over the text in layers of their own: the text's own elements stay as
- * they are, so nothing that is typed or composed notices. Between two words from the main process they move with the text.
+ * Draws other devices' cursors and selections in separate layers, so that the text's DOM, typing and IME composition are not
+ * affected. Between updates from the main process, the positions are mapped through the edits.
  */
 import { sendableUpdates } from '@codemirror/collab'
 import {
@@ -28,7 +28,7 @@ export const otherCursors = StateField.define<readonly OtherCursor[]>({
   update: (before, transaction) => {
     for (const effect of transaction.effects) if (effect.is(setOthers)) return effect.value
     if (!transaction.docChanged || before.length === 0) return before
-    // What comes from elsewhere is mostly what stands there being typed on; what is typed here goes behind.
+    // A remote insertion at a cursor is usually typed by its owner, so the cursor advances. A local one leaves it in place.
     const side = transaction.annotation(Transaction.remote) === true ? 1 : -1
     const move = (at: number) => transaction.changes.mapPos(at, side)
     return before.map((each) => ({ ...each, anchor: move(each.anchor), head: move(each.head) }))
@@ -93,7 +93,7 @@ export function othersLayer(): Extension {
   ]
 }
 
-/** From the main process's text to the screen's, which has the steps that it has not taken yet. */
+/** Maps cursors from the main process's text to the editor's text, which also has the unconfirmed steps. */
 export function onScreen(state: EditorState, present: readonly Present[]): readonly OtherCursor[] {
   const steps = sendableUpdates(state)
   const move = (from: number): number => {

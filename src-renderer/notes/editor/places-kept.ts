@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 
-/** Where the cursor was and which text stood at the top, per note: this window's memory, never replicated. */
+/** Cursor and scroll position of a note. Stored locally, never replicated. */
 export interface KeptPlace {
   readonly anchor: number
   readonly head: number
@@ -29,6 +29,6 @@ function read(storage: Storage): readonly Kept[] {
     const kept: unknown = JSON.parse(storage.getItem(key) ?? '[]')
     return Array.isArray(kept) ? kept : []
   } catch {
-    return [] // someone else's text: start afresh, nothing of worth is lost
+    return [] // corrupt value: losing the positions is harmless
   }
 }

@@ -11,22 +11,22 @@ import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemir
 import { inFigures } from '../../ui/number-format.ts'
 
 /**
- * Lines that no person wrote are shown in part: their beginning, and what is around each cursor. The browser lays a line out in
- * one step, which for a megabyte takes it seconds. The text itself is whole; a press on what stands for the rest shows more.
+ * Collapses very long lines to their start and the text around each cursor. The browser lays out a line in one step, which takes
+ * seconds for a megabyte. The document is unchanged; a click on the placeholder shows more.
  */
 export function shortenedLines(): Extension {
   return [shown, look]
 }
 
-/** All in UTF-16 units. A longer line is shown in part. */
+/** All lengths are in UTF-16 units. A longer line is collapsed. */
 export const shownWholeMax = 16_384
-/** Of the beginning, and on either side of a cursor. */
+/** Shown at the start of the line, and on each side of a cursor. */
 const aroundUnits = 2_048
-/** What a press shows. */
+/** Revealed by one click. */
 const moreUnits = 8_192
-/** A cursor that is nearer to the end of a piece gets a new one. */
+/** A cursor closer than this to the edge of a visible piece opens a new piece. */
 const marginUnits = 256
-/** Pieces that stay open; the oldest close again. */
+/** Maximum number of visible pieces; the oldest collapse again. */
 const piecesMax = 12
 
 interface Range {
@@ -37,7 +37,7 @@ interface Range {
 interface Shown {
   /** Lines that are longer than `shownWholeMax`, in order. */
   readonly lines: readonly Range[]
-  /** What of them is shown beside their beginnings, newest last. */
+  /** The visible ranges of these lines, besides their starts; newest last. */
   readonly pieces: readonly Range[]
   readonly decorations: DecorationSet
 }
@@ -63,7 +63,7 @@ function mapped({ from, to }: Range, changes: Transaction['changes']): Range {
   return { from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) }
 }
 
-/** What is before and behind a place in its line. */
+/** A range around `at`, clamped to its line. */
 function within(lines: readonly Range[], at: number, [before, behind]: [number, number]): Range {
   const { from, to } = lines.find((line) => line.from <= at && at <= line.to) ?? {
     from: at,
@@ -72,7 +72,7 @@ function within(lines: readonly Range[], at: number, [before, behind]: [number, 
   return { from: Math.max(from, at - before), to: Math.min(to, at + behind) }
 }
 
-/** A line is never in two branches of a text: where a branch is short, none of its lines is looked at. */
+/** A line never spans two nodes of the text's tree, so short nodes can be skipped. */
 function* longLinesOf(text: Text, offset: number): Generator<Range> {
   if (text.length <= shownWholeMax) return
   if (text.children === null) return yield* longLines(text.toString(), offset)
@@ -83,7 +83,7 @@ function* longLinesOf(text: Text, offset: number): Generator<Range> {
   }
 }
 
-/** Goes from line end to line end in leaps: short lines are not looked at one by one. */
+/** Advances by up to `shownWholeMax` at a time, so short lines are not visited one by one. */
 function longLines(text: string, offset: number): readonly Range[] {
   const found: Range[] = []
   for (let at = 0; at + shownWholeMax < text.length; ) {
@@ -134,7 +134,7 @@ function isWellIn(piece: Range, at: number, line: Range): boolean {
   return piece.from <= at && at <= piece.to && isAfter && isBefore
 }
 
-/** What of a line is not shown. A gap that is hardly longer than what stands for it is none. */
+/** The hidden ranges of a line. Gaps too short to be worth a placeholder stay visible. */
 function gapsIn({ from, to }: Range, pieces: readonly Range[]): readonly Range[] {
   const gaps: Range[] = []
   let at = from + aroundUnits

@@ -1,6 +1,6 @@
 /**
- * Files that are added to a note: while their bytes are taken in, something stands at the place that is no part of the text; the
- * link takes its place when the bytes are safe on this device. Typing waits for none of it.
+ * Adds files to a note without blocking typing. A placeholder widget, which is not part of the text, marks the position during
+ * the upload. The link replaces it once the bytes are durable on this device.
  */
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
@@ -61,11 +61,11 @@ const waitingFiles = StateField.define<DecorationSet>({
 })
 
 export interface AddingPorts {
-  /** Takes the files for the note that is open, at a place in its text. */
+  /** Adds the files to the open note at position `at`. */
   take(files: readonly File[], at: number): void
 }
 
-/** What is pasted as a file and not as words. */
+/** Handles pasted files. */
 export function addingFiles({ take }: AddingPorts): Extension {
   return [
     waitingFiles,
@@ -73,7 +73,7 @@ export function addingFiles({ take }: AddingPorts): Extension {
       paste: (event, view) => {
         const { clipboardData } = event
         const files = [...(clipboardData?.files ?? [])]
-        // Programs put a picture of a table beside its words.
+        // Prefer text: programs copy a table as both text and a picture.
         if (files.length === 0 || clipboardData?.getData('text/plain') || view.state.readOnly) {
           return false
         }
@@ -85,7 +85,7 @@ export function addingFiles({ take }: AddingPorts): Extension {
   ]
 }
 
-/** A picture from the clipboard is called `image.png`, all of them. */
+/** Every clipboard picture is named `image.png`, so this names it by the current time. */
 function named(file: File): File {
   if (!/^image\.\w+$/.test(file.name)) return file
   const now = new Date()
@@ -95,7 +95,7 @@ function named(file: File): File {
   return new File([file], `picture-${day}-${time}${file.name.slice(5)}`, { type: file.type })
 }
 
-/** Resolves when all are in the text, or were refused; the answer says why, in words. */
+/** Resolves when every file is linked or refused. Returns the last error message, or null. */
 export async function addFiles(
   session: NoteSession,
   store: Pick<FilesView, 'add'>,
@@ -132,7 +132,7 @@ function inside(state: EditorState, at: number): number {
   return Math.min(at, state.doc.length)
 }
 
-/** Where it is by now; the end, where the text was opened anew meanwhile. */
+/** The placeholder's current position, or the end of the text if the note was reopened meanwhile. */
 function placeOf(state: EditorState, id: string): number {
   for (const each = state.field(waitingFiles).iter(); each.value !== null; each.next()) {
     if (each.value.spec.id === id) return each.from
@@ -140,7 +140,7 @@ function placeOf(state: EditorState, id: string): number {
   return state.doc.length
 }
 
-/** A link is not glued to the words that it is dropped between; a picture has its line to itself. */
+/** Separates a link from adjacent words with spaces. A picture needs none: it is shown on its own line. */
 function apart(state: EditorState, at: number, link: string): string {
   const isWord = (from: number) => /\S/.test(state.sliceDoc(Math.max(0, from), from + 1))
   if (!link.startsWith('[')) return link

@@ -1,17 +1,16 @@
-/** Links in a text that show something, or lead to a file, and other links in their place. */
+/** Finds and rewrites links to pictures and files in a note's text. */
 import { syntaxTree } from '@codemirror/language'
 import type { ChangeSpec, EditorState } from '@codemirror/state'
 import { relinked } from '../../../src-shared/files/links.ts'
 
-/** A place in the text that names something to be shown, or linked to. */
 export interface FoundLink {
   readonly from: number
   readonly to: number
   readonly link: string
   readonly alt: string
-  /** What the text wants, in CSS pixels; null: as it comes. */
+  /** The requested width in CSS pixels; null: natural size. */
   readonly width: number | null
-  /** It shall be shown here, and not only be linked to. */
+  /** The file is embedded, not only linked. */
   readonly isShown: boolean
 }
 
@@ -50,7 +49,7 @@ function sized(alt: string): { readonly alt: string; readonly width: number | nu
   return { alt: words.replace(/^\|/, ''), width: width === undefined ? null : Number(width) }
 }
 
-/** ![alt][label], ![label][] and ![label]; the path stands with the label, on a line of its own. */
+/** ![alt][label], ![label][] and ![label]. A separate definition line gives the label's path. */
 const reference = /!\[([^[\]\n]{0,500})\](?:\[([^[\]\n]{0,200})\])?(?![[(])/g
 const definition =
   /^ {0,3}\[([^\]\n]{1,200})\]:[ \t]{0,9}(?:<([^<>\n]{1,2000})>|([^\s<>]{1,2000}))/gm
@@ -92,7 +91,7 @@ function isCode(state: EditorState, at: number): boolean {
   return false
 }
 
-/** Other links, wherever `change` has one: it answers null for those that stay. */
+/** The changes that rewrite link targets. `change` returns null to keep a target. */
 export function relinking(
   state: EditorState,
   change: (link: string) => string | null,
@@ -104,10 +103,10 @@ export function relinking(
   })
 }
 
-/** At the end of the words for a picture. */
+/** The size suffix of a picture's alt text. */
 const sizeAtEnd = /\|\d{1,5}(?:x\d{1,5})?$/
 
-/** The same link with a width, in CSS pixels, as other programs write it as well. */
+/** Sets the link's width in CSS pixels, in the syntax that other programs use too. */
 export function sizedTo(link: string, width: number): string {
   if (link.startsWith('<')) {
     const there = /(\bwidth=)(["']?)\d{1,5}(?:px)?\2/i

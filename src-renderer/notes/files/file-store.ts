@@ -4,44 +4,44 @@ import { inWords, LostConnection, type WindowBridge } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { base64Of, importBatchBytes } from '../import/imports.ts'
 
-/** What the window knows of files. A change of the number says that something of it is another thing now. */
+/** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {
-  /** The file that a link of the note means; null: none; undefined: it is being asked for. */
+  /** The file that a link refers to. Null: there is none. Undefined: the lookup is pending. */
   facts(note: NoteId, link: string): FileFacts | null | undefined
-  /** Where its bytes can be shown from; null: that has failed. */
+  /** The URL of the file's content; null if loading it has failed. */
   url(file: FileFacts): string | null
-  /** It could not be shown; the next news of files, or a new connection, are a new attempt. */
+  /** Records that the file failed to load. The next `files` event or connection retries it. */
   failed(file: FileFacts): void
-  /** Where a picture of the web can be shown from. It is fetched by this device, and by nobody who has not asked for it. */
+  /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
   webUrl(address: string): string
-  /** Addresses of the web that somebody asked to see in this window. */
+  /** URLs of the web pictures that the user asked to see in this window. */
   readonly wanted: Set<string>
-  /** Makes a picture of the web a file of the note. Answers what to write for it, or why not. */
+  /** Stores a web picture as a file of the note. A string is an error message. */
   keep(note: NoteId, address: string): Promise<AddedFile | string>
-  /** Hands a file over. Answers what to write for it, or in words why it was not taken. */
+  /** Uploads a file to the device. A string is an error message. */
   add(note: NoteId, file: File): Promise<AddedFile | string>
-  /** All there are, or in words why they cannot be listed. */
+  /** A string is an error message. */
   list(): Promise<readonly ListedFile[] | string>
-  /** How many older versions of notes show each file that none shows now, by path; null: it cannot be told. */
+  /** For each file that no note uses now, by path: how many older versions use it. Null if unknown. */
   past(): Promise<Readonly<Record<string, number>> | null>
-  /** To the trash, back, or for ever. Answers why not, in words. */
+  /** Restores, trashes or permanently deletes the file. Returns an error message or null. */
   mark(file: FileFacts, as: 'kept' | 'trashed' | 'purged'): Promise<string | null>
-  /** Saves a copy outside. Answers why not, in words. */
+  /** Saves a copy outside the app. Returns an error message or null. */
   save(file: FileFacts): Promise<string | null>
-  /** Whether `open` takes it. */
+  /** Whether `open` supports the file. */
   opens(file: FileFacts): boolean
-  /** In another program. Answers why not, in words. */
+  /** Opens the file in another program. Returns an error message or null. */
   open(file: FileFacts): Promise<string | null>
 }
 
-/** Links that are remembered. */
+/** Maximum number of cached links. */
 const linksMax = 20_000
 export function createFileStore(bridge: WindowBridge): FilesView {
   const changes = createStore(0)
   const changed = (): void => changes.set(changes.get() + 1)
   const known = new Map<string, { facts: FileFacts | null | undefined; isFresh: boolean }>()
   const asked = new Map<NoteId, Set<string>>()
-  /** Hashes of what the last attempt to show it failed for. */
+  /** Hashes of the files that failed to load. */
   const broken = new Set<string>()
 
   const look = async (note: NoteId): Promise<void> => {
@@ -54,14 +54,14 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       })
       changed()
     } catch (error) {
-      if (!(error instanceof LostConnection)) throw error // the next connection asks anew
+      if (!(error instanceof LostConnection)) throw error // retried on reconnect
     }
   }
   const askFor = (note: NoteId, link: string): void => {
     const links = asked.get(note)
     if (links !== undefined) return void links.add(link)
     asked.set(note, new Set([link]))
-    // All that a text shows at once is one question.
+    // Batches all links of one render into one call.
     queueMicrotask(() => void look(note))
   }
   const renew = (): void => {
@@ -82,7 +82,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       const there = known.get(key)
       if (there?.isFresh === true) return there.facts
       if (known.size >= linksMax) known.clear()
-      // What was known is shown until the answer is here.
+      // The stale value is shown until the reply arrives.
       known.set(key, { facts: there?.facts, isFresh: true })
       askFor(note, link)
       return there?.facts

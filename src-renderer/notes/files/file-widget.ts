@@ -1,4 +1,4 @@
-/** What stands in the text for a file: a picture, a player, or a card with its name and what can be done with it. */
+/** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
@@ -12,7 +12,7 @@ export interface FilePorts {
   open(file: FileFacts): void
 }
 
-/** Of a picture whose edge is dragged, in CSS pixels. */
+/** Minimum width of a resized picture, in CSS pixels. */
 const widthMin = 40
 const widthStep = 20
 
@@ -40,7 +40,7 @@ export class FileWidget extends WidgetType {
       mine?.hash === theirs?.hash &&
       mine?.isHere === theirs?.isHere &&
       mine?.isTrashed === theirs?.isTrashed &&
-      // Who else has it is said only while it is on its way: a picture that somebody is sizing stays where it is.
+      // Holders are shown only until the file arrives. Ignoring them afterwards avoids a redraw during resizing.
       (mine?.isHere === true || mine?.on.join() === theirs?.on.join())
     )
   }
@@ -60,7 +60,7 @@ export class FileWidget extends WidgetType {
       : player(shown, this.#url, file)
   }
 
-  /** Buttons in it are its own; a click on a picture is not the text's either. */
+  /** The widget handles its own clicks. */
   override ignoreEvent(): boolean {
     return true
   }
@@ -75,7 +75,7 @@ export class FileWidget extends WidgetType {
     picture.src = url
     picture.alt = alt === '' ? nameOf(file) : alt
     if (width !== null) picture.width = width
-    // Its height is known only now.
+    // The picture's height is known only after loading.
     picture.addEventListener('load', () => view.requestMeasure())
     picture.addEventListener('error', () => this.#ports.store.failed(file))
     box.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
@@ -97,7 +97,7 @@ export class FileWidget extends WidgetType {
   }
 }
 
-/** The right edge of a picture: dragged, or moved with the arrow keys, it changes the width that the text says. */
+/** The resize handle of a picture. Dragging it or pressing the arrow keys rewrites the width in the link. */
 function edge(view: EditorView, box: HTMLElement, picture: HTMLImageElement): HTMLElement {
   const handle = document.createElement('span')
   handle.className = 'picture-edge'
@@ -137,14 +137,14 @@ function edge(view: EditorView, box: HTMLElement, picture: HTMLImageElement): HT
     event.stopPropagation()
     widen(picture.width + steps * widthStep)
   })
-  // Each key would be a step of its own to undo.
+  // Write on keyup: otherwise each key repeat would be a separate undo step.
   handle.addEventListener('keyup', ({ key }) => {
     if (key === 'ArrowLeft' || key === 'ArrowRight') write()
   })
   return handle
 }
 
-/** A line of its own. */
+/** A container that fills a whole line. */
 export function line(): HTMLElement {
   const box = document.createElement('span')
   box.className = 'shown-line'

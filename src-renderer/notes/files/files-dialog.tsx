@@ -74,7 +74,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-/** Each is a row of the page; they are sorted by size, so that the rest is small. */
+/** Limits the size of the DOM. Files are sorted by size, so only the smallest are left out. */
 const rowsMax = 500
 
 const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
@@ -92,7 +92,7 @@ function totalWords(files: readonly ListedFile[]): string {
 
 interface FileRowProps {
   readonly file: ListedFile
-  /** Older ones of notes that show it, where no note does now. */
+  /** How many older note versions use the file, if no note uses it now. */
   readonly versions: number
   readonly onClose: () => void
 }
@@ -158,5 +158,5 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
   )
 }
 
-/** Named in one row. */
+/** Maximum number of notes named in one row. */
 const notesMax = 3

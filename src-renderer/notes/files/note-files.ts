@@ -14,13 +14,13 @@ import { shownFiles } from './shown-files.ts'
 /** Pictures and attachments in the window. */
 export interface NoteFiles {
   readonly store: FilesView
-  /** A picture that is looked at by itself. */
+  /** The picture shown in the picture dialog. */
   readonly enlarged: Store<{ readonly file: FileFacts; readonly alt: string } | null>
   /** For the editor. */
   readonly inText: Extension
   save(file: FileFacts): void
   open(file: FileFacts): void
-  /** Another file in the place of this one, wherever the open note shows it. */
+  /** Replaces the file everywhere in the open note. */
   replace(file: FileFacts, other: File): Promise<void>
   mark(file: FileFacts, as: 'kept' | 'trashed' | 'purged'): Promise<void>
   /** Adds files to the open note, at a place in its text; absent: at the cursor. */
@@ -45,7 +45,7 @@ export function createNoteFiles(
   }
   const save = (file: FileFacts): void => void store.save(file).then(sayIfRefused)
   const openOutside = (file: FileFacts): void => void store.open(file).then(sayIfRefused)
-  /** Writes the link of what was added where other links stand in the open note. */
+  /** Adds a file, then points the matching links of the open note to it. */
   const relink = async (
     adding: (note: NoteId) => Promise<AddedFile | string>,
     isMeant: (note: NoteId, link: string) => boolean,

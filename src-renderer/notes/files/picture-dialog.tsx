@@ -53,7 +53,7 @@ export function PictureDialog() {
   )
 }
 
-/** Answers what became of it, in words. The clipboard takes PNG alone. */
+/** Copies the picture as PNG, which the clipboard requires. Returns a message for the user. */
 async function copied(url: string): Promise<string> {
   const picture = new Image()
   picture.crossOrigin = 'anonymous'

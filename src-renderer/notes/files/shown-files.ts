@@ -1,6 +1,6 @@
 /**
- * Pictures, sound and films stand in the text where a link names them; what is no picture gets its size and a way to save it.
- * The text itself stays as it is: with the cursor in a link one sees and edits its letters.
+ * Shows pictures, audio and video inline at their links; other files get a card with their size and a Save button. The text is
+ * unchanged: with the cursor in a link, the user sees and edits its source.
  */
 import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Extension, type Range, StateEffect } from '@codemirror/state'
@@ -17,9 +17,9 @@ import { type FilePorts, FileWidget } from './file-widget.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
 export interface ShownFilesPorts extends FilePorts {
-  /** The note whose text is on the screen; null: it is none yet. */
+  /** The open note; null for a draft. */
   note(): NoteId | null
-  /** Makes a picture of the web a file of this note. */
+  /** Stores a web picture as a file of this note. */
   keep(address: string): void
 }
 
@@ -33,7 +33,7 @@ export function shownFiles(ports: ShownFilesPorts): Extension {
 
       constructor(view: EditorView) {
         this.decorations = decorate(view, ports)
-        // Not within an update of the editor, which may be what made the store ask.
+        // Deferred: the store may notify during an editor update, when dispatch is not allowed.
         this.#unhear = ports.store.subscribe(() =>
           queueMicrotask(() => {
             if (view.dom.isConnected) view.dispatch({ effects: looked.of(null) })
@@ -82,7 +82,7 @@ function decorate(view: EditorView, ports: ShownFilesPorts): DecorationSet {
   return Decoration.set(ranges, true)
 }
 
-/** A picture that shall stand here and is nowhere; an address of the web is none of ours. */
+/** Whether an unresolved link counts as a missing file: only embeds with a local path do. */
 function isMissing({ isShown, link }: FoundLink): boolean {
   return isShown && !/^(?:[a-z][a-z0-9+.-]+:|\/\/|#)/i.test(link)
 }

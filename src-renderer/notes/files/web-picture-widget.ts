@@ -1,4 +1,4 @@
-/** A picture of the web: it is fetched only for somebody who asks, because its site learns who reads, and when. */
+/** A web picture is fetched only when the user asks, because the request tells the site who reads the note and when. */
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'

@@ -14,19 +14,19 @@ import { namesOf } from './sittings-list.tsx'
 import { VersionText } from './version-text.tsx'
 
 interface ChosenVersionProps {
-  /** Its id. */
+  /** The note's id. */
   readonly note: string
   readonly session: NoteSession
   readonly sitting: Sitting
-  /** One of the sitting's. */
+  /** A version within `sitting`. */
   readonly version: NoteVersion
-  /** Null: parts can be brought back. */
+  /** Why parts cannot be restored now; null if they can. */
   readonly blocked: string | null
   readonly nameOf: (device: string) => string | null
   readonly onChoose: (version: NoteVersion) => void
 }
 
-/** One version of a sitting: what was changed up to it, or how it differs from now, and the way to all others. */
+/** Compares one version with the start of its sitting or with the current text. A slider selects the version. */
 export function ChosenVersion(props: ChosenVersionProps) {
   const { note, session, sitting, version, blocked, nameOf, onChoose } = props
   const [isAgainstNow, compareNow] = useState(false)
@@ -57,7 +57,7 @@ export function ChosenVersion(props: ChosenVersionProps) {
 
 type SliderProps = Pick<ChosenVersionProps, 'sitting' | 'version' | 'nameOf' | 'onChoose'>
 
-/** Reaches each version of the sitting, the oldest on the left. */
+/** Selects a version of the sitting; the oldest is on the left. */
 function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
   const id = useId()
   const { versions } = sitting
@@ -96,7 +96,7 @@ function WhatChanged({ note, sitting, version }: WhatChangedProps) {
   const after = useText(notes, note, version.rev)
   if (after === null || before === null) return null
   if (!after.ok) return <p className="history-aside">{after.words}</p>
-  // Without the one before it is shown as it is.
+  // If the earlier text is unavailable, show the version without a diff.
   const known = before.ok ? before.text : after.text
   return <VersionText before={known} after={after.text} nonce={notes.nonce} />
 }
@@ -130,7 +130,7 @@ type Known =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly words: string }
 
-/** The text at a revision; the one before it stays until it is here, and null is none yet. */
+/** The text at a revision. Keeps the previous result while loading; null before the first result. */
 function useText(notes: Notes, note: string, rev: number): Known | null {
   const [known, setKnown] = useState<Known | null>(null)
   useEffect(() => {

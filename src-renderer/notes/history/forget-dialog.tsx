@@ -6,7 +6,7 @@ import type { Sitting } from './sittings.ts'
 
 interface ForgetDialogProps {
   readonly note: NoteSummary
-  /** The first that is to be kept. */
+  /** The oldest sitting to keep. */
   readonly sitting: Sitting
   readonly kept: KeptPast
   readonly onClose: () => void

@@ -22,7 +22,7 @@ interface HistoryDialogProps {
   readonly onClose: () => void
 }
 
-/** When the note was written on stands on the left, the chosen version on the right, and below the way back to it. */
+/** Shows the sittings on the left, the chosen version on the right, and the restore button below. */
 export function HistoryDialog({ note, closed, nameOf, onClose }: HistoryDialogProps) {
   const notes = useNotes()
   const { versions, isComplete, kept, cursor, problem, more } = useVersions(notes, note.id)
@@ -117,7 +117,7 @@ function useIsOpen(session: NoteSession | null, note: NoteSummary): boolean {
 
 const nothingOpen: Readable<{ phase: string } | null> = createStore(null)
 
-/** As one act of this window, which one undo takes back. */
+/** Restores the version as one undo step of this window. */
 async function bringBack(
   { past, notices }: Notes,
   session: NoteSession,

@@ -1,10 +1,10 @@
-/** What is kept of a note's versions, and what would be lost, in words. */
+/** Messages about which versions of a note are kept, and which would be lost. */
 import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { count } from '../../ui/number-format.ts'
 import { relativeTimeInWords } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
-/** What the history says of itself; null while that is not known. */
+/** Says which versions are kept; empty while that is unknown. */
 export function keptSentence(kept: KeptPast | null, now: number): string {
   if (kept === null) return ''
   if (kept.policy === 'everything') return 'Every version is kept, on all of your devices.'
@@ -23,7 +23,7 @@ export function forgettingBlocked(
   return sitting.oldest.rev <= kept.from ? 'No version is older than the chosen one.' : null
 }
 
-/** What goes with the versions before the chosen ones, as the question says it. */
+/** The confirmation text: which versions will be deleted. */
 export function lossSentence(
   note: Pick<NoteSummary, 'title'>,
   {

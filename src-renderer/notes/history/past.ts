@@ -12,13 +12,13 @@ import type { WindowBridge } from '../../bridge.ts'
 
 export type ResolvedAs = Calls['notes/resolve']['ask']['as']
 
-/** The past of a note, and the merges in it that nobody has looked at. A lost connection is told as a refusal. */
+/** Calls for a note's history and pending reviews. A lost connection is returned as a refusal. */
 export interface PastCalls {
   history(id: NoteId, cursor: string | null): Promise<Outcome<HistoryPage, Refusal>>
   version(id: NoteId, rev: number): Promise<Outcome<PastText, Refusal>>
   forget(id: NoteId, before: number): Promise<Outcome<null, Refusal>>
   reviews(id: NoteId): Promise<Outcome<readonly Review[], Refusal>>
-  /** `places`: one choice for each; absent: `as` holds for all. */
+  /** `places`: one choice per merged place. If absent, `as` applies to all places. */
   resolve(
     id: NoteId,
     review: string,

@@ -10,7 +10,7 @@ import './review.css'
 
 interface ReviewDialogProps {
   readonly review: Review
-  /** This one and those behind it. */
+  /** Number of pending reviews, including this one. */
   readonly left: number
   readonly closed: string | null
   readonly nameOf: (device: string) => string | null
@@ -19,7 +19,7 @@ interface ReviewDialogProps {
   readonly onClose: () => void
 }
 
-/** What each side wrote in each place, and what stands there now: a choice for every place, or one for all. */
+/** Shows what each device wrote at each place, and the merged text. The user chooses per place or for all places. */
 export function ReviewDialog(props: ReviewDialogProps) {
   const { review, left, closed, nameOf, onChoose, onEdit, onClose } = props
   const now = useNow()
@@ -135,7 +135,7 @@ interface PlaceProps extends Names {
   readonly onChoose: (choice: PlaceChoice) => void
 }
 
-/** Three ways it may read, and a fourth that one writes. */
+/** Offers either side's text, the merged text, or a text that the user types. */
 function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
   const name = useId()
   const isEdited = typeof choice === 'object'

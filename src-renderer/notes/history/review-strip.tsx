@@ -14,12 +14,12 @@ interface ReviewStripProps {
   readonly nameOf: (device: string) => string | null
 }
 
-/** What was written in one place on several devices: both are in the text, and whoever wants to may look. */
+/** Tells the user that several devices edited the same place, and offers an optional review. */
 export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const notes = useNotes()
   const reviews = useReviews(notes, note)
   const asked = useStore(notes.asked)
-  /** The one that is being put right by hand. */
+  /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const [review] = reviews ?? []
   const close = () => notes.asked.set(null)
@@ -56,7 +56,7 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
             void resolve(as, places)
           }}
           onEdit={() => {
-            // The dialogue gives the focus back as it goes; then the text takes it.
+            // Close first: the dialog restores the previous focus, and only then can the editor take it.
             flushSync(close)
             setEdited(review.id)
             notes.focusText()

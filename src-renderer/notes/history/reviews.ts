@@ -3,7 +3,7 @@ import type { NoteSummary, Review } from '../../../src-shared/ipc/contract.ts'
 import { count } from '../../ui/number-format.ts'
 import type { Notes } from '../notes.ts'
 
-/** The note's open merges, anew whenever something came to it; null while they are asked for. */
+/** The note's pending reviews, fetched again whenever the note changes; null until the first reply. */
 export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] | null {
   const [known, setKnown] = useState<readonly Review[] | null>(null)
   const { id, rev, index, reviews } = note

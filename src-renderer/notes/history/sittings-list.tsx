@@ -8,14 +8,14 @@ import type { Sitting } from './sittings.ts'
 interface SittingsListProps {
   readonly sittings: readonly Sitting[]
   readonly chosen: number
-  /** Revision of the note as it is. */
+  /** The note's current revision. */
   readonly newest: number
   readonly now: number
   readonly nameOf: (device: string) => string | null
   readonly onChoose: (at: number) => void
 }
 
-/** When the note was written on, by whom, and how much. */
+/** Lists the sittings with their time, devices and number of edits. */
 export function SittingsList(props: SittingsListProps) {
   const { sittings, chosen, newest, now, nameOf, onChoose } = props
   const id = useId()

@@ -1,28 +1,28 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
 
-/** Versions that were written in one go, by one device, or by several at the same time. */
+/** A run of versions written without a long pause, by one device or by several at the same time. */
 export interface Sitting {
   /** Newest first, without a gap. */
   readonly versions: readonly [NoteVersion, ...NoteVersion[]]
   readonly newest: NoteVersion
   readonly oldest: NoteVersion
-  /** In the order of their last words. */
+  /** The device that edited last comes first. */
   readonly devices: readonly DeviceId[]
 }
 
-/** A pause that ends a sitting, by its authors' own clocks. Only what is shown together goes by them. */
+/** A longer pause ends a sitting. Measured by the authors' clocks, which affect only this grouping for display. */
 export const pauseMs = 5 * 60_000
-/** Devices that take turns within this are written on at the same time. */
+/** Devices that alternate within this time count as editing simultaneously. */
 export const togetherMs = 60_000
-/** Who takes out so much in a row, in UTF-16 units, begins anew: what was there before is looked for later. */
+/** Consecutive deletions of this many UTF-16 units start a new sitting, so that the text before them is easy to find. */
 export const largeDeletionMin = 100
 
 /** `versions`, newest first, as sittings in the same order. */
 export function sittingsOf(versions: readonly NoteVersion[]): readonly Sitting[] {
   const sittings: Sitting[] = []
   let run: NoteVersion[] = []
-  /** Taken out by the oldest versions of the run, one after the other. */
+  /** Units removed by the consecutive deletions at the oldest end of the run. */
   let deleted = 0
   versions.forEach((version, at) => {
     const later = run.at(-1)
@@ -38,7 +38,7 @@ export function sittingsOf(versions: readonly NoteVersion[]): readonly Sitting[]
   return sittings
 }
 
-/** Between the version at `at` and the later one after it. */
+/** Whether a sitting ends between `versions[at]` and `later`. */
 function isBoundary(
   versions: readonly NoteVersion[],
   at: number,
@@ -51,7 +51,7 @@ function isBoundary(
   return version.deviceId !== later.deviceId && !isTurn(versions, at, later)
 }
 
-/** Both write at the same time: the one who follows wrote shortly before as well. */
+/** Whether the devices alternate: the author of `later` also edited shortly before. */
 function isTurn(versions: readonly NoteVersion[], at: number, later: NoteVersion): boolean {
   for (let before = at + 1; before < versions.length; before++) {
     const version = versions[before] as NoteVersion

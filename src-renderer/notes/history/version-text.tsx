@@ -11,11 +11,11 @@ interface VersionTextProps {
   readonly after: string
   /** For the editor's own style sheet, under the strict content security policy. */
   readonly nonce: string
-  /** Brings one place of `before` back into this text; null: that cannot be done now. */
+  /** Restores one chunk of `before`; null if restoring is not possible now. */
   readonly onPart?: ((shown: Text, part: ChangeSet) => void) | null
 }
 
-/** A text with what changed in it: to be read, and gone through by keyboard. */
+/** A read-only diff view that can be navigated by keyboard. */
 export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
   const place = useRef<HTMLDivElement>(null)
   const shown = useRef<EditorView | null>(null)
@@ -67,7 +67,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   return <div className="version-text" ref={place} />
 }
 
-/** The library asks for two buttons at each place; there is one thing to do. */
+/** The library requests an accept and a reject button per chunk; only reject is needed. */
 function partButton(type: 'accept' | 'reject', run: (button: HTMLElement) => void): HTMLElement {
   const button = document.createElement(type === 'accept' ? 'span' : 'button')
   if (type === 'accept') return button
@@ -89,7 +89,7 @@ function takePart(
   take(view.state.doc, view.state.changes(partOf(chunk, getOriginalDoc(view.state))))
 }
 
-/** Exactly what differs in the place: whole lines would take their line ends along. */
+/** Only the chunk's exact changes: replacing whole lines would also replace their line ends. */
 function partOf({ changes, fromA, fromB }: Chunk, original: Text): ChangeSpec {
   return changes.map((change) => ({
     from: fromB + change.fromB,

@@ -1,7 +1,7 @@
 import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
 import type { ChosenFile } from './imports.ts'
 
-/** What a person chose or dropped: the name of each folder is a source, and paths begin below it. */
+/** The name of each chosen folder becomes the source; paths are relative to that folder. */
 export function fromInput(list: FileList): readonly ChosenFile[] {
   return [...list].flatMap((file) => chosen(file.webkitRelativePath || file.name, file))
 }
@@ -20,7 +20,7 @@ async function filesIn(entry: FileSystemEntry, folder: string): Promise<readonly
     })
     return chosen(path, file)
   }
-  // What is left out is not even looked into: `.git` may hold a hundred thousand files.
+  // Excluded folders are not traversed: `.git` may hold a hundred thousand files.
   if (folder !== '' && isLeftOut(`${belowSource(path)}/`)) return []
   const inside: ChosenFile[] = []
   for (const child of await childrenOf(entry as FileSystemDirectoryEntry)) {
@@ -29,7 +29,7 @@ async function filesIn(entry: FileSystemEntry, folder: string): Promise<readonly
   return inside
 }
 
-/** A reader gives at most a hundred at a time, and none when it is done. */
+/** `readEntries` returns at most 100 entries per call, and none at the end. */
 async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader()
   const all: FileSystemEntry[] = []
@@ -42,7 +42,7 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
   }
 }
 
-/** None where it is nobody's note: bins, settings and caches of other programs. */
+/** Empty for excluded paths: the trash, settings and caches of other programs. */
 export function chosen(path: string, file: Blob): readonly ChosenFile[] {
   const below = belowSource(path)
   if (isLeftOut(below)) return []

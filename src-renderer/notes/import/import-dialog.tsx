@@ -105,7 +105,7 @@ function Report({ state, onClose }: { readonly state: Done; readonly onClose: ()
   )
 }
 
-/** Nobody reads more, and each is a row of the page. */
+/** Limits the size of the DOM; users do not read longer lists. */
 const listedMax = 500
 
 function more(number: number): string {

@@ -4,15 +4,15 @@ import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts
 import { useNotes } from '../notes.ts'
 import { fromDrop, fromInput } from './chosen-files.ts'
 
-/** How a command opens the system's own dialogue for files or for a folder. */
+/** Lets commands open the system's file and folder pickers. */
 export interface ImportDoor {
   files(): void
   folder(): void
-  /** For the open note. */
+  /** Picks files to attach to the open note. */
   attach(): void
 }
 
-/** The whole window takes files and folders; so do two inputs that no one sees, for those who would rather choose. */
+/** Makes the whole window a drop target for files and folders, and holds the hidden inputs for the pickers. */
 export function ImportDrop({ door }: { readonly door: { current: ImportDoor | null } }) {
   const notes = useNotes()
   const { imports } = notes
@@ -83,7 +83,7 @@ export function ImportDrop({ door }: { readonly door: { current: ImportDoor | nu
   )
 }
 
-/** Files that are dropped on the text, none of them a note or a folder, go into it where they were dropped. */
+/** Files dropped on the editor are attached at the drop position, unless one of them is a note, zip or folder. */
 function placeFor(
   event: DragEvent,
   view: EditorView | null,
@@ -112,7 +112,7 @@ function listenForDrops(
   const leave = (event: DragEvent): void => {
     if (event.relatedTarget === null) setOver(false)
   }
-  // Before the editor sees it: it would paste the files' text into the open note.
+  // Runs in the capture phase: otherwise the editor would paste the files' text into the open note.
   const drop = (event: DragEvent): void => {
     setOver(false)
     if (event.dataTransfer?.types.includes('Files') !== true) return

@@ -17,7 +17,7 @@ import { createStore, type Readable } from '../../ui/store.ts'
 export interface ChosenFile {
   /** The name of the folder that was chosen; "" for a file by itself. */
   readonly source: string
-  /** Below that folder. */
+  /** Relative to that folder. */
   readonly path: string
   readonly file: Blob
 }
@@ -31,25 +31,25 @@ export type ImportState =
   | { readonly kind: 'done'; readonly report: ImportReport; readonly stopped: string | null }
 
 export interface Imports extends Readable<ImportState> {
-  /** One at a time; while one runs, another is not begun. */
+  /** Does nothing while another import is running. */
   take(files: readonly ChosenFile[]): Promise<void>
   cancel(): void
   close(): void
 }
 
-/** A note's text may have so much; what is larger is refused by name without being read, or comes in pieces if it is no note. */
+/** The size limit of a note. A larger note file is refused without being read; other large files are sent in pieces. */
 export const importFileBytesMax = mergedBodyBytesMax
-/** What travels in one call: little enough to show progress, enough to be quick. */
+/** Batch size per call: small enough to show progress, large enough to be fast. */
 export const importBatchBytes = 1024 * 1024
 export const importBatchFiles = 200
 
 type Caller = Pick<WindowBridge, 'call'>
 
-/** What is done next of an import: some files, or a piece of a zip. Null: there is nothing to tell yet. */
+/** One step of an import: a batch of files, or a piece of a large file. `run` yields null if there is no report yet. */
 interface Step {
   readonly bytes: number
   run(bridge: Caller): Promise<Outcome<ImportReport | null, Refusal>>
-  /** The zip that it belongs to, as long as nobody was asked about it. */
+  /** The zip that this step belongs to, unless the user has already confirmed it. */
   readonly unasked?: ChosenFile
 }
 
@@ -67,7 +67,7 @@ export function createImports(bridge: Caller): Imports {
     let report = nothing
     let done = 0
     const total = files.reduce((sum, { file }) => sum + file.size, 0)
-    /** Answers why it stopped; null: it did not. */
+    /** Returns why the import stopped early, or null. */
     const work = async (steps: Iterable<Step>): Promise<string | null> => {
       for (const step of steps) {
         if (isCancelled) return 'Stopped. What was imported so far stays.'
@@ -124,14 +124,14 @@ function together(one: ImportReport, other: ImportReport): ImportReport {
   }
 }
 
-/** Folder by folder, each an import of its own; a zip that was chosen by itself is another. */
+/** Each folder is a separate import run, and so is each directly chosen zip. */
 function* stepsOf(files: readonly ChosenFile[]): Generator<Step> {
   const zips = files.filter(isZip)
   const others = files.filter((file) => !isZip(file))
   for (const source of new Set(others.map((file) => file.source))) {
     const inside = others.filter((file) => file.source === source)
     const run = crypto.randomUUID()
-    // It says what the others are.
+    // The manifest goes first, because it describes the other files.
     const sorted = inside.toSorted((a, b) => Number(isManifest(b)) - Number(isManifest(a)))
     const isLarge = ({ path, file }: ChosenFile) =>
       file.size > importFileBytesMax && !isNoteFile(path)
@@ -192,7 +192,7 @@ function* inPieces(
   { path, file }: ChosenFile,
   send: (bridge: Caller, piece: FilePiece) => Promise<Outcome<ImportReport | null, Refusal>>,
 ): Generator<Step> {
-  // An answer before the end: the rest is of no use there.
+  // A report before the last piece means that the device does not need the rest.
   let isOver = false
   for (let from = 0; from === 0 || from < file.size; from += importBatchBytes) {
     const piece = file.slice(from, from + importBatchBytes)
@@ -219,7 +219,7 @@ function refusalOf(file: Blob): string {
     : 'It could not be read.'
 }
 
-/** A note that says no dates itself is as old as its file. */
+/** The file's modification time is used for a note that has no dates of its own. */
 function timeOf(file: Blob): Pick<ImportFile, 'modifiedAt'> {
   return file instanceof File ? { modifiedAt: new Date(file.lastModified).toISOString() } : {}
 }

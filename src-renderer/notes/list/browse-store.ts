@@ -9,39 +9,38 @@ import type { Filter } from './browse.ts'
 export interface BrowseState {
   readonly filter: Filter
   readonly query: string
-  /** Of the last search that was answered: it stays until the next answer. */
+  /** The latest search result; kept until the next one arrives. */
   readonly found: SearchAnswer
-  /** The query that `found` answers, where one was looking. */
+  /** The query that produced `found` under the current filter. */
   readonly answered: string
-  /** The open note; null: a fresh page, or nothing yet. */
+  /** The open note; null for a draft or if nothing is open. */
   readonly current: NoteId | null
-  /** Counts fresh pages, so that each is one of its own; 0: none. */
+  /** Increases with each new draft, to tell drafts apart; 0: no draft. */
   readonly draft: number
 }
 
 export interface BrowseStore extends Readable<BrowseState> {
-  /** The window hung on this note last time: it is opened only by whoever asks for it. */
+  /** The window hung on this note last time, so it is not opened automatically. */
   readonly avoided: NoteId | null
   show(filter: Filter): void
   search(query: string): void
-  /** What was typed last is answered, without the wait for more letters. */
+  /** Runs the current query now, without the debounce delay. */
   answer(): Promise<void>
-  /** The list is near its end: the next hits. */
+  /** Loads the next page of hits. */
   more(): void
-  /** All hits, for whoever does something with every one of them. */
+  /** Loads all hits, for bulk actions. */
   whole(): Promise<void>
   open(id: NoteId): void
-  /** A fresh page in the editor. */
   openDraft(): void
-  /** The fresh page became a note; the editor stays as it is. */
+  /** The draft became a note; the editor stays as it is. */
   draftBecame(id: NoteId): void
   closeNote(): void
 }
 
-/** Hits that are asked for at a time: more than a screen shows, and each costs the device an excerpt. */
+/** Page size of a search: more than one screen, but limited because the device builds an excerpt for each hit. */
 export const searchHits = 50
 const searchDelayMs = 90
-/** What changes elsewhere is looked at so often while a search stands. */
+/** Delay before an active search is repeated after other notes changed. */
 const renewMs = 1_000
 const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 const lastNoteKey = 'quire.note'
@@ -67,7 +66,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     if (now.query === query && now.filter === within) store.merge({ found, answered: query.trim() })
   }
   const unlessLost = (error: unknown): void => {
-    if (!(error instanceof LostConnection)) throw error // it is asked again with the next letter
+    if (!(error instanceof LostConnection)) throw error // the next keystroke searches again
   }
   const soon = (limit: number, delayMs: number): void => {
     clearTimeout(timer)
@@ -78,7 +77,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       void ask(limit).catch(unlessLost)
     }, delayMs)
   }
-  // Not for the open note: a row would go while one changes the very words by which it was found.
+  // Ignores changes to the open note: its row would vanish while the user edits the matching words.
   bridge.hear('notes', ({ changed, gone }) => {
     const { current, query, found } = store.get()
     if (timer !== undefined || !isAsked(query)) return

@@ -18,7 +18,7 @@ export function sameFilter(a: Filter, b: Filter): boolean {
   return a.kind === b.kind && (a.kind !== 'tag' || (b.kind === 'tag' && a.tag === b.tag))
 }
 
-/** The rows in the order of the list: pinned first, then the last edited; with a search, as it was answered. */
+/** The rows in list order: pinned first, then by last edit. Search hits keep their own order. */
 export function rowsOf(
   byId: ReadonlyMap<NoteId, NoteSummary>,
   filter: Filter,
@@ -37,7 +37,7 @@ export function rowsOf(
   })
 }
 
-/** The notes that a few letters name, by title, tags and notebook: at once, and without asking for their texts. */
+/** Matches notes by title, tags and notebook. Needs no note texts, so it makes no call to the device. */
 export function notesNamed(
   byId: ReadonlyMap<NoteId, NoteSummary>,
   typed: string,
@@ -49,7 +49,7 @@ export function notesNamed(
 
 const plainRows = new WeakMap<NoteSummary, Row<NoteSummary>>()
 
-/** The same row for the same note, so that what did not change is not drawn again. */
+/** Cached per summary, so that unchanged rows do not render again. */
 function plainRow(note: NoteSummary): Row<NoteSummary> {
   const known = plainRows.get(note)
   if (known !== undefined) return known
@@ -63,7 +63,7 @@ export interface Places {
   readonly pinned: number
   readonly trash: number
   readonly review: number
-  /** By name. */
+  /** Sorted by name. */
   readonly notebooks: readonly { readonly name: string; readonly notes: number }[]
   readonly tags: readonly { readonly tag: string; readonly notes: number }[]
 }
@@ -74,7 +74,7 @@ function byName(a: string, b: string): number {
 
 const placesKnown = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, Places>()
 
-/** How many notes lie where; counted once per state. */
+/** Note counts for the sidebar, cached per state. */
 export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
   const known = placesKnown.get(byId)
   if (known !== undefined) return known
@@ -104,7 +104,7 @@ export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
   return places
 }
 
-/** Spellings that differ only in case are one name, written as most have it. */
+/** Counts names ignoring case, and reports the most common spelling of each. */
 class Names {
   readonly #spellings = new Map<string, Map<string, number>>()
 
@@ -123,16 +123,16 @@ class Names {
   }
 }
 
-/** A notebook in the sidebar, with the notes of those in it. */
+/** A notebook in the sidebar. `notes` includes those of nested notebooks. */
 export interface NotebookRow {
   readonly notebook: string
-  /** Without the notebooks that it lies in, which are so many. */
+  /** The last segment of the notebook's path. */
   readonly name: string
   readonly depth: number
   readonly notes: number
 }
 
-/** Each below the one that it lies in, which may hold no note itself. */
+/** The notebooks in tree order, including parents that have no notes of their own. */
 export function shelvesOf(places: Places, empty: readonly string[]): readonly NotebookRow[] {
   const shelves = new Map<string, { notebook: string; notes: number }>()
   const named = [...places.notebooks, ...empty.map((name) => ({ name, notes: 0 }))]

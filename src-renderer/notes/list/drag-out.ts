@@ -10,7 +10,7 @@ export function dragOut(data: DataTransfer, title: string, text: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 10 * 60_000)
 }
 
-/** No separator, no colon, no control character, no dot in front: a name on every system. */
+/** A file name that is valid on every system: no separator, colon, control character or leading dot. */
 export function fileName(title: string): string {
   const plain = title
     .replaceAll(/[\p{Cc}\p{Cf}\\/:*?"<>|]/gu, ' ')

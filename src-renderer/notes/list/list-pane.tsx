@@ -10,14 +10,14 @@ import { NoteList, titleOf } from './note-list.tsx'
 import './list-pane.css'
 
 interface ListPaneProps {
-  /** Buttons of the layout that stand before the title. */
+  /** Layout buttons shown before the title. */
   readonly before: ReactNode
   readonly newKeys: string | null
   readonly searchField: Ref<HTMLInputElement>
   readonly onChosen: () => void
 }
 
-/** The middle pane: what is shown, the search, the notes. */
+/** The middle pane: title, search field and list of notes. */
 export function ListPane({ before, newKeys, searchField, onChosen }: ListPaneProps) {
   const notes = useNotes()
   const { filter } = useStore(notes.browse)
@@ -68,7 +68,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
       notes.browse.search('')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
-      // Many press Enter with the last letter: the list shows the answer from the next frame on.
+      // Users often press Enter before the results arrive. Wait for them, and one frame for the list to render.
       void notes.browse.answer().then(() => requestAnimationFrame(openFirst))
     }
   }
@@ -95,7 +95,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
   )
 }
 
-/** How many were found, and where; what lies elsewhere is one click away. */
+/** Shows the number of hits, and a button for the hits outside the current filter. */
 function FoundWhere() {
   const notes = useNotes()
   const { query, answered, filter, found } = useStore(notes.browse)

@@ -16,7 +16,7 @@ interface Naming {
   readonly done: (name: string) => void
 }
 
-/** A name for a notebook or a tag: a new one, or another one for that which the list shows. */
+/** Asks for the name of a new notebook, or a new name for the current notebook or tag. */
 export function NameDialog() {
   const notes = useNotes()
   const asked = useStore(notes.asked)
@@ -78,7 +78,7 @@ function NameField({ naming }: { readonly naming: Naming }) {
               value={typed}
               spellCheck={false}
               {...first}
-              // The notebook that it lies in stays, unless one means another.
+              // Select only the last segment, so that typing keeps the parent notebook.
               onFocus={(event) =>
                 event.target.setSelectionRange(typed.lastIndexOf('/') + 1, typed.length)
               }

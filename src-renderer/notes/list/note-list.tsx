@@ -13,13 +13,13 @@ import './note-list.css'
 
 /** Must agree with note-list.css. */
 const rowHeight = 80
-/** As aria-setsize says it. */
+/** The value of aria-setsize for an unknown size. */
 const unknownSize = -1
-/** So many rows before its end the list asks for more. */
+/** The list loads more hits this many rows before its end. */
 const rowsAhead = 20
 
 interface NoteListProps {
-  /** A note was chosen: where only one pane fits, the editor comes forward. */
+  /** Called when the user chose a note, so that the narrow layout can show the editor. */
   readonly onChosen: () => void
 }
 
@@ -32,7 +32,7 @@ export function NoteList({ onChosen }: NoteListProps) {
   const { picked, click } = picking
   const now = useNow()
   const { hits } = found
-  // Of other places the first rows say too little.
+  // The cached first rows can stand in only for the unfiltered list.
   const isEarly = phase === 'loading' && filter.kind === 'all' && !isAsked(query)
   const rows = useMemo(
     (): readonly Row[] =>
@@ -56,7 +56,7 @@ export function NoteList({ onChosen }: NoteListProps) {
   }, [hits, lastSeen, notes])
   const at = rows.findIndex((row) => row.note.id === current)
   const scrolledTo = useRef<string | null>(null)
-  // To the note that was chosen, once: edits elsewhere move it about, and the list stays where one is looking.
+  // Scroll to the chosen note only once: remote edits reorder the rows, and must not scroll the list.
   useEffect(() => {
     if (at < 0 || scrolledTo.current === current) return
     scrolledTo.current = current
@@ -132,7 +132,7 @@ function rowId(id: string | null): string {
 
 const page = 8
 
-/** Where a key leads from the row at `at`; `in`: into the text. */
+/** The row that a key selects, starting from `at`. `in`: focus the editor. */
 function target(key: string, at: number, rows: number): number | 'in' | null {
   const last = rows - 1
   switch (key) {

@@ -19,15 +19,15 @@ interface NoteRowProps {
   /** Other devices that have it open; null: none. */
   readonly openOn: string | null
   readonly isCurrent: boolean
-  /** With others: what is done next is done to all of them. */
+  /** Part of a multiple selection. */
   readonly isPicked: boolean
-  /** From 1, of `size`: the list shows only a window of its rows, so each says where it stands. */
+  /** 1-based. The list is virtualised, so each row must tell screen readers its position. */
   readonly position: number
   readonly size: number
   readonly onClick: (event: MouseEvent, id: NoteId) => void
 }
 
-/** Drawn again only when something on it changed: a rush of edits elsewhere moves the rows many times in a second. */
+/** Memoised, because a burst of remote edits reorders the rows many times per second. */
 export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   const { id, row, now, words, openOn, isCurrent, isPicked, position, size, onClick } = props
   const { note, hit } = row
@@ -85,7 +85,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
   )
 })
 
-/** With what was searched for marked. */
+/** Highlights the search terms in the text. */
 function Marked({ text, words }: { readonly text: string; readonly words: readonly RegExp[] }) {
   const pieces: ReactNode[] = []
   let at = 0

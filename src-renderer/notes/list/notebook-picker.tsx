@@ -9,7 +9,7 @@ const noneKey = 'none'
 const makeKey = 'make'
 const named = 'named:'
 
-/** Where the notes go that are picked, or the open one: into one of the notebooks there are, into a new one, or out. */
+/** Moves the selected notes, or the open note, to an existing notebook, a new one, or none. */
 export function NotebookPicker() {
   const notes = useNotes()
   const { byId } = useStore(notes.store)

@@ -8,22 +8,22 @@ import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { NotesStore } from '../notes-store.ts'
 import type { BrowseStore } from './browse-store.ts'
 
-/** What is done to several notes at once: always one act, with one way back. */
+/** Bulk actions on notes. Each is one operation with one Undo. */
 export interface Organise {
-  /** Picked in the list beside the one that is open; empty: that one alone. */
+  /** The multiple selection in the list. Empty: only the open note is selected. */
   readonly picked: Store<ReadonlySet<NoteId>>
   /** Notebooks that were made here and hold nothing yet. */
   readonly empty: Readable<readonly string[]>
-  /** What a command is about. */
+  /** The notes that a command applies to: the selection, or else the open note. */
   chosen(): readonly NoteId[]
   pin(ids: readonly NoteId[]): Promise<void>
   file(ids: readonly NoteId[], notebook: string | null): Promise<void>
   setIcon(id: NoteId, icon: string | null): Promise<void>
-  /** Puts the tag on all of them; `toggles`: or takes it off where all have it. */
+  /** Adds the tag to all the notes. With `toggles`, removes it instead if all of them have it. */
   tag(ids: readonly NoteId[], tag: string, toggles?: 'toggles'): Promise<void>
   addNotebook(name: string): void
   renameNotebook(from: string, to: string): Promise<void>
-  /** Its notes stay, one notebook further up or in none. */
+  /** Moves its notes to the parent notebook, or to no notebook. */
   removeNotebook(name: string): Promise<void>
   renameTag(from: string, to: string): Promise<void>
   removeTag(tag: string): Promise<void>
@@ -42,7 +42,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     localStorage.setItem(key, JSON.stringify(empty.get()))
   }
 
-  /** `place`: what is shown afterwards, where the one before is no more. */
+  /** `place`: the filter to show afterwards, if the edits remove the current notebook or tag. */
   const act = async (edits: readonly NoteEdit[], done: string, place?: Scope): Promise<void> => {
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
@@ -137,13 +137,13 @@ function retagged(notes: readonly NoteSummary[], from: string, to: string | null
     .map(({ id, tags }) => ({ id, tags: retagging(tags, from, to) }))
 }
 
-/** One tag for another, whatever its upper and lower case is. */
+/** Replaces the tag `from`, ignoring case, with `to`. Null removes the tag. */
 function retagging(tags: readonly string[], from: string, to: string | null): TagsEdit {
   const remove = tags.filter((tag) => isSameName(tag, from) && tag !== to)
   return { add: to === null ? [] : [to], remove }
 }
 
-/** The edit that brings back what the other one changes. */
+/** The inverse of `edit`. */
 function undoing(edit: NoteEdit, note: NoteSummary | undefined): NoteEdit {
   const { id, tags } = edit
   if (note === undefined) return { id }
@@ -167,6 +167,6 @@ function remembered(): readonly string[] {
     const names: unknown = JSON.parse(localStorage.getItem(key) ?? '[]')
     return Array.isArray(names) ? names.filter((name) => typeof name === 'string') : []
   } catch {
-    return [] // not what we wrote: no notebook is empty
+    return [] // corrupt value: assume no empty notebooks
   }
 }

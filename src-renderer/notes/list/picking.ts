@@ -5,7 +5,7 @@ import { type Notes, useNotes } from '../notes.ts'
 import { idsInList } from '../open-note.ts'
 import type { Row } from './browse.ts'
 
-/** Several notes of the list at once, as everywhere: with Shift from the open one on, with Ctrl or Command one by one. */
+/** Multiple selection in the list: Shift selects a range from the open note; Ctrl or Command toggles one note. */
 export function usePicking(onChosen: () => void) {
   const notes = useNotes()
   const { picked: store } = notes.organise
@@ -20,7 +20,7 @@ export function usePicking(onChosen: () => void) {
     },
     [notes, store, onChosen],
   )
-  /** True: it was about what is picked. */
+  /** Returns whether the key was handled. */
   const key = (event: KeyboardEvent, rows: readonly Row[]): boolean => {
     const isAll = event.key === 'a' && (event.ctrlKey || event.metaKey)
     const step = event.shiftKey ? { ArrowDown: 1, ArrowUp: -1 }[event.key] : undefined
@@ -58,7 +58,7 @@ function idsBetween({ store, browse }: Notes, id: NoteId): ReadonlySet<NoteId> {
   return new Set(ids.slice(Math.max(0, ends[0] ?? 0), (ends[1] ?? 0) + 1))
 }
 
-/** One row further from the open note, or back towards it. */
+/** Extends or shrinks the selection by one row. The open note is the anchor. */
 function extended(
   { browse, organise }: Notes,
   rows: readonly Row[],

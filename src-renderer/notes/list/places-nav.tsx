@@ -19,12 +19,12 @@ import { draggedNotes, isNotes } from './drag-out.ts'
 import './places-nav.css'
 
 interface PlacesNavProps {
-  /** Another screen than the notes is shown: then no place is the current one. */
+  /** The notes screen is not shown, so no entry is highlighted. */
   readonly isElsewhere: boolean
   readonly onChosen: () => void
 }
 
-/** The lower part of the sidebar: everything, what is pinned, the trash, the notebooks, the tags. Notes can be dropped on most. */
+/** The sidebar's filters: all notes, pinned, trash, notebooks and tags. Most are drop targets for notes. */
 export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
   const notes = useNotes()
   const { organise } = notes
@@ -123,7 +123,7 @@ function Heading({ words, children }: { readonly words: string; readonly childre
 
 interface PlaceProps {
   readonly label: string
-  /** Where it is not the label: the last part of it. */
+  /** Shown instead of the label: the last segment of a notebook's path. */
   readonly name?: string
   readonly depth?: number
   readonly icon: LucideIcon
@@ -162,7 +162,7 @@ function Place(props: PlaceProps) {
         onContextMenu={(event) => {
           event.preventDefault()
           const { left, bottom } = event.currentTarget.getBoundingClientRect()
-          // Asked for by keyboard it comes from nowhere.
+          // A menu opened by keyboard has no pointer position.
           event.clientX === 0 ? onMenu(left, bottom) : onMenu(event.clientX, event.clientY)
         }}
         onDragOver={over}
@@ -181,7 +181,7 @@ interface PlaceLabelProps {
   readonly number: number
 }
 
-/** Drawn again only when the number is another one: the notes themselves change with every keystroke. */
+/** Memoised, because the notes change with every keystroke but the counts rarely do. */
 const PlaceLabel = memo(function PlaceLabel({ icon: Icon, label, number }: PlaceLabelProps) {
   return (
     <>

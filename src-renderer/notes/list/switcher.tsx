@@ -8,7 +8,7 @@ import { notesNamed } from './browse.ts'
 const shownMax = 50
 const makeKey = 'new'
 
-/** The notes that a few letters name, the best first. */
+/** The notes that match the typed text, in list order. */
 export function useNoteChoices(max = shownMax): (typed: string) => readonly PickerItem[] {
   const { byId } = useStore(useNotes().store)
   const now = useNow()
@@ -22,7 +22,7 @@ export function useNoteChoices(max = shownMax): (typed: string) => readonly Pick
       }))
 }
 
-/** Go to a note by a few letters of its title; if there is none, make it. */
+/** Opens a note by part of its title, or creates a note with that title. */
 export function Switcher({
   onClose,
   onChosen,

@@ -6,7 +6,7 @@ import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { placesOf } from './browse.ts'
 
-/** A tag for all notes that are picked, or off all of them. */
+/** Adds a tag to all selected notes, or removes it from all. */
 export function TagPicker() {
   const notes = useNotes()
   const { byId } = useStore(notes.store)

@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 
-/** What leads from one text to the other, stretch by stretch, so that what others wrote in between keeps its place. */
+/** A fine-grained diff, so that concurrent edits between the changed ranges keep their positions. */
 export function difference(from: Text, to: Text): ChangeSet {
   return ChangeSet.fromJSON(diff(from.toString(), to.toString()))
 }
@@ -17,8 +17,8 @@ export function sizeOf(changes: ChangeSet): number {
 }
 
 /**
- * As the editor has it, where every line end is one unit. A carriage return before a line feed is a unit like any other, and
- * comes back as it was.
+ * Converts a string to the editor's Text, where each line end is one unit. The CR of a CR LF stays an ordinary character, so it
+ * is preserved.
  */
 export function textOf(text: string): Text {
   return Text.of(text.split(hasOldEnds(text) ? '\r' : '\n'))
@@ -29,7 +29,7 @@ export function hasOldEnds(text: string): boolean {
   return !text.includes('\n') && text.includes('\r')
 }
 
-/** Changes of a text with old line ends, for the editor. */
+/** Converts changes to a text with CR line ends into the editor's form. */
 export function fromOldEnds(changes: Changes): Changes {
   return withLines(changes, (lines) => lines.flatMap((line) => line.split('\r')))
 }

@@ -6,10 +6,9 @@ interface Step {
 }
 
 /**
- * The steps that come in, where a foreign one did exactly what ours is waiting to do: it counts as ours. Two people who tick
- * one box at one moment mean one tick. Only what takes something out and puts something in is the same twice; who types the
- * same word beside another means two. Either can undo the one tick, and that holds for both. `waiting`: our steps that nobody
- * has confirmed, in order.
+ * Relabels an incoming remote step as ours if it equals our next unconfirmed step: two users who tick the same box at the same
+ * time mean one tick. This applies only to replacements; two equal insertions are both kept. Either user can undo the shared
+ * step, for both. `waiting`: our unconfirmed steps, in order.
  */
 export function withAlike(
   steps: readonly Step[],

@@ -8,13 +8,13 @@ import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
-/** What the device has not confirmed for so long goes into the tab's storage, and is looked at as often, in ms. */
+/** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
 export const keepMs = 400
 
 export interface Keeping {
-  /** Keeps all of it at once: the page may be gone in a moment. */
+  /** Stores all unconfirmed edits immediately, because the page may be about to unload. */
   now(): void
-  /** The device whose words this tab holds while it shows another one; null: none. */
+  /** The name of another device for which this tab still stores unsent edits, or null. */
   readonly strangers: Readable<string | null>
 }
 
@@ -28,17 +28,17 @@ interface Ports {
 }
 
 /**
- * Words go through a reload of the page: kept while the device has not confirmed them, and brought back to the device that
- * they were typed on. They keep the client that typed them, by which the device and every copy of this tab know them again.
+ * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
+ * client id, so that the device and any duplicate of this tab recognise them.
  */
 export function keepWords(ports: Ports): Keeping {
   const { bridge, sessions, keeper, status, notices } = ports
   const strangers = createStore<string | null>(null)
-  /** By client, whose words lie in the storage: the note that they become when theirs is gone. */
+  /** For each client with stored edits: the id of the note to create if the original note is deleted. */
   const rescues = new Map<string, NoteId>()
   const rescuing = new Set<NoteSession>()
   let isDue = false
-  /** The device that this page speaks with, and never with another. */
+  /** The install that this page is connected to. Never changes once set. */
   let install: string | null = null
 
   const rescueOf = (client: string): NoteId => {
@@ -74,7 +74,7 @@ export function keepWords(ports: Ports): Keeping {
   }
   sessions.unsent.subscribe(lookSoon)
 
-  /** Its note was deleted for ever, and the device never had these words: they become a note of their own. */
+  /** Saves the text as a new note if its note was permanently deleted before the device received the edits. */
   const rescue = async (session: NoteSession): Promise<void> => {
     if (session.status.get().phase !== 'gone' || rescuing.has(session)) return
     rescuing.add(session)
@@ -88,7 +88,7 @@ export function keepWords(ports: Ports): Keeping {
         run: () => ports.open(id),
       })
     } catch (error) {
-      if (!(error instanceof LostConnection)) throw error // looked at again
+      if (!(error instanceof LostConnection)) throw error // the next poll retries
     } finally {
       rescuing.delete(session)
     }
@@ -115,7 +115,7 @@ export function keepWords(ports: Ports): Keeping {
   }
   const meetSoon = (): void => {
     meet().catch((error: unknown) => {
-      if (!(error instanceof LostConnection)) throw error // with the next connection
+      if (!(error instanceof LostConnection)) throw error // retried on reconnect
     })
   }
   bridge.connection.subscribe(meetSoon)

@@ -2,20 +2,20 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { UnsentWords } from './session-ports.ts'
 
 /**
- * Words that the device has not confirmed, in the tab's own storage: a reload brings them back, and a tab that is closed
- * takes them along. Only the device that they were typed on gets them.
+ * Unconfirmed edits in the tab's sessionStorage: they survive a reload, but not closing the tab. They are sent only to the device
+ * on which they were typed.
  */
 export interface KeptWords extends UnsentWords {
   readonly install: string
-  /** What it is called. */
+  /** The device's name. */
   readonly device: string
-  /** The note that they become when theirs was deleted for ever: one, however many tabs bring them back. */
+  /** The id of the note to create if the original was deleted. Fixed, so that duplicate tabs create only one note. */
   readonly rescue: NoteId
 }
 
 export interface WordsKeeper {
   all(): readonly KeptWords[]
-  /** False: the storage is full. What was kept of these words before is still there. */
+  /** False if the storage is full; the previously stored entry then remains. */
   keep(words: KeptWords): boolean
   drop(client: string): void
 }
@@ -45,7 +45,7 @@ export function keeperIn(storage: Storage): WordsKeeper {
   }
 }
 
-/** Of another version of this page: left where it is, for that one. */
+/** An entry in another format is skipped but not deleted: another version of the page can read it. */
 function read(text: string | null): readonly KeptWords[] {
   const { format, ...words } = JSON.parse(text ?? '{}') as KeptWords & { format?: number }
   return format === version ? [words] : []

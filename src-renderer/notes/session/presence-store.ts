@@ -4,16 +4,16 @@ import { LostConnection, type WindowBridge } from '../../bridge.ts'
 import { createMapOf, createStore, type Readable } from '../../ui/store.ts'
 
 export interface PresenceStore extends Readable<Presence> {
-  /** By note: the devices that have it open, as one text. Another map only when one came or went, not when a cursor moves. */
+  /** By note: the names of the devices that have it open. Cursor moves do not change the map's identity. */
   readonly open: Readable<ReadonlyMap<string, string>>
-  /** Where this window is. Told within the time, and only the newest. */
+  /** Reports this window's note and cursors within `withinMs`. Only the latest position is sent. */
   tell(where: () => Calls['presence/tell']['ask'], withinMs?: number): void
   turn(on: boolean): void
 }
 
-/** Between two words to the main process, in ms: a cursor moves with every key, and nothing waits for it. */
+/** Throttles reports to the main process, in ms: the cursor moves with every key, and a delay is harmless. */
 export const tellGapMs = 100
-/** Who types is known to stand behind what was typed; so that is only said again to be sure. */
+/** A longer interval while typing: other devices already move the cursor along with the typed text. */
 export const tellTypingMs = 1_500
 
 export function createPresence(bridge: WindowBridge): PresenceStore {
@@ -57,7 +57,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
   }
 }
 
-/** The next connection asks and tells anew. */
+/** The next connection fetches and reports presence again. */
 function unlessLost(error: unknown): void {
   if (!(error instanceof LostConnection)) throw error
 }

@@ -1,20 +1,17 @@
-/** What an open note shows of itself, what it needs, and what it leaves for the window after it. */
+/** The types of a note session: its status, its dependencies, and the state that survives a reload. */
 import type { Extension, Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Bridge } from '../../../src-shared/ipc/calls.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 
 export interface SessionStatus {
-  /**
-   * `gone`: deleted for ever, here or elsewhere; what is on the screen is all that is left of it. `missing`: deleted
-   * before it could be opened.
-   */
+  /** `gone`: permanently deleted while open; only the editor still has the text. `missing`: deleted before it could be opened. */
   readonly phase: 'opening' | 'open' | 'gone' | 'missing'
-  /** Steps that the main process does not have durably yet, and the title if it has not taken that. */
+  /** Number of steps that the main process has not made durable, plus one for an unconfirmed title. */
   readonly unsent: number
-  /** Since when there has been any of these without a break (ms); null while there is none. */
+  /** Since when unsent edits have been waiting (ms); null if there are none. */
   readonly since: number | null
-  /** Why it takes none, in words; null while it does. */
+  /** Why the main process refuses edits; null while it accepts them. */
   readonly problem: string | null
   /** Who last changed the text from outside this window, and when (ms). */
   readonly foreign: { readonly client: string; readonly at: number } | null
@@ -22,11 +19,11 @@ export interface SessionStatus {
 
 export interface SessionPorts {
   readonly call: Bridge['call']
-  /** This window's own id in this note; never used again. */
+  /** This session's client id; no other session uses it. */
   readonly client: string
-  /** By which the main process calls this window, where it does something to a text at its wish; null: not known yet. */
+  /** The client id on steps that the main process makes at this window's request; null until known. */
   window(): string | null
-  /** What the note will be called if a draft becomes one. */
+  /** The id that a draft gets when it becomes a note. */
   readonly draftId: NoteId
   readonly extensions: Extension
   after(ms: number, call: () => void): () => void
@@ -41,9 +38,8 @@ export interface ViewLike {
 }
 
 /**
- * What a session holds and the main process does not, as it goes through a reload: the text on the screen, and the unsent
- * steps inverted, the first one first. Undone from the last to the first they lead back to the main process's text at
- * `version` of the life `epoch`.
+ * A session's unsent edits, serialised for a reload: the editor's text and the inverted unsent steps, oldest first. Applying the
+ * steps from last to first gives the main process's text at `version` in `epoch`.
  */
 export interface UnsentWords {
   readonly client: string
@@ -53,7 +49,7 @@ export interface UnsentWords {
   readonly version: number
   readonly text: string
   readonly steps: readonly Changes[]
-  /** So many of the steps were sent, and not answered. */
+  /** How many of the steps were sent without a reply. */
   readonly sent: number
   readonly title: string | null
 }

@@ -1,9 +1,8 @@
 /**
- * An open note: a collaboration client of the main process, which owns the text. What is typed shows at once and leaves as
- * steps; steps of others are mapped under it. It outlives its editor, so that switching notes neither loses a keystroke
- * nor the undo history, and it outlives a lost connection and a main process that was killed: own steps are given up only
- * when that has them durably, and where the versions count anew they are laid over the text that is given. It is one state
- * machine, which is why it is one file.
+ * An open note: a collaboration client of the main process, which owns the text. Local edits show at once, are sent as steps, and
+ * are rebased over remote steps. The session outlives its editor, so switching notes loses neither keystrokes nor the undo
+ * history. It also survives a lost connection or a killed main process: it keeps its steps until they are durable, and rebases
+ * them onto the current text if version numbers restart. It is one state machine, which is why it is one file.
  */
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from '@codemirror/collab'
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
@@ -17,14 +16,14 @@ import { difference, fromOldEnds, hasOldEnds, sizeOf, textOf, toOldEnds } from '
 import { withAlike } from './equal-steps.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
 
-/** The draft could not become a note; the message says why, in words. */
+/** The draft could not become a note. The message is meant for the user. */
 export class NotCreated extends Error {
   override readonly name = 'NotCreated'
 }
 
 /** Steps in one push; the rest follows in the next. */
 export const pushStepsMax = 200
-/** That the same device still writes is told again after so long, in ms, and not with each of its keystrokes. */
+/** Minimum interval between updates of `status.foreign` for the same author, in ms. */
 export const foreignGapMs = 1_000
 /** How long a refused push waits before it is tried again, in ms. */
 export const refusedRetryMs = 3_000
@@ -37,35 +36,35 @@ export class NoteSession {
     problem: null,
     foreign: null,
   })
-  /** Counts changes of the text, for whoever shows it elsewhere than in the editor. */
+  /** Counts text changes, for components that show the text outside the editor. */
   readonly edits = createStore(0)
-  /** A title that was typed, while the main process does not have it. */
+  /** A typed title that the main process has not confirmed yet. */
   readonly title = createStore<string | null>(null)
   readonly #ports: SessionPorts
   #id: NoteId | null
   #state: EditorState
   /** The main process's text at our version: the screen without our unsent steps. */
   #base = Text.empty
-  /** The main process's text has them: our steps get them on their way out. */
+  /** The main process's text has CR line ends, so steps are converted in both directions. */
   #hasOldEnds = false
-  /** Added to the collaboration's own count, which cannot be set, to give the main process's version. */
+  /** The main process's version minus the collab extension's version, which cannot be set. */
   #offset = 0
-  /** The life of the main process that the versions are from. */
+  /** Identifies the run of the main process that the version numbers belong to. */
   #epoch: string | null = null
   #view: ViewLike | null = null
   #held: UpdatesFrom[] = []
   #pushing = false
-  /** So many of the first unsent steps were sent, and we do not know what became of them. */
+  /** How many of the first unconfirmed steps were sent with an unknown outcome. */
   #unanswered = 0
-  /** When the first change came that the push under way does not have (ms); null: none has. */
+  /** Time of the first edit after the current push began (ms), or null. */
   #typedSincePush: number | null = null
-  /** Brought through a reload: a copy of this tab may have sent all of the steps, or the window of before. */
+  /** Restored after a reload: the previous page or a duplicate tab may already have sent all the steps. */
   #isRestored = false
   #resuming = false
   #creating: Promise<NoteId> | null = null
   #cancelRetry: (() => void) | null = null
 
-  /** A draft has no id: it becomes a note with its first keystroke, so that looking at an empty page leaves nothing behind. */
+  /** A draft has no id. It becomes a note at the first keystroke, so an untouched draft creates no empty note. */
   constructor(ports: SessionPorts, id: NoteId | null) {
     this.#ports = ports
     this.#id = id
@@ -73,7 +72,7 @@ export class NoteSession {
     if (id === null) this.status.merge({ phase: 'open' })
   }
 
-  /** Goes on where a window stopped that was reloaded; the ports are of the client that it was. */
+  /** Rebuilds a session after a reload. `ports` must have the original client id. */
   static restored(ports: SessionPorts, words: UnsentWords): NoteSession {
     const session = new NoteSession(ports, words.isDraft ? null : words.note)
     session.#restore(words)
@@ -107,13 +106,13 @@ export class NoteSession {
     return this.#ports.client
   }
 
-  /** The note is gone, and what it held unsent is in another one. */
+  /** Call after the unsent edits of a deleted note were saved as a new note. */
   letGo(): void {
     this.title.set(null)
     this.status.merge({ unsent: 0, since: null })
   }
 
-  /** What would be lost with this window now; null: nothing. */
+  /** The edits that would be lost if the window closed now, or null. */
   get unsentWords(): UnsentWords | null {
     const { client, draftId } = this.#ports
     const title = this.title.get()
@@ -145,7 +144,7 @@ export class NoteSession {
     return this.#state
   }
 
-  /** As a file of it would hold it. */
+  /** The text with its original line ends. */
   get text(): string {
     const text = this.#state.doc.toString()
     return this.#hasOldEnds ? text.replaceAll('\n', '\r') : text
@@ -173,7 +172,7 @@ export class NoteSession {
     this.compositionEnded()
   }
 
-  /** The view has applied these; the state is the one after them. */
+  /** Called after the view has applied the transactions; `state` is the result. */
   took(state: EditorState, transactions: readonly Transaction[]): void {
     this.#state = state
     if (!transactions.some((transaction) => transaction.docChanged)) return
@@ -184,7 +183,7 @@ export class NoteSession {
     else void this.#push()
   }
 
-  /** Changes the text as one would by typing, whether it is on the screen or not. */
+  /** Applies a local edit, with or without an attached editor. */
   change(make: (state: EditorState) => Transaction): void {
     const transaction = make(this.#state)
     if (this.#view === null) this.took(transaction.state, [transaction])
@@ -204,15 +203,15 @@ export class NoteSession {
     else this.#take(steps.updates.slice(known))
   }
 
-  /** What came while a word was being composed is taken in now. */
+  /** Applies the steps that were held back during IME composition. */
   compositionEnded(): void {
     this.#release()
     void this.#push()
   }
 
   /**
-   * Gives the note a title; '' gives it back to the first line. Without a connection it is kept and given with the next one.
-   * Answers why it was refused. Rejects with NotCreated.
+   * Sets the title; '' makes it follow the first line again. Without a connection, the title is sent on reconnect. Returns the
+   * refusal, if any. Rejects with NotCreated.
    */
   async retitle(title: string): Promise<Refusal | null> {
     this.#keepTitle(title)
@@ -300,7 +299,7 @@ export class NoteSession {
     const { id } = opened.summary
     const missed = opened.epoch === this.#epoch ? await this.#missed(id) : null
     if (this.#unanswered > 0 || this.#isRestored) {
-      // Steps of ours may be in there, and so far in its memory only.
+      // The text may include steps of ours that are not durable yet, so wait until they are.
       const kept = await this.#ports.call('notes/kept', { id })
       if (!kept.ok) return this.#refused(kept.error)
     }
@@ -313,15 +312,15 @@ export class NoteSession {
     this.status.merge({ problem: null })
   }
 
-  /** Null: it was too much to be remembered. */
+  /** The steps since our version; null if the main process no longer has them all. */
   #missed(id: NoteId): Promise<UpdatesFrom | null> {
     return this.#ports.call('notes/pull', { id, version: this.version })
   }
 
   /**
-   * The versions have nothing in common: what lies between our base and the text becomes one foreign step. Steps that were
-   * sent and never answered may be in the text already; the smallest difference is the likeliest story, for the others
-   * would have somebody else type the very same words.
+   * Resynchronises without a common version: the diff from our base to `text` becomes one remote step. Steps sent without a reply
+   * may already be in `text`. The case with the smallest diff is assumed, because another user is unlikely to have typed exactly
+   * the same words.
    */
   #standAnew(version: number, text: Text): void {
     const steps = sendableUpdates(this.#state)
@@ -346,7 +345,7 @@ export class NoteSession {
     this.#dispatch(receiveUpdates(this.#state, [{ changes, clientID: '' }]))
   }
 
-  /** What was done at the wish of this window is an act of it, to be undone here. */
+  /** Applies steps. A step that the main process made at this window's request is added to the undo history. */
   #take(steps: UpdatesFrom['updates']): void {
     const own = steps.findIndex((step) => step.client === this.#ports.window())
     if (own < 0) return this.#takeAll(steps)
@@ -365,7 +364,7 @@ export class NoteSession {
       const changes = ChangeSet.fromJSON(
         this.#hasOldEnds ? fromOldEnds(step.changes) : step.changes,
       )
-      if (changes.length !== doc.length) return void this.resume() // it is not the text that we think it is
+      if (changes.length !== doc.length) return void this.resume() // our base text is out of sync
       doc = changes.apply(doc)
       updates.push({ clientID: step.client, changes })
     }
@@ -383,8 +382,8 @@ export class NoteSession {
   }
 
   /**
-   * A foreign step that moves the text under a half-composed word would end the composition; so it waits. An own one waits
-   * for its answer: the main process shows it to all windows before it has it durably.
+   * A remote step waits during IME composition, which it would interrupt. Our own step waits for the reply to its push, because
+   * the main process broadcasts steps before they are durable.
    */
   #mustHold(steps: UpdatesFrom): boolean {
     if (this.#resuming || this.#held.length > 0 || this.status.get().phase === 'opening')
@@ -410,7 +409,7 @@ export class NoteSession {
 
   // ---- our own steps ---------------------------------------------------------------------------------------------
 
-  /** One push at a time: what is typed meanwhile becomes the next. */
+  /** One push at a time; edits made meanwhile go into the next push. */
   async #push(): Promise<void> {
     const id = this.#id
     if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return

@@ -5,27 +5,27 @@ import { createStore, type Readable } from '../../ui/store.ts'
 import { NoteSession } from './session.ts'
 import type { SessionPorts, UnsentWords } from './session-ports.ts'
 
-/** Open notes that are kept with their undo history and place once another one is on the screen. */
+/** How many sessions stay cached, with their undo history and selection, when the user switches notes. */
 export const keptSessionsMax = 12
 
 export interface Sessions {
   open(id: NoteId): NoteSession
-  /** A page that becomes a note with its first keystroke; `created` is then told its id, and whether it is still the page. */
+  /** A draft becomes a note at its first keystroke. `created` then gets the id, and whether this is still the current draft. */
   draft(created: (id: NoteId, isCurrent: boolean) => void): NoteSession
-  /** Goes on with what a window held when it was reloaded. Not for the screen: whoever looks at the note opens it. */
+  /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
   restore(words: UnsentWords): NoteSession
   /** Steps of all notes that the main process does not have durably. */
   readonly unsent: Readable<number>
-  /** Those that hold some. */
+  /** The sessions that have unsent edits. */
   unconfirmed(): readonly NoteSession[]
-  /** Notes that are gone for ever. */
+  /** Reports permanently deleted notes. */
   gone(ids: readonly NoteId[]): void
 }
 
 export function createSessions(bridge: WindowBridge, extensions: Extension): Sessions {
   /** In the order of their last use, the newest last. A draft joins when it becomes a note. */
   const kept = new Map<NoteId, NoteSession>()
-  /** Drafts, and what nobody looks at any more, for as long as they hold something unsent. */
+  /** Drafts and sessions outside the cache, kept while they have unsent edits. */
   const loose = new Set<NoteSession>()
   let draft: NoteSession | null = null
   const unsent = createStore(0)
@@ -40,7 +40,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   }
   const ports = (created: (id: NoteId) => void): SessionPorts => ({
     call: bridge.call,
-    client: randomHex(12), // no two windows of all devices ever share one
+    client: randomHex(12), // unique across all windows and devices
     window: () => ownName,
     draftId: randomHex(16),
     extensions,
@@ -52,7 +52,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   })
   const close = (id: NoteId): void => {
     void bridge.call('notes/close', { id }).catch(() => {
-      // A lost connection has closed it there already.
+      // The device closes the note itself when the connection is lost.
     })
   }
   const keep = (id: NoteId, session: NoteSession): void => {

@@ -7,14 +7,14 @@ import { settledMs } from '../../ui/use-settled.ts'
 import type { NoteSession } from './session.ts'
 import type { Sessions } from './sessions.ts'
 
-/** What the disk has not taken for so long is said to be not saved, in ms. */
+/** An edit that stays unconfirmed this long is shown as not saved, in ms. */
 export const unsavedMs = 1_000
-/** How often it is looked whether something is, while anything is on its way, in ms. */
+/** Polling interval while there are unconfirmed edits, in ms. */
 const lookMs = 200
 
-/** What was typed in this window and is not on the device's disk: what badge, sentence and question say comes from here. */
+/** This window's edits that are not on disk yet. The badge and the status sentence show this. */
 export interface NotSaved {
-  /** Null stands for a page that is no note yet. */
+  /** Null stands for a draft. */
   readonly notes: ReadonlySet<NoteId | null>
   /** In two or three words. */
   readonly cause: string
@@ -25,9 +25,9 @@ export interface NotSaved {
 export interface UnconfirmedWords {
   /** Null: all that was typed up to a second ago is on the disk. */
   readonly notSaved: Readable<NotSaved | null>
-  /** The page of a browser cannot wait: whether closing it now may lose something. */
+  /** Whether closing the page now may lose edits. Synchronous, because a closing browser tab cannot wait. */
   isAtRisk(): boolean
-  /** Hands over what it can, and answers after a second at most what the disk has not confirmed. */
+  /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
 }
 
@@ -40,7 +40,7 @@ interface Ports {
 export function followUnconfirmed({ bridge, sessions, status }: Ports): UnconfirmedWords {
   const notSaved = createStore<NotSaved | null>(null)
   let isDue = false
-  /** When something was late last, in ms. */
+  /** When an edit was last seen overdue, in ms. */
   let lateAt = 0
 
   const reason = (of: readonly NoteSession[]) =>
@@ -55,7 +55,7 @@ export function followUnconfirmed({ bridge, sessions, status }: Ports): Unconfir
     } else if (Date.now() - lateAt >= settledMs) notSaved.set(null)
     if (sessions.unsent.get() > 0 || notSaved.get() !== null) lookSoon()
   }
-  // While all is well there is something unsent with every key, and one look does for many.
+  // Every keystroke is briefly unsent, so one timer covers many of them.
   const lookSoon = (): void => {
     if (!isDue) setTimeout(look, lookMs)
     isDue = true
@@ -81,7 +81,7 @@ export function followUnconfirmed({ bridge, sessions, status }: Ports): Unconfir
   }
 }
 
-/** Resolves when the main process has durably what the session holds. */
+/** Resolves when all of the session's edits are durable. */
 export function nothingUnsent({ status }: NoteSession): Promise<void> {
   return new Promise((resolve) => {
     const look = (): void => {
