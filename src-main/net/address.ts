@@ -12,7 +12,7 @@ const shape = /^(?:\[([^\]]+)\]|([^:[\]]+)):([0-9]{1,5})$/
 const name = /^[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?$/
 const scoped = /^(fe80:[0-9a-f:]+)%([A-Za-z0-9_.-]{1,64})$/i
 
-/** Reads "HOST:PORT"; IPv6 stands in brackets. The error is for a person. */
+/** Parses "HOST:PORT", with IPv6 in brackets. The error is shown to the user. */
 export function parseAddress(text: string): Outcome<Address, string> {
   const parts = text.length <= addressLengthMax ? shape.exec(text) : null
   if (parts === null) return fail('an address looks like 192.168.1.7:4711 or [fe80::1%eth0]:4711')
@@ -38,7 +38,7 @@ export function hostHeader(address: Address): string {
   return formatAddress({ ...address, host: address.host.replace(/%.*$/, '') })
 }
 
-/** A Host header that names an address. A name could be somebody else's, pointed at us (DNS rebinding). */
+/** Whether the Host header is an IP address. An attacker could point a DNS name at us (DNS rebinding). */
 export function isLiteralHost(header: string | undefined): boolean {
   if (header === undefined) return false
   const parsed = parseAddress(header)
@@ -46,8 +46,8 @@ export function isLiteralHost(header: string | undefined): boolean {
 }
 
 /**
- * A link-local IPv6 address means one link, and each machine names it by its own interface. So another machine's word for it
- * says nothing here: the address may lie on each of ours.
+ * The zone of a link-local IPv6 address names an interface, so another machine's zone means nothing here. Returns the address
+ * once for each of our zones.
  */
 export function onOurLinks(text: string, zones: readonly string[]): readonly string[] {
   const parsed = parseAddress(text)

@@ -11,22 +11,20 @@ import type {
 
 /** RFC 6763 §7: one name for the protocol, at most 15 characters. */
 const serviceType = 'quire'
-/** Answers to one question that are looked at: a flood of forged ones ends here. */
+/** Limits the responses handled per query, against a flood of forged ones. */
 export const seenPerQuestionMax = 256
 
-/** An interface, as it is now. */
 export interface NetworkInterface {
   readonly name: string
-  /** How this machine names it in a link-local IPv6 address. */
+  /** The interface's zone id in link-local IPv6 addresses. */
   readonly zone: string
   readonly addresses: readonly string[]
 }
 
 /**
- * The multicast door through bonjour-service. Left to itself that library speaks on one interface, the one on which the
- * system sends what has no better way: with a VPN that is the tunnel. So it gets one instance for each interface and
- * family. It also keeps a service it once saw for eight hours and does not notice a changed address; so nothing of its
- * memory is used: every question is a new browser, and whoever opens a session closes it again after a while.
+ * Multicast DNS through bonjour-service. By default the library uses only the interface of the default route, which with a VPN
+ * is the tunnel. So we create one instance per interface and address family. The library also caches a service for eight hours
+ * and misses address changes. So every query uses a new browser, and the caller replaces its session regularly.
  */
 export function bonjourMulticast(places: () => readonly NetworkInterface[]): Multicast {
   return {
@@ -53,10 +51,10 @@ export function bonjourMulticast(places: () => readonly NetworkInterface[]): Mul
 function socketsOn({ zone, addresses }: NetworkInterface): readonly object[] {
   const four = addresses.find(isIPv4)
   const sockets: object[] = []
-  // Bound to everything, for a socket bound to one address hears no multicast on Linux.
+  // Wildcard bind: on Linux a socket bound to one address receives no multicast.
   if (four !== undefined) sockets.push({ interface: four, bind: '0.0.0.0' })
   if (addresses.some(isIPv6)) {
-    // Of its own, or it would hear what comes over IPv4 as well.
+    // The library's default socket would receive IPv4 packets as well.
     const socket = createSocket({ type: 'udp6', reuseAddr: true, ipv6Only: true })
     sockets.push({ type: 'udp6', ip: 'ff02::fb', interface: `::%${zone}`, bind: '::', socket })
   }
@@ -69,14 +67,14 @@ function instanceOn(
   failed: (failure: MulticastFailure) => void,
 ): Bonjour {
   const told = (error: unknown) => {
-    // What somebody sent and nobody can read is an error without a code, and no failure of ours.
+    // An error without a code comes from a malformed incoming packet and is not our failure.
     const code = error instanceof Error && 'code' in error ? error.code : undefined
     if (typeof code === 'string') failed({ on: name, code })
   }
-  // What it says of sending is heard below.
+  // Send errors are handled below.
   const bonjour = new Bonjour(options, () => undefined)
   const { mdns } = (bonjour as unknown as { server: { mdns: Mdns } }).server
-  // Errors of its socket would otherwise be thrown at nobody in particular.
+  // Without listeners, socket errors would be uncaught exceptions.
   mdns.on('error', told)
   mdns.on('warning', told)
   const send = mdns.send.bind(mdns)
@@ -90,7 +88,7 @@ function instanceOn(
   return bonjour
 }
 
-/** The part of multicast-dns that bonjour-service has no words for. */
+/** The part of multicast-dns that bonjour-service does not expose in its types. */
 interface Mdns {
   on(event: 'error' | 'warning', listener: (error: Error) => void): void
   send(packet: Packet, to?: unknown, settled?: Settled): void
@@ -108,7 +106,7 @@ interface ResourceRecord {
   readonly data: unknown
 }
 
-/** The library names every address of the machine; those of other interfaces lead nowhere from here. */
+/** The library advertises every address of the machine, but those of other interfaces are unreachable from this one. */
 function onlyWith(addresses: readonly string[], packet: Packet): Packet {
   const isOurs = ({ type, data }: ResourceRecord) =>
     (type !== 'A' && type !== 'AAAA') || addresses.includes(String(data))
@@ -160,10 +158,10 @@ function publish(bonjour: Bonjour, { instance, port, txt }: Advertised): Service
     name: instance,
     type: serviceType,
     port,
-    // Not the machine's own name, which often is its owner's.
+    // Not the host name, which often contains the owner's name.
     host: `${instance}.local`,
     txt: { ...txt },
-    // The name is random: nobody has it.
+    // The name is random, so it does not collide.
     probe: false,
   })
 }

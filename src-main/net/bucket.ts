@@ -1,7 +1,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { framesAtOnceMax, framesPerMs } from './limits.ts'
 
-/** How much one member may say in a while: a burst at once, then so much for each moment that passes. */
+/** Token bucket that limits the rate of frames from one member. */
 export class Bucket {
   readonly #clock: Clock
   #left = framesAtOnceMax
@@ -12,7 +12,7 @@ export class Bucket {
     this.#at = clock.now()
   }
 
-  /** Takes one; answers how long nothing more is to be heard, in ms, so that there is room again. */
+  /** Takes one token. Returns how long the caller must pause reading, in ms. */
   take(): number {
     const now = this.#clock.now()
     this.#left = Math.min(framesAtOnceMax, this.#left + (now - this.#at) * framesPerMs)

@@ -4,20 +4,20 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Credential } from '../identity/credential.ts'
 
 /**
- * How bytes between two devices are protected, and what that proves about the other end: that it holds the key behind
- * `pin`. The rest of the room knows nothing of certificates.
+ * Encrypts the traffic between two devices and proves that the peer holds the key behind `pin`. The rest of this module knows
+ * nothing of certificates.
  */
 export interface SecureChannel {
-  /** A server that does not listen yet; the options are ours and must be kept. */
+  /** Returns a server that is not listening yet. The implementation must apply `options`. */
   createServer(options: ServerOptions): Server
   /**
-   * What the other end of an accepted socket has proven. Asked inside the upgrade, before a byte is answered: a socket
-   * that was destroyed earlier can still reach the upgrade, so nothing but an ok here may let it pass.
+   * The peer's proof for an accepted socket. Called during the upgrade, before any response: a socket that was destroyed
+   * earlier can still reach the upgrade, so only an ok result may let it pass.
    */
   accepted(socket: Duplex): Outcome<ChannelProof, string>
   /**
-   * Connects; resolves once the other end has proven what it can, within `ms` by the channel's own clock. `taking` gets all
-   * that is read, out of one buffer, in place of the socket's reader.
+   * Resolves after the handshake, or fails after `ms` on the channel's clock. If `taking` is given, it receives all incoming
+   * bytes in one reused buffer, and the socket emits none.
    */
   connect(
     host: string,
@@ -27,7 +27,6 @@ export interface SecureChannel {
   ): Promise<Outcome<Connected, string>>
 }
 
-/** Makes the channel of whoever holds this key. */
 export type ChannelOf = (credential: Credential) => SecureChannel
 
 export interface Connected {

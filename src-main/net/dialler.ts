@@ -13,31 +13,30 @@ import {
 export interface DiallerOptions {
   readonly clock: Clock
   readonly random: Random
-  /** Where the members that are missing may be; null: nobody is missing. */
+  /** Candidate addresses of the offline members; null: all members are online. */
   readonly wanted: () => readonly string[] | null
-  /** Somebody who is not missing lives there. */
+  /** Whether the address belongs to this device or to an online member. */
   readonly isTaken: (text: string) => boolean
-  /** Resolves true when a member was met there, within so many ms. */
+  /** Resolves to true if a member answered at the address within `ms`. */
   readonly dial: (address: Address, ms: number) => Promise<boolean>
 }
 
 interface Attempts {
   readonly address: Address
   failures: number
-  /** By the clock; not before. */
+  /** Clock time of the earliest next attempt. */
   nextAt: number
   isBusy: boolean
 }
 
 /**
- * Tries every address at which a missing member may be, side by side, each at its own pace. An address is only a hint:
- * whoever answers there says who it is. Waits grow to a few seconds, with jitter so that two devices that lost each
- * other do not knock in step for ever.
+ * Dials all candidate addresses of offline members in parallel, each with its own back-off. An address is only a hint: the
+ * handshake identifies the peer. The back-off grows to a few seconds, with jitter so that two devices do not retry in lockstep.
  */
 export class Dialler {
   readonly #options: DiallerOptions
   readonly #attempts = new Map<string, Attempts>()
-  /** What discovery or a person suggested; the oldest gives way. */
+  /** Addresses from discovery or from the user. The oldest is evicted first. */
   readonly #hints = new Set<string>()
   #stopTimer: () => void = () => undefined
   #inFlight = 0
@@ -47,7 +46,7 @@ export class Dialler {
     this.#options = options
   }
 
-  /** Something may be there, right now: no waiting for an address that has just announced itself. */
+  /** Adds a candidate address and resets its back-off, because a device has just been reported there. */
   hint(text: string): void {
     const parsed = parseAddress(text)
     if (!parsed.ok) return
@@ -64,7 +63,7 @@ export class Dialler {
     this.look()
   }
 
-  /** The network changed or the machine woke: what failed before says nothing about now. */
+  /** Resets all back-offs. Call after a network change or a wake from sleep. */
   forgetFailures(): void {
     for (const attempts of this.#attempts.values()) {
       attempts.failures = 0
@@ -73,7 +72,7 @@ export class Dialler {
     this.look()
   }
 
-  /** Starts what is due; call when somebody went missing or an address may be new. */
+  /** Starts the attempts that are due. Call when a member goes offline or an address may be new. */
   look(): void {
     if (this.#isClosed) return
     this.#stopTimer()
@@ -106,7 +105,7 @@ export class Dialler {
       chosen.set(key, known ?? { address: parsed.value, failures: 0, nextAt: 0, isBusy: false })
     }
     for (const [key, attempts] of this.#attempts) {
-      // A wait that has not run out outlives the wish: a link that breaks at once must not be redialled at once.
+      // Keep a running back-off even for an unwanted address: a link that breaks at once must not be redialled at once.
       if (!chosen.has(key) && !attempts.isBusy && attempts.nextAt <= now) this.#attempts.delete(key)
     }
     for (const [key, attempts] of chosen) this.#attempts.set(key, attempts)
@@ -129,7 +128,7 @@ export class Dialler {
     return this.#options.clock.now() + this.#wait(0)
   }
 
-  /** Half of it fixed, half of it dice. */
+  /** Exponential back-off: half fixed, half random. */
   #wait(failures: number): number {
     const whole = Math.min(redialMsMax, redialMsMin * 2 ** Math.min(failures, 16))
     return whole / 2 + this.#options.random.below(Math.floor(whole / 2) + 1)

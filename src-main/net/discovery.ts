@@ -1,7 +1,6 @@
 /**
- * Who else is on this network, as a hint and nothing more. Anybody may answer a multicast question in anybody's name, so
- * nothing here is believed: a name is shown, an address is dialled, and who is there says so itself. What others can make
- * us remember is bounded, and what is not heard again is forgotten.
+ * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
+ * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
@@ -16,12 +15,12 @@ import type { Multicast, MulticastFailure, MulticastSession, Seen } from './mult
 export const foundMax = 64
 export const foundPerSourceMax = 4
 export const txtBytesMax = 256
-/** A new question so often; whoever does not answer three of them is gone. */
+/** Query interval. A device that misses three queries is forgotten. */
 export const questionMs = 10_000
 export const forgetMs = 35_000
-/** After a goodbye, which anybody may have said: until a new question is answered. */
+/** A goodbye can be forged, so the device gets this long to answer a new query. */
 export const goodbyeMs = 3_000
-/** New sockets so often: they join the multicast group on interfaces that came back, and announce new addresses. */
+/** Sockets are reopened at this interval, to join the multicast group on new interfaces and announce new addresses. */
 export const sessionMs = 60_000
 /** Seconds after which a new session asks again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
 const askAgainAfter: readonly number[] = [1, 3]
@@ -31,16 +30,16 @@ type Standing = 'waiting' | 'host' | 'other'
 /** What we say about ourselves. */
 export interface Announcement {
   readonly clusterId: ClusterId
-  /** waiting: shows a code, to be let in; host: shows one, to let others in. */
+  /** waiting: shows a code in order to join; host: shows a code so that others can join. */
   readonly state: Standing
   readonly name: string
-  /** Of the peer listener. A loopback host is told to devices on this machine only. */
+  /** Host of the peer listener. Only devices on this machine use a loopback host. */
   readonly host: string
   readonly port: number
 }
 
 export interface FoundDevice {
-  /** Names it as long as it is heard. */
+  /** Identifies the device until its entry expires. */
   readonly ref: string
   readonly name: string
   readonly clusterId: ClusterId
@@ -54,15 +53,15 @@ export interface DiscoveryOptions {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
-  /** Something new, or something changed, was found. */
+  /** Called when a device is new or its announcement has changed. */
   readonly found: (found: FoundDevice) => void
-  /** The list is not what it was. */
+  /** Called when the result of `list()` has changed. */
   readonly changed: () => void
 }
 
 /**
- * Whether a device that was found may be added to a group: it is in another one, or it shows a code. Members never do;
- * who was removed does, and still names the group that it was in.
+ * Whether a found device may be added to our group: it is in another group, or it is waiting to join. Members never wait; a
+ * removed device does, and still announces its old group.
  */
 export function isNewcomer({ clusterId, state }: FoundDevice, own: ClusterId): boolean {
   return clusterId !== own || state === 'waiting'
@@ -78,20 +77,20 @@ interface Entry {
 
 export class Discovery {
   readonly #options: DiscoveryOptions
-  /** Told to nobody else: no host name, no user name. */
+  /** Random, so that it reveals no host name or user name. */
   readonly #instance: string
-  /** By source and instance, so that nobody's answer replaces another's. */
+  /** Keyed by source and instance, so that one sender cannot overwrite another's entry. */
   readonly #entries = new Map<string, Entry>()
   readonly #stops: (() => void)[] = []
-  /** Where our own words come back from: the addresses of this machine. */
+  /** Source addresses of our own announcements, that is, this machine's addresses. */
   readonly #ownSources = new Set<string>()
   #announcement: Announcement | null = null
   #session: MulticastSession | null = null
   #nextRef = 1
   #secondsAsked = 0
-  /** By interface and code: over IPv4 and IPv6 it may fail for two reasons. */
+  /** Keyed by interface and error code: IPv4 and IPv6 may fail for different reasons. */
   readonly #failures = new Map<string, MulticastFailure>()
-  /** Somebody is said to have gone: to be asked in the next second, once, however often that is said. */
+  /** A goodbye has arrived. One query follows within a second, however many goodbyes arrive. */
   #isDoubtful = false
 
   constructor(options: DiscoveryOptions) {
@@ -109,14 +108,14 @@ export class Discovery {
     )
   }
 
-  /** Null: nothing is said about us any more. */
+  /** Null stops the announcement. */
   announce(announcement: Announcement | null): void {
     if (same(this.#announcement, announcement)) return
     this.#announcement = announcement
     this.#advertise()
   }
 
-  /** Everybody heard of late, in the order in which they were found; who was heard on several ways is one. */
+  /** Recently seen devices in order of discovery. A device seen from several addresses is listed once. */
   list(): readonly FoundDevice[] {
     const byRef = new Map<string, Entry[]>()
     for (const entry of this.#entries.values()) {
@@ -126,12 +125,12 @@ export class Discovery {
     return [...byRef.values()].map((entries) => this.#merged(entries))
   }
 
-  /** Something that we said came back to us from the network, since the start. */
+  /** Whether we have received one of our own announcements since the start. */
   get hearsItself(): boolean {
     return this.#ownSources.size > 0
   }
 
-  /** What the system says against it, one for each interface; none since it was renewed: it works. */
+  /** Socket errors since the sockets were last reopened. */
   get failures(): readonly MulticastFailure[] {
     return [...this.#failures.values()]
   }
@@ -141,7 +140,7 @@ export class Discovery {
     if (this.#session !== null) this.#renew()
   }
 
-  /** Says goodbye. */
+  /** Sends an mDNS goodbye. */
   async close(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop()
     const session = this.#session
@@ -203,7 +202,7 @@ export class Discovery {
     this.#options.changed()
   }
 
-  /** Of a device that was heard from another address already, and says the same of itself; null: none. */
+  /** The ref of the same device seen from another address; null if there is none. */
   #refOf(instance: string, { name, clusterId }: Omit<FoundDevice, 'ref'>): string | null {
     for (const { instance: known, found } of this.#entries.values()) {
       const isSame = found.name === name && found.clusterId === clusterId
@@ -212,10 +211,10 @@ export class Discovery {
     return null
   }
 
-  /** What the first says that answered of late, and every address: first those from which it was heard. */
+  /** Takes the fields of the first fresh entry and the addresses of all entries, source addresses first. */
   #merged(entries: readonly Entry[]): FoundDevice {
     const now = this.#options.clock.now()
-    // Silent at the last question: that way may be gone.
+    // An entry that missed the last query may be unreachable now.
     const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - 1.5 * questionMs)
     const sorted = [...entries].sort((a, b) => isLate(a) - isLate(b)).map(({ found }) => found)
     const [first, ...others] = sorted
@@ -233,7 +232,7 @@ export class Discovery {
     this.#ownSources.add(source)
   }
 
-  /** Whoever really left will not answer; whoever is still here will. */
+  /** Only shortens the expiry: a device that is still there will answer the next query. */
   #gone(instance: string): void {
     const soon = this.#options.clock.now() + goodbyeMs
     for (const entry of this.#entries.values()) {
@@ -267,7 +266,7 @@ export class Discovery {
 
 const instanceShape = /^[0-9a-f]{16}$/
 
-/** Null: not one of ours, or too much of it. */
+/** Null if the response is not a valid Quire announcement or is too large. */
 function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> | null {
   if (!instanceShape.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
   const { v, c, s, n, a } = seen.txt
@@ -281,7 +280,7 @@ function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> |
   return { name, clusterId: c, state: s, addresses }
 }
 
-/** Where it can be dialled. The sender of the packet comes first: of all its addresses that one surely leads here. */
+/** Addresses to dial. The packet's source comes first, because it is known to be connected to our network. */
 function addressesOf({ source, addresses, port }: Seen): readonly string[] {
   // A link-local address means the link on which the packet came.
   const [, zone = ''] = /^fe[89ab][^%]*(%.+)$/i.exec(source) ?? []
@@ -292,7 +291,7 @@ function addressesOf({ source, addresses, port }: Seen): readonly string[] {
 
 function usable(hosts: readonly string[], port: number): readonly string[] {
   const texts = hosts.map((host) => formatAddress({ host, port }))
-  // Heard over IPv4 it does not say on which of our interfaces it lies.
+  // A link-local address received over IPv4 has no zone, so it cannot be dialled.
   const isScopeless = (text: string) => /^\[fe[89ab][^%]*$/i.test(text)
   return texts.filter((text) => parseAddress(text).ok && !isScopeless(text)).slice(0, addressesMax)
 }
@@ -300,7 +299,7 @@ function usable(hosts: readonly string[], port: number): readonly string[] {
 const addressesMax = 4
 const ownSourcesMax = 16
 
-/** A TXT string has a length byte: 255 for all, and the name is the only long one. */
+/** A TXT string holds at most 255 bytes, and the name is the only long field. */
 function shortName(name: string): string {
   let short = cleanName(name)
   while (new TextEncoder().encode(short).length > nameBytesMax)

@@ -2,12 +2,12 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { decodeFrame, type FramePart, type WholeFrame } from './frame.ts'
 import { frameBytesMax } from './limits.ts'
 
-/** Puts the parts of a long frame together again. One at a time: the next begins when the one before is whole. */
+/** Reassembles a long frame from its parts. Parts of different frames never interleave. */
 export class FrameParts {
   #parts: Uint8Array[] = []
   #bytes = 0
 
-  /** The frame when this was its last part, else null; or why the link must end. */
+  /** Returns the frame after its last part, else null. An error is the reason to close the link. */
   add({ bytes, isLast }: FramePart): Outcome<WholeFrame | null, string> {
     this.#bytes += bytes.length
     if (this.#bytes > frameBytesMax) return fail('parts of more than a frame')

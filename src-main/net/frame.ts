@@ -9,7 +9,7 @@
  *  11 part     u8: 1 the last of its frame; the bytes of a longer frame, kind byte included
  *  12 bytes    u32 id, the bytes that an ask is answered with
  *
- * What decodes is right in shape; whether it makes sense here and now is judged by whoever gets it.
+ * Decoding checks only the shape. The caller checks whether the frame is valid in the current state.
  */
 import { crc32 } from 'node:zlib'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
@@ -44,7 +44,7 @@ export type PeerFrame =
   | { readonly kind: 'bye'; readonly bye: Bye }
   | FramePart
 
-/** Of a frame that is too long to leave in one piece. */
+/** A piece of a frame that is too long to send at once. */
 export interface FramePart {
   readonly kind: 'part'
   readonly bytes: Uint8Array
@@ -96,9 +96,8 @@ const kinds = {
   bytes: 12,
 } as const
 
-/** A leader that is heard more seldom is none. */
+/** A longer heartbeat interval in a status table is ignored. */
 const heartbeatMsMax = 2_000
-/** Of a week. */
 const hoursMax = 7 * 24
 const doneReasonBytesMax = 256
 const refusalUnitsMax = 4_096
@@ -270,7 +269,7 @@ function decodeAnswer(body: Uint8Array): PeerFrame | null {
   if (value.ok !== false || !isFields(value.error)) return null
   const { kind, message } = value.error
   if (!isText(kind, askNameUnitsMax) || !isText(message, refusalUnitsMax)) return null
-  // Whatever else the refusal carries goes along: its reader knows its kind.
+  // Extra fields are passed on: the caller interprets them by `kind`.
   return { kind: 'answer', id, answer: fail({ ...value.error, kind, message }) }
 }
 

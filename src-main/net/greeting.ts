@@ -4,13 +4,13 @@ import { helloMs } from './limits.ts'
 import type { PeerLink } from './link.ts'
 
 export interface Greeted {
-  /** The link is yours now: listen to it before you return, or frames are lost. */
+  /** Hands over the link. Call `link.listen` before returning, or frames are lost. */
   hello(hello: Hello): void
-  /** It ended without one; `bye`: the other side said why. */
+  /** The link ended without a hello. `bye` is the peer's reason, if it sent one. */
   failed(reason: string, bye: Bye | null): void
 }
 
-/** Waits for the first frame of a link, which must be a hello, and answers exactly once. */
+/** Waits for the first frame of a link, which must be a hello, and calls `greeted` exactly once. */
 export function greet(link: PeerLink, clock: Clock, greeted: Greeted): void {
   let isOver = false
   const fail = (reason: string, bye: Bye | null = null) => {

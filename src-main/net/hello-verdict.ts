@@ -12,7 +12,7 @@ export interface Life {
   readonly session: string
 }
 
-/** What is known of a member from before: also, how much of what the group agreed to it said that it has. */
+/** A member's last known run, and the highest committed index that the member has acknowledged. */
 export interface PastLife extends Life {
   readonly acknowledged: number
 }
@@ -20,7 +20,7 @@ export interface PastLife extends Life {
 export interface Judging {
   readonly self: { readonly clusterId: ClusterId; readonly nodeId: DeviceId } & Life
   readonly members: readonly MemberRecord[]
-  /** The newest life of each member that we have met, in any life of ours. */
+  /** The newest known run of each member. Survives our restarts. */
   readonly lives: { get(id: DeviceId): PastLife | undefined }
 }
 
@@ -28,7 +28,7 @@ export type HelloVerdict =
   | { readonly kind: 'welcome'; readonly record: MemberRecord }
   | { readonly kind: 'refuse'; readonly bye: Bye }
 
-/** May this device speak with us? Who is not in the table is told nothing, not even who we are. */
+/** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
   const { self, members, lives } = judging
   if (hello.cluster !== self.clusterId) return refuse('foreign-cluster')
@@ -43,14 +43,14 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   return { kind: 'welcome', record }
 }
 
-/** What a removed device is told: once, when it comes or at the moment it is cut off. */
+/** Sent to a removed device when it connects, or when its removal closes the link. */
 export function removedBye(from: DeviceId, record: MemberRecord): Bye {
   return { reason: 'removed', from, index: record.removedAt, by: record.removedBy }
 }
 
 /**
- * A start counts up durably before anything is said. So a lower count is an old copy of the files, and the same count
- * from another process is a second copy running: either could vote twice in a term.
+ * A device increments its boot counter durably before it sends anything. So a lower counter means an old copy of its files, and
+ * the same counter from another process means a second running copy. Either could vote twice in a term.
  */
 function isClone(hello: Life, before: Life): boolean {
   return (
@@ -59,9 +59,8 @@ function isClone(hello: Life, before: Life): boolean {
 }
 
 /**
- * A majority may have counted on what this device said it had. What was agreed to is never taken out of a log again, so a
- * log that ends before it has lost something, and may not vote as if it had not. Within one life nothing is forgotten: a
- * hello that was long on its way says less than what was acknowledged since.
+ * A quorum may have relied on this device's acknowledgements. Committed entries are never truncated, so a shorter log has lost
+ * data and its device must not vote. The same run is exempt: a delayed hello can be older than an acknowledgement.
  */
 function isForgetful({ lastIndex, session }: Hello, before: PastLife): boolean {
   return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
@@ -71,7 +70,7 @@ function refuse(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
   return { kind: 'refuse', bye: { reason, from, index: null, by: null } }
 }
 
-/** Who hears a message, who says it, and the term that the hearer is in. */
+/** A message's receiver and sender, and the receiver's term. */
 export interface Between {
   readonly self: bigint
   readonly peer: bigint
@@ -79,14 +78,14 @@ export interface Between {
 }
 
 /**
- * Proposals and reads are passed on to whoever leads now, under the name of who made them; a wish to hand over leadership
+ * In these messages `from` need not be the sender: forwarded proposals and reads keep their origin, and a leadership transfer
  * names the successor.
  */
 const passedOn: ReadonlySet<MessageType> = new Set(['MsgProp', 'MsgReadIndex', 'MsgTransferLeader'])
 
 /**
- * A hello proves who speaks, not what is said: a member may only speak for itself, to us, and within what an honest log
- * can contain. Null: fine. Else why its link must end.
+ * A hello authenticates the peer but not its messages. A message must be from that peer, addressed to us, and plausible for an
+ * honest log. Returns the reason to close the link, or null.
  */
 export function judgeMessage(message: Message, { self, peer, term: own }: Between): string | null {
   if (isLocal(message.type)) return `a ${message.type} from outside`
@@ -107,7 +106,7 @@ function judgeSnapshot(snapshot: Snapshot | null): string | null {
   return index < 1 || term < 1 || Math.max(index, term) > logIndexMax ? 'an absurd number' : null
 }
 
-/** The entries stand right behind `index`, without gaps, in terms that never fall and end with the leader's (paper §5.3). */
+/** The entries follow `index` without gaps; their terms never decrease or exceed the leader's (paper §5.3). */
 function isRun({ entries, index, term, logTerm }: Message): boolean {
   let before = logTerm
   for (const [at, entry] of entries.entries()) {

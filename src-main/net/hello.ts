@@ -1,4 +1,4 @@
-/** The first frame of either side, and the last. */
+/** The first and the last frame of a link: hello and bye. */
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import {
@@ -16,33 +16,33 @@ import {
 } from '../identity/shape.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
 
-/** Who speaks, and whom it knows. */
+/** The sender's identity and member table. */
 export interface Hello {
   readonly cluster: ClusterId
   readonly id: DeviceId
   readonly name: string
-  /** Of the app. */
+  /** App version. */
   readonly version: string
-  /** Counts this device's starts, durably, so that a copy of its files betrays itself. */
+  /** Durable count of the device's starts, used to detect a copy of its files. */
   readonly boot: number
-  /** Drawn anew at each start: two hellos with one boot counter and two sessions come from two processes. */
+  /** Random at each start: two hellos with one boot counter and two sessions come from two processes. */
   readonly session: string
-  /** The last index of its log; null: a version that does not say. */
+  /** Last index of the sender's log; null if its version does not send it. */
   readonly lastIndex: number | null
-  /** What its clock shows, ISO 8601 UTC, for a person only; null: a version that does not say. */
+  /** The sender's wall clock, ISO 8601 UTC, for display only; null if its version does not send it. */
   readonly wall: string | null
-  /** It was added and has not taken over its new membership yet: it may still go back to its old group. */
+  /** The sender was added but has not switched to its new membership yet, and may still return to its old group. */
   readonly isJoining: boolean
   /** Where it listens, "HOST:PORT". */
   readonly addresses: readonly string[]
-  /** Everybody it knows, the removed included: how a member that was away learns of both. */
+  /** Includes removed members, so that a member that was offline learns of additions and removals. */
   readonly members: readonly MemberRecord[]
 }
 
 /** Why a link ends. */
 export interface Bye {
   readonly reason: ByeReason
-  /** Null: a stranger is not told who we are. */
+  /** Null when sent to an unknown device, which must not learn our id. */
   readonly from: DeviceId | null
   /** For `removed`: the log index of the removal and who asked for it. */
   readonly index: number | null
@@ -114,7 +114,7 @@ export function decodeBye(bytes: Uint8Array): Bye | null {
   return { reason, from, index, by }
 }
 
-/** The living first, then the removed, newest first: where not all fit, the oldest tombstones are left out. */
+/** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. */
 function introduced(members: readonly MemberRecord[]): readonly MemberRecord[] {
   const living = members.filter((member) => member.removedAt === null)
   const removed = members

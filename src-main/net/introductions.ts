@@ -9,16 +9,16 @@ import type { PeerNetworkOptions } from './network.ts'
 import { dialUpgrade, memberProtocol } from './upgrade.ts'
 
 export interface IntroductionEars {
-  /** Is anybody still missing? Asked after a connection stands and before we say who we are. */
+  /** Whether any member is still offline. Checked after connecting, before we send our hello. */
   isSearching(): boolean
-  /** Its hello is welcome and ours is said. Listen to the link before you return. */
+  /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
   met(link: PeerLink, hello: Hello, isNewLife: boolean): void
   refused(bye: Bye, link: PeerLink): void
 }
 
 /**
- * Turns connections into acquaintances: hellos out and in, each judged by its own side. Who connected speaks first, so
- * that a stranger learns nothing, not even who we are.
+ * Exchanges and checks hellos on new connections. The dialling side sends first, so that an unknown client does not even learn
+ * our id.
  */
 export class Introductions {
   readonly #options: PeerNetworkOptions
@@ -32,7 +32,7 @@ export class Introductions {
     this.#ears = ears
   }
 
-  /** Somebody has connected. */
+  /** Handles an incoming connection. */
   answer({ link, vouched }: Incoming): void {
     this.#pending.add(link)
     greet(link, this.#options.clock, {
@@ -50,7 +50,7 @@ export class Introductions {
     })
   }
 
-  /** Looks who is at an address. True: a member. */
+  /** Resolves to true if a member is at the address. */
   async dial(address: Address, ms: number): Promise<boolean> {
     const { channel, clock, log } = this.#options
     const dialled = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
@@ -78,7 +78,7 @@ export class Introductions {
     for (const link of this.#pending) link.terminate('closing')
   }
 
-  /** A stranger at a member's old address hears nothing from us, not even who we are. */
+  /** Checked before our hello, so that an unknown device at a member's old address does not learn our id. */
   #isMembers(pin: string): boolean {
     return this.#options.members().some((member) => member.removedAt === null && member.pin === pin)
   }
@@ -123,7 +123,7 @@ export class Introductions {
     }
   }
 
-  /** False: it was told why and is gone. */
+  /** False: the hello was refused, and the link was closed with the reason. */
   #judge(link: PeerLink, hello: Hello): boolean {
     const { self, members, log, events } = this.#options
     const verdict = judgeHello(hello, link.proof, {

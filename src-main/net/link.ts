@@ -9,23 +9,23 @@ const closeCode = 4000
 
 export interface LinkEars {
   frame(frame: PeerFrame): void
-  /** Anything at all was heard: a frame, or an answer to a ping. */
+  /** A frame, ping or pong has arrived. */
   heard(): void
-  /** It has answered `mark`: what was sent before has arrived. */
+  /** The peer has answered `mark`, so all earlier frames have arrived. */
   marked?(mark: number): void
-  /** Last, and once. */
+  /** Called once, as the last event. */
   closed(reason: string): void
 }
 
 /**
- * One WebSocket to another device, after the upgrade. It knows frames but not who speaks: a frame that does not decode
- * ends it here, everything else is its owner's to judge.
+ * One WebSocket to another device, after the upgrade. It closes on a frame that does not decode; the link's owner checks the
+ * peer's identity and everything else.
  */
 export class PeerLink {
   /** "HOST:PORT" of the other end of the socket. */
   readonly address: string
   readonly proof: ChannelProof
-  /** We connected. */
+  /** True for an outgoing connection. */
   readonly isDialled: boolean
   readonly #socket: WebSocket
   readonly #stream: Duplex
@@ -58,7 +58,7 @@ export class PeerLink {
     this.#socket.on('close', (code) => this.#closed(code))
   }
 
-  /** Takes over: first by whoever checks the hello, then by the peer that it belongs to. */
+  /** Replaces the handlers. `greet` listens first, then the PeerMember that owns the link. */
   listen(ears: LinkEars): void {
     this.#ears = ears
     if (this.#isClosed) ears.closed(this.#why)
@@ -78,7 +78,7 @@ export class PeerLink {
     if (this.isOpen) this.#socket.send(frame, { binary: true }, () => settled?.())
   }
 
-  /** What is sent between the two leaves together. */
+  /** Frames sent between `cork` and `uncork` go out in one write. */
   cork(): void {
     this.#stream.cork()
   }
@@ -91,7 +91,7 @@ export class PeerLink {
     if (this.isOpen) this.#socket.ping()
   }
 
-  /** Nothing is read for a while; what the other end sends stays on its side of the network. */
+  /** Stops reading, which applies backpressure to the peer. */
   pause(): void {
     this.#socket.pause()
   }
@@ -105,7 +105,7 @@ export class PeerLink {
     if (this.isOpen) this.#socket.ping(String(number))
   }
 
-  /** Says why, then closes. Only of a link that another one replaces is still heard what was on its way. */
+  /** Sends the bye, then closes. Frames still in flight are delivered only if the link was superseded. */
   close(bye: Bye): void {
     this.#explain(bye.reason)
     if (bye.reason !== 'superseded') this.#isDeaf = true
@@ -114,7 +114,7 @@ export class PeerLink {
     this.#socket.close(closeCode, bye.reason)
   }
 
-  /** For a link that answers no more, or must not be answered any more. */
+  /** Closes at once, without a bye. */
   terminate(reason: string): void {
     this.#isDeaf = true
     this.#explain(reason)
@@ -131,13 +131,13 @@ export class PeerLink {
     this.#ears?.frame(decoded.value)
   }
 
-  /** It sent what no device of ours sends: nothing more of it is read. */
+  /** Closes after a protocol violation. Later frames are ignored. */
   refuse(what: string): void {
     this.#explain(what)
     this.close({ reason: 'malformed', from: null, index: null, by: null })
   }
 
-  /** The first reason is the real one; what follows is the noise of closing. */
+  /** Keeps the first reason; later ones are side effects of closing. */
   #explain(reason: string): void {
     if (this.#why === '') this.#why = reason
   }

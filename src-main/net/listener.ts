@@ -23,11 +23,11 @@ import {
 } from './upgrade.ts'
 
 export interface ListenerOptions {
-  /** Host null: every address of this machine. Port 0: any that is free, and then always the same. */
+  /** Host null: every address of this machine. Port 0: any free port, which is reused on reopening. */
   readonly listen: { readonly host: string | null; readonly port: number }
-  /** This machine's addresses, best first; asked whenever somebody is to be told where we are. */
+  /** This machine's addresses, best first. Called each time we advertise them. */
   readonly hosts: () => readonly string[]
-  /** How this machine names the links that it is on; none where link-local addresses do not matter. */
+  /** This machine's IPv6 zone ids. Omit if link-local addresses do not matter. */
   readonly zones?: () => readonly string[]
   readonly clock: Clock
   readonly log: Log
@@ -38,25 +38,25 @@ export interface ListenRefused {
   readonly message: string
 }
 
-/** A link whose other end has still to say who it is; `vouched` once it has, so that it stops counting as a stranger. */
+/** A link before its hello. Call `vouched` after a valid hello, to free its slot among unauthenticated connections. */
 export interface Incoming {
   readonly link: PeerLink
   vouched(): void
 }
 
-/** Who may come in, and who takes them. */
+/** Authorizes and receives incoming connections of members. */
 export interface MemberGate {
-  /** The member table names this key, be it on a tombstone: who was removed is to hear so. */
+  /** Whether the key is in the member table. Tombstones count, so that a removed device can learn of its removal. */
   knows(pin: string): boolean
   take(incoming: Incoming): void
-  /** Whoever holds this key has connected for bytes; false: it gets none. */
+  /** Receives a file transfer connection (pipes.ts). False refuses it. */
   takePipe(pin: string, stream: Duplex): boolean
 }
 
 /**
- * The one port that other devices reach. It counts sockets, judges upgrades and hands links on; who may speak is judged
- * by the takers. It belongs to the install, not to a membership: a device that joins a group keeps its address. It is
- * open only while somebody may come, and then with the key of whom it is open for.
+ * The one port that other devices connect to. It limits sockets, checks upgrades and passes links to handlers, which authorize
+ * the peer. It belongs to the install, not to a membership, so a device keeps its address when it joins a group. It is open
+ * only for a group or a pairing, and presents the key used there.
  */
 export class PeerListener {
   readonly #options: ListenerOptions
@@ -65,9 +65,9 @@ export class PeerListener {
     [pairingProtocol]: upgrader(pairingProtocol),
   }
   readonly #sockets = new Set<Socket>()
-  /** By the other end's address: what is upgraded may be a layer on top of the socket that connected. */
+  /** Keyed by remote address, because the upgraded stream may be a wrapper around the accepted socket. */
   readonly #strangers = new Strangers()
-  /** Strangers that have not come as far as an upgrade. */
+  /** Remote addresses of the connections that have not reached the upgrade yet. */
   readonly #knocking = new Set<string>()
   #open: { readonly server: Server; readonly channel: SecureChannel } | null = null
   #port: number
@@ -90,7 +90,7 @@ export class PeerListener {
       noDelay: true,
     })
     server.on('connection', (socket: Socket) => this.#connected(socket))
-    // We speak WebSocket and nothing else, and say nothing to whoever does not.
+    // Plain HTTP requests get no response.
     for (const event of ['request', 'checkContinue', 'checkExpectation']) {
       server.on(event, (request: IncomingMessage) => request.socket.destroy())
     }
@@ -110,7 +110,7 @@ export class PeerListener {
     return ok(null)
   }
 
-  /** "HOST:PORT", best first: where others reach us, whenever we are open. None before a port is known. */
+  /** Our "HOST:PORT" addresses, best first, also while closed. Empty until a port is known. */
   get addresses(): readonly string[] {
     const port = this.#port
     if (port === 0) return []
@@ -133,12 +133,12 @@ export class PeerListener {
     return this.#open !== null
   }
 
-  /** Null: nobody takes members in; who knocks is refused. */
+  /** Null refuses all member connections. */
   admitMembers(gate: MemberGate | null): void {
     this.#gate = gate
   }
 
-  /** Null: no code is shown; who wants to pair is refused. */
+  /** Null refuses all pairing connections. */
   admitPairing(taker: ((link: PairingLink) => void) | null): void {
     this.#takePairing = taker
   }
@@ -152,7 +152,7 @@ export class PeerListener {
     await closed
   }
 
-  /** A stranger holds one of few places, and only for a moment. */
+  /** Unauthenticated connections are limited in number and in time. */
   #connected(socket: Socket): void {
     const from = remoteAddress(socket)
     socket.on('error', () => socket.destroy())
@@ -171,7 +171,7 @@ export class PeerListener {
   }
 
   #upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
-    // Asked here and not when the socket connected: one that was destroyed then may still come this far.
+    // Checked here and not on connect: a socket destroyed at its handshake can still reach the upgrade.
     const proof = stream.destroyed ? null : this.#open?.channel.accepted(stream)
     if (!proof?.ok) {
       this.#options.log.info(`net: ${masked(remoteAddress(stream))} has proven nothing`)

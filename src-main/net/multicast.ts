@@ -1,23 +1,23 @@
-/** The door to DNS-SD over multicast DNS (RFC 6762, RFC 6763), narrow enough for a test to stand in for it. */
+/** Interface to DNS-SD over multicast DNS (RFC 6762, RFC 6763), small enough to fake in tests. */
 export interface Multicast {
   /** On every interface that is there now. `failed` may be called at any time. */
   open(failed: (failure: MulticastFailure) => void): MulticastSession
 }
 
-/** What the system says against a packet or a socket of ours. */
+/** An operating system error on a multicast socket. */
 export interface MulticastFailure {
   /** The interface. */
   readonly on: string
-  /** As the system names it, such as ENETUNREACH. */
+  /** Error code, such as ENETUNREACH. */
   readonly code: string
 }
 
 export interface MulticastSession {
-  /** Answers for this service from now on, and no other; null: for none. */
+  /** Replaces the advertised service; null stops advertising. */
   advertise(service: Advertised | null): void
-  /** Asks who is there. Answers to earlier questions are not heard any more. */
+  /** Sends a query. The handlers of earlier queries are not called any more. */
   browse(ears: { seen(seen: Seen): void; gone(instance: string): void }): void
-  /** With a goodbye the others know at once. */
+  /** A goodbye packet tells other devices at once that the service is gone. */
   close(goodbye: boolean): Promise<void>
 }
 
@@ -27,7 +27,7 @@ export interface Advertised {
   readonly txt: Readonly<Record<string, string>>
 }
 
-/** What somebody answered. Anything in it may be a lie, and `source` too. */
+/** A response to a query. Every field may be forged, including `source`. */
 export interface Seen {
   readonly instance: string
   readonly addresses: readonly string[]

@@ -1,4 +1,4 @@
-/** What the rest of the app gives to the network and hears from it; see peer-network.ts for the network itself. */
+/** Options and events of the network. The implementation is in peer-network.ts. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
@@ -21,17 +21,17 @@ export interface PeerNetworkOptions {
     /** See Hello. */
     readonly isJoining: boolean
   }
-  /** The address book's truth, the removed and ourselves included; asked at every hello and every dial. */
+  /** The member table, including removed members and this device. Called at every hello and every dial. */
   readonly members: () => readonly MemberRecord[]
   /** Owned by the install: it outlives a membership, so that a device that joins keeps its address. Already started. */
   readonly listener: Pick<PeerListener, 'addresses' | 'admitMembers' | 'zones'>
-  /** Whom this device met, remembered durably; `set` is called before the one who is met is listened to. */
+  /** Durable record of each member's newest run. `set` is called before any message of that run is handled. */
   readonly lives: Lives
-  /** Of our log, now. */
+  /** Current last index of our log. */
   readonly lastIndex: () => number
   /** The term that we are in. */
   readonly term: () => number
-  /** Above 1 the group rests, and round trips are measured so many times less often. */
+  /** Factor on the interval between round-trip measurements; above 1 while the group is idle. */
   readonly slowdown: () => number
   readonly channel: SecureChannel
   readonly clock: Clock
@@ -48,7 +48,7 @@ export interface Lives {
 export interface NetworkEvents {
   /** A message whose sender, receiver and shape were checked. */
   onMessage(message: Message): void
-  /** A message to this member was lost, or the way to it is. At most once per member and turn of the event loop. */
+  /** A message or the link to this member was lost. At most once per member and turn of the event loop. */
   onUnreachable(id: DeviceId): void
   onStatus(from: DeviceId, table: StatusTable): void
   /** A rejected promise is a bug and goes to `onBroken`. */
@@ -56,9 +56,9 @@ export interface NetworkEvents {
   /** A member introduced itself; merge its table by index (then call `membersChanged`). */
   onHello(from: DeviceId, hello: Hello): void
   onPresence(id: DeviceId, online: boolean): void
-  /** A device would not have us: removed, foreign, clone, forgetful. Believe it only where `known`: said by a member, with its own key. */
+  /** A peer refused us: removed, foreign, clone, forgetful. Trust it only if `known`: sent by a member with its own key. */
   onRefused(bye: Bye, known: boolean): void
-  /** Somebody came with a member's identity and an older copy of its files, or without a part of them. */
+  /** A peer with this member's identity was refused, because its files are a copy or have lost data. */
   onDisowned(id: DeviceId): void
   /** Null: not wanted (old, or no space). `message` is the MsgSnap, its snapshot without data. */
   receiveSnapshot(from: DeviceId, message: Message): Promise<SnapshotReceiver | null>
@@ -72,14 +72,14 @@ export interface NetworkEvents {
 export interface StatusTable {
   readonly term: number
   readonly commit: number
-  /** How often the sender expects the leader to be heard: seldom while it rests. Absent: it does not rest. */
+  /** The longer heartbeat interval that the sender expects while idle. Absent if the sender is not idle. */
   readonly heartbeatMs?: number
-  /** Of the sender. Who does not lead says this alone, without rows. */
+  /** The sender's uptime. A follower sends it without rows. */
   readonly hours?: HoursOn
   readonly rows: readonly StatusRow[]
 }
 
-/** Hours in which a device was on, of those that it has counted; at most a week. */
+/** Uptime: the device was on in `on` out of `of` counted hours, at most a week. */
 export interface HoursOn {
   readonly on: number
   readonly of: number
@@ -89,27 +89,27 @@ export interface StatusRow {
   readonly id: DeviceId
   readonly match: number
   readonly online: boolean
-  /** Which life of it the leader heard that from; null: the leader has not met it. */
+  /** Boot counter of the run that this row describes; null if the leader has not met the member. */
   readonly boot: number | null
-  /** As it said itself; absent: it has not, or the leader's version does not tell. */
+  /** Uptime as the member reported it. Absent if it has not, or if the leader's version does not send it. */
   readonly hours?: HoursOn
   /** Whole hours since the leader heard of it; absent likewise. */
   readonly silence?: number
 }
 
-/** Two clocks at one moment, as far as a message may be late; ISO 8601 UTC, and theirs may be nonsense. */
+/** Both wall clocks at one moment, apart from network delay. ISO 8601 UTC; the peer's value is not validated. */
 export interface ClocksRead {
   readonly theirs: string
   readonly ours: string
 }
 
-/** What an answer may say besides yes: a kind for the program, a sentence for the person. */
+/** An error response: `kind` for the program, `message` for the user. */
 export interface AskRefused {
   readonly kind: string
   readonly message: string
 }
 
-/** `refused`: the other side said so. All the others: whether it was done is not known, except for `unreachable` and `too-many`. */
+/** `refused`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
 export type AskFailed =
   | { readonly kind: 'refused'; readonly refusal: AskRefused }
   | { readonly kind: 'unreachable' }

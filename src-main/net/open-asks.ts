@@ -9,7 +9,7 @@ interface Pending {
   stopClock(): void
 }
 
-/** Questions to one peer that are still open: bounded in number and in time, each settled exactly once. */
+/** Outstanding requests to one peer: bounded in number and in time, each settled exactly once. */
 export class OpenAsks {
   readonly #clock: Clock
   readonly #pending = new Map<number, Pending>()
@@ -23,7 +23,7 @@ export class OpenAsks {
     return this.#pending.size >= asksInFlightMax
   }
 
-  /** Gives the id to send under, and the promise of its answer. */
+  /** Returns the request id and the promise of the response. */
   open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, AskFailed>> } {
     const id = this.#nextId
     this.#nextId = id === 2 ** 32 - 1 ? 1 : id + 1
@@ -35,7 +35,7 @@ export class OpenAsks {
     return { id, answer }
   }
 
-  /** An answer that nobody waits for any more is dropped. */
+  /** A late or unknown response is dropped. */
   answered(id: number, answer: AskAnswer): void {
     const outcome = answer.ok
       ? ok(answer.value)

@@ -8,16 +8,15 @@ import {
   partBytesMax,
 } from './limits.ts'
 
-/** How many times as much may be on the way, when what was on it took so long and `slowMs` is too long. */
+/** Factor for a send window whose delivery took `tookMs`, given the target `slowMs`. */
 export function widening(tookMs: number, slowMs: number): number {
   return tookMs < slowMs / 2 ? 2 : tookMs > slowMs ? 0.5 : 1
 }
 
 /**
- * How much of what may wait is on its way over one link. The system's own buffers take in more than a slow way carries in
- * a second, and a heartbeat behind them costs an election. So the way is asked how far it has come (a ping after some
- * bytes, answered when they have arrived), and no more than a window is ahead of the answer: it doubles while answers are
- * quick and halves when they are slow.
+ * Send window for the non-urgent frames of one link. Kernel buffers hold more than a slow link carries in a second, and a
+ * heartbeat queued behind them causes an election. So a numbered ping follows the data, its pong acknowledges the data, and
+ * only one window may be unacknowledged. The window doubles on quick pongs and halves on slow ones.
  */
 export class Pace {
   readonly #clock: Clock
@@ -25,7 +24,7 @@ export class Pace {
   #sent = 0
   #arrived = 0
   #arrivedAt: number
-  /** Questions on their way: how much had been sent, and when. */
+  /** Unanswered pings: the byte count and the time at which each was sent. */
   #marks: { readonly sent: number; readonly at: number }[] = []
 
   constructor(clock: Clock) {
@@ -37,12 +36,12 @@ export class Pace {
     return this.#sent - this.#arrived < this.#window
   }
 
-  /** In one piece; what is longer leaves in parts, so that something more urgent can pass between them. */
+  /** Longer frames are split into parts of this size, so that urgent frames can pass between them. */
   get partBytes(): number {
     return Math.min(this.#window, partBytesMax)
   }
 
-  /** So many bytes have left. A number: ask the way with it now; null: not yet. */
+  /** Counts sent bytes. Returns the number to send in a ping now, or null if no ping is due. */
   sent(bytes: number): number | null {
     this.#forget()
     this.#sent += bytes
@@ -52,7 +51,7 @@ export class Pace {
     return this.#sent
   }
 
-  /** The way answers. What was never asked is not believed. */
+  /** Handles a pong. A number that we never sent is ignored. */
   arrived(sent: number): void {
     const mark = this.#marks.find((each) => each.sent === sent)
     if (mark === undefined) return
@@ -64,7 +63,7 @@ export class Pace {
     this.#window = Math.max(paceBytesMin, Math.min(paceBytesMax, window))
   }
 
-  /** What it is now is known only of a way that is in use. */
+  /** The bandwidth estimate of an idle link is out of date. */
   #forget(): void {
     const isIdle = this.#sent === this.#arrived && this.#clock.now() - this.#arrivedAt >= paceIdleMs
     if (isIdle) this.#window = Math.min(this.#window, paceBytesStart)

@@ -8,7 +8,7 @@ import type { ChannelProof, SecureChannel } from './channel.ts'
 import { patienceMsMax } from './limits.ts'
 import { dialUpgrade, pairingProtocol } from './upgrade.ts'
 
-/** A WebSocket as pairing wants it: whole messages in order, and the end told once. */
+/** Adapts a WebSocket to PairingLink: whole messages in order, and one close event. */
 export function pairingLink(end: {
   socket: WebSocket
   stream: Duplex
@@ -17,7 +17,7 @@ export function pairingLink(end: {
   proven?: () => void
 }): PairingLink {
   const { socket, address, proof, proven = () => undefined } = end
-  // The reason is in the close that follows.
+  // The close event that follows reports the failure.
   socket.on('error', () => socket.terminate())
   return {
     address,
@@ -42,10 +42,7 @@ export function pairingLink(end: {
   }
 }
 
-/**
- * The member's way to a newcomer that may be at any of these addresses: all are tried at once, who answers first is talked
- * to, and the others hear nothing.
- */
+/** Dials all addresses of a newcomer at once. The first connection is used; the others are closed without a message. */
 export function firstAnswer(dial: DialPairing, addresses: readonly string[]): DialPairing {
   return () =>
     new Promise((settle) => {
@@ -58,7 +55,7 @@ export function firstAnswer(dial: DialPairing, addresses: readonly string[]): Di
         if (isOver) return
         if (!dialled.ok) refused.push(dialled)
         isOver = dialled.ok || left === 0
-        // One that is there and shows no code says more than one where nobody is.
+        // "The device shows no code" is a more useful error than "unreachable".
         const telling = refused.find((each) => !each.ok && each.error.kind !== 'unreachable')
         if (isOver) settle(dialled.ok ? dialled : (telling ?? dialled))
       }
@@ -66,7 +63,6 @@ export function firstAnswer(dial: DialPairing, addresses: readonly string[]): Di
     })
 }
 
-/** The member's way to a newcomer's listener. */
 export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairing {
   return async (text) => {
     const parsed = parseAddress(text)

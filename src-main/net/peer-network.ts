@@ -1,6 +1,6 @@
 /**
- * Over 300 lines, for everything here shares the table of peers. What does not has files of its own: links are made in
- * introductions.ts and kept in peer.ts, addresses are dialler.ts and whereabouts.ts, snapshots are snapshot-traffic.ts.
+ * Over 300 lines, because everything here shares the table of peers. The rest is elsewhere: introductions.ts makes links,
+ * peer.ts keeps them, dialler.ts and whereabouts.ts handle addresses, snapshot-traffic.ts handles snapshots.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
@@ -34,9 +34,8 @@ import { SnapshotTraffic } from './snapshot-traffic.ts'
 import { type Search, Whereabouts } from './whereabouts.ts'
 
 /**
- * The way to the other members: one link to each, kept up by whoever notices first that it is missing. What it hands on
- * was said by the member that it names, to us, in our cluster; what it cannot deliver it reports and forgets, because
- * raft repeats what matters.
+ * The transport to the other members: one link to each, redialled by the side that first notices its loss. Incoming messages
+ * are checked for sender, receiver and cluster. Undeliverable messages are reported and dropped, because raft retries.
  */
 export class PeerNetwork implements Transport {
   readonly #options: PeerNetworkOptions
@@ -46,9 +45,8 @@ export class PeerNetwork implements Transport {
   readonly #dialler: Dialler
   readonly #snapshots: SnapshotTraffic
   readonly #pipes: Pipes
-  /** Questions of each member that we have not answered yet. */
+  /** Number of requests from each member that we have not answered yet. */
   readonly #answering = new Map<DeviceId, number>()
-  /** What a member's clock showed when ours showed what. */
   readonly #clocks = new Map<DeviceId, ClocksRead>()
   /** To be reported at the end of this turn. */
   readonly #unreachable = new Set<DeviceId>()
@@ -76,7 +74,7 @@ export class PeerNetwork implements Transport {
     })
   }
 
-  /** Takes members in over the listener and begins to look for them. */
+  /** Starts accepting and dialling members. */
   start(): void {
     assert(!this.#isOpen, 'a network is started once')
     this.#isOpen = true
@@ -97,7 +95,7 @@ export class PeerNetwork implements Transport {
     this.membersChanged()
   }
 
-  /** The member table has changed: newcomers are looked for, the removed are told so and cut off. */
+  /** Dials new members, and disconnects removed members with a bye. */
   membersChanged(): void {
     if (!this.#isOpen) return
     for (const { id } of [...this.#peers.values()]) {
@@ -109,18 +107,18 @@ export class PeerNetwork implements Transport {
     this.#dialler.look()
   }
 
-  /** Discovery or a person says that somebody may be there. */
+  /** Adds an address to dial, from discovery or from the user. */
   hint(address: string): void {
     this.#dialler.hint(address)
   }
 
-  /** This machine is in another network: what could not be reached may be now. Links that still stand are left. */
+  /** Call after a network change: pings the existing links and retries failed addresses. */
   moved(): void {
     for (const peer of this.#peers.values()) peer.doubt()
     this.#dialler.forgetFailures()
   }
 
-  /** The machine slept: old links prove nothing, and neither do old failures. */
+  /** Call after sleep: drops all links, which may be dead, and retries failed addresses. */
   wake(): void {
     for (const peer of this.#peers.values()) peer.terminate('the machine was asleep')
     this.#dialler.forgetFailures()
@@ -146,7 +144,7 @@ export class PeerNetwork implements Transport {
     if (this.#isOpen && this.#peers.get(String(message.to))?.hasLink) {
       return this.#snapshots.send(message, reader, settled)
     }
-    // Not in this turn: whoever sends is in the middle of something.
+    // Settles asynchronously, to avoid re-entering the caller.
     const { log } = this.#options
     reader
       .close()
@@ -154,7 +152,7 @@ export class PeerNetwork implements Transport {
       .finally(() => settled(false))
   }
 
-  /** Asks a member by name; every question is answered, if only by time. */
+  /** Sends the request `name` to a member. Always resolves, at the latest with a timeout. */
   ask(
     id: DeviceId,
     name: string,
@@ -171,7 +169,7 @@ export class PeerNetwork implements Transport {
     return answer
   }
 
-  /** A connection of its own for a member's bytes; null: they come over the link alone. */
+  /** Opens a separate connection to receive file bytes from a member; null: use the link instead. */
   async pipeFrom(id: DeviceId): Promise<PipeIn | null> {
     const { zones } = this.#options.listener
     const [text = ''] = this.addressesOf(id).flatMap((each) => onOurLinks(each, zones))
@@ -184,19 +182,19 @@ export class PeerNetwork implements Transport {
     return null
   }
 
-  /** Null: that member has not connected for bytes. */
+  /** Null if the member has not opened a pipe to us. */
   pipeTo(id: DeviceId): PipeOut | null {
     return this.#pipes.to(id)
   }
 
-  /** To everybody there is a link to. Never waits, never repeated. */
+  /** Best effort, to every connected member: never blocks, never retries. */
   broadcastStatus(table: StatusTable): void {
     const frame = encodeFrame({ kind: 'status', table })
     assert(frame.length <= statusBytesMax, 'a status table has at most a row per member')
     for (const peer of this.#peers.values()) peer.send('urgent', frame)
   }
 
-  /** Ends the links to a device, telling it why. Whether it may come back is the member table's word. */
+  /** Closes the links to a device with a bye. The member table decides whether the device may reconnect. */
   cut(id: DeviceId, bye: Bye): void {
     this.#snapshots.cut(id)
     this.#pipes.cut(id)
@@ -205,17 +203,17 @@ export class PeerNetwork implements Transport {
     if (record === undefined || record.removedAt !== null) this.#peers.delete(id)
   }
 
-  /** Of the snapshot that is coming in; null: none is. */
+  /** Progress of the incoming snapshot; null if there is none. */
   get incoming(): SnapshotProgress | null {
     return this.#snapshots.incoming
   }
 
-  /** There is a link to it that answers. */
+  /** Whether the member has a responsive link. */
   isOnline(id: DeviceId): boolean {
     return this.#peers.get(id)?.isOnline ?? false
   }
 
-  /** How long a word to it and its answer take, nearly always; null: not measured yet. */
+  /** Upper estimate of the round-trip time; null: not measured yet. */
   roundTripMs(id: DeviceId): number | null {
     return this.#peers.get(id)?.roundTripMs ?? null
   }
@@ -230,17 +228,17 @@ export class PeerNetwork implements Transport {
     return this.#whereabouts.of(id)
   }
 
-  /** When a member last introduced itself; null: not since the start. */
+  /** Both wall clocks at the member's last hello; null if there was none since the start. */
   clocksRead(id: DeviceId): ClocksRead | null {
     return this.#clocks.get(id) ?? null
   }
 
-  /** Looks whether a member is at an address, saying nothing. */
+  /** Checks whether a member is at an address, without sending a hello. */
   probe(address: string, pin: string | null): Promise<Probed> {
     return probe(this.#options, address, pin)
   }
 
-  /** Says goodbye to everybody. The listener stays; it belongs to the install. */
+  /** Sends a bye to all members. The listener stays open, because it belongs to the install. */
   async close(): Promise<void> {
     if (!this.#isOpen) return
     this.#isOpen = false
@@ -284,7 +282,7 @@ export class PeerNetwork implements Transport {
     return peer
   }
 
-  // ---- who is where -----------------------------------------------------------------------------
+  // ---- presence --- -----------------------------------------------------------------------------
 
   #met(link: PeerLink, hello: Hello, isNewLife: boolean): void {
     const { id, session, addresses } = hello
@@ -306,14 +304,14 @@ export class PeerNetwork implements Transport {
     return this.#whereabouts.search(this.#others(), (id) => this.isOnline(id))
   }
 
-  /** Where the members that are missing may be; null: nobody is missing. */
+  /** Candidate addresses of the offline members; null: all members are online. */
   #wanted(): readonly string[] | null {
     const wanted = this.#isOpen ? this.#search().wanted : null
     const { zones } = this.#options.listener
     return wanted === null ? null : wanted.flatMap((text) => onOurLinks(text, zones))
   }
 
-  /** There is nobody to be looked for: we ourselves, or a member that is here. */
+  /** Whether the address belongs to this device or to an online member. */
   #isTaken(text: string): boolean {
     const isOwn = this.#options.listener.addresses.includes(text)
     return isOwn || this.#search().taken.has(text)
@@ -335,7 +333,7 @@ export class PeerNetwork implements Transport {
     this.#dialler.look()
   }
 
-  /** Another device would not have us, or not any more. */
+  /** Reports a bye in which a peer refuses this device. */
   #refused(bye: Bye, link: PeerLink): void {
     if (!this.#isOpen || !refusals.has(bye.reason)) return
     const record = bye.from === null ? undefined : this.#record(bye.from)
@@ -352,7 +350,7 @@ export class PeerNetwork implements Transport {
     link.refuse(fault)
   }
 
-  /** Answers why the link must end, or null. */
+  /** Returns the reason to close the link, or null. */
   #take(peer: PeerMember, frame: WholeFrame, link: PeerLink): string | null {
     switch (frame.kind) {
       case 'raft':
@@ -418,7 +416,7 @@ export class PeerNetwork implements Transport {
       .finally(() => this.#answering.set(peer.id, (this.#answering.get(peer.id) ?? 1) - 1))
   }
 
-  /** Told at the end of the turn, once: whoever sends is in the middle of something. */
+  /** Reports once, in a microtask, to avoid re-entering the caller of `send`. */
   #lostTo(id: DeviceId): void {
     this.#unreachable.add(id)
     if (this.#unreachable.size > 1) return
@@ -430,7 +428,7 @@ export class PeerNetwork implements Transport {
   }
 }
 
-/** Goodbyes that mean us, not the link. */
+/** Bye reasons that reject this device, not just one link. */
 const refusals: ReadonlySet<ByeReason> = new Set([
   'foreign-cluster',
   'unknown-member',
@@ -445,7 +443,7 @@ const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 
 function answerTo(peer: PeerMember, id: number, answer: AskAnswer): void {
   const frame = encodeFrame({ kind: 'answer', id, answer })
-  // Bytes are pieces of something large: whatever somebody says goes first.
+  // Binary responses are bulk data and get the lowest priority.
   const isPiece = answer.ok && answer.value instanceof Uint8Array
   if (frame.length <= frameBytesMax) peer.send(isPiece ? 'chunk' : 'append', frame)
   else peer.sendFrame('append', { kind: 'answer', id, answer: fail(tooLarge) })
@@ -456,7 +454,7 @@ function classOf(message: Message): SendClass {
   return message.type === 'MsgApp' || message.type === 'MsgProp' ? 'append' : 'urgent'
 }
 
-/** Of what a device says of itself the address from which it came is the likeliest. */
+/** Sorts a peer's advertised addresses so that the host it connected from comes first. */
 function seenFirst(from: string, addresses: readonly string[]): readonly string[] {
   const host = hostOf(from)?.replace(/^::ffff:/, '')
   const isSeen = (text: string) => Number(hostOf(text) === host)

@@ -20,20 +20,20 @@ import { type SendClass, SendQueue } from './send-queue.ts'
 
 export interface PeerEars {
   frame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void
-  /** It has a link that answers, or none any more. */
+  /** The peer has gained a responsive link, or lost the last one. */
   presence(peer: PeerMember, online: boolean): void
-  /** Frames go over another link now. What was on its way over the one before may be lost. */
+  /** The active link has changed. Frames in flight on the old link may be lost. */
   relinked(peer: PeerMember): void
   /** The last link is gone. */
   lost(peer: PeerMember, reason: string): void
 }
 
 /**
- * Another member, as far as the network knows it: the links to it, what waits to be sent, what it was asked.
+ * The network state of another member: links, send queue and outstanding requests.
  *
- * Both sides may dial, so for a moment there can be two links. The side with the lower id decides: it keeps the newest
- * and closes the other, saying so. The newest, because a device dials only while it has no link that answers: the older
- * one is dead on its side. The other side never closes for this reason, so the two cannot each close the other's.
+ * Both sides may dial, so there can briefly be two links. The side with the lower id keeps the newest and closes the other with
+ * a bye. The newest wins because a device dials only when it has no responsive link. The side with the higher id never closes a
+ * duplicate, so the two sides cannot close both links.
  */
 export class PeerMember {
   readonly id: DeviceId
@@ -42,17 +42,17 @@ export class PeerMember {
   readonly #ears: PeerEars
   readonly #isDecider: boolean
   readonly #queue = new SendQueue()
-  /** The last is the one that is sent on. */
+  /** Frames are sent on the last link. */
   #links: PeerLink[] = []
   readonly #bucket: Bucket
-  /** Links that are not read at this moment: too much came over them. */
+  /** Links that the rate limit has paused. */
   readonly #resting = new Set<PeerLink>()
   readonly #paces = new WeakMap<PeerLink, Pace>()
   readonly #trip: RoundTrip
   #isPumpPlanned = false
   #isPresent = false
   #heardAt = 0
-  /** Since when something that we sent has gone without any sign of life. */
+  /** Time of our first send since we last received anything from the peer. */
   #unansweredSince: number | null = null
   #pingedAt: number | null = null
   #lastSeen: string | null = null
@@ -72,12 +72,12 @@ export class PeerMember {
     return this.#links.length > 0
   }
 
-  /** It has a link, and nothing that we said has gone unanswered for long. */
+  /** The peer has a link, and no ping is overdue. */
   get isOnline(): boolean {
     return this.#isPresent
   }
 
-  /** How long a word and its answer take, nearly always; null: not measured yet. */
+  /** Upper estimate of the round-trip time; null: not measured yet. */
   get roundTripMs(): number | null {
     return this.#trip.ms
   }
@@ -87,7 +87,7 @@ export class PeerMember {
     return this.#isPresent ? this.#clock.wall() : this.#lastSeen
   }
 
-  /** A link whose hello was welcome. `isNewLife`: the device was started anew, so its older links are dead. */
+  /** Adds a link whose hello was accepted. `isNewLife`: the peer has restarted, so its older links are dead. */
   attach(link: PeerLink, self: DeviceId, isNewLife: boolean): void {
     const older = this.#links
     this.#links = [...older, link]
@@ -118,7 +118,7 @@ export class PeerMember {
     this.#plan()
   }
 
-  /** False: it is not sent, for there is no way or no room. */
+  /** False if the frame is dropped: there is no link, or the queue is full. */
   send(kind: SendClass, frame: Uint8Array): boolean {
     if (!this.hasLink || !this.#queue.push(kind, frame)) return false
     this.#plan()
@@ -129,7 +129,7 @@ export class PeerMember {
     return this.send(kind, encodeFrame(frame))
   }
 
-  /** Once a second: looks after links on which nothing is heard. */
+  /** Call once a second: pings silent links and closes dead ones. */
   check(slowdown: number): void {
     if (!this.hasLink) return
     this.#measure(slowdown)
@@ -147,7 +147,7 @@ export class PeerMember {
     if (mark !== null) this.#links.at(-1)?.mark(mark)
   }
 
-  /** Is it still there? Who does not answer soon is looked for elsewhere. */
+  /** Pings the peer. Without a prompt response it counts as offline and is redialled. */
   doubt(): void {
     if (!this.hasLink || this.#pingedAt !== null) return
     this.#pingedAt = this.#clock.now()
@@ -158,7 +158,7 @@ export class PeerMember {
     for (const link of this.#links) link.close(bye)
   }
 
-  /** Says goodbye; resolves when the last link is gone, which is cut after `ms`. */
+  /** Sends a bye and resolves when all links are closed, by force after `ms`. */
   async leave(bye: Bye, ms: number): Promise<void> {
     if (!this.hasLink) return
     const gone = new Promise<void>((settle) => {
@@ -221,7 +221,7 @@ export class PeerMember {
     this.#left()
   }
 
-  /** At the end of this turn, so that what a turn says to one peer leaves together. */
+  /** Sends in a microtask, so that the frames of one turn go out in one write. */
   #plan(): void {
     if (this.#isPumpPlanned) return
     this.#isPumpPlanned = true

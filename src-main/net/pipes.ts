@@ -5,38 +5,38 @@ import { handshakeMs } from './limits.ts'
 import type { PeerNetworkOptions } from './network.ts'
 import { bytesProtocol } from './upgrade.ts'
 
-/** Where the bytes of another member come in. Whoever gets it closes it. */
+/** The receiving end of a pipe. The caller must close it. */
 export interface PipeIn {
-  /** The next bytes fill this, one piece at a time; false: the pipe has ended. */
+  /** Fills `into` with the next bytes; one call at a time. False if the pipe has ended. */
   fill(into: Uint8Array): Promise<boolean>
   close(): void
 }
 
-/** To a member that has connected for bytes. False: it is gone. When this resolves the bytes may be written over. */
+/** The sending end of a pipe. False if the pipe has ended. The buffer may be reused once the promise resolves. */
 export type PipeOut = (bytes: Uint8Array) => Promise<boolean>
 
-/** Said once to whoever connects for bytes. After it come the bytes that its link asks for, and nothing else. */
+/** The response that opens a pipe. Only raw bytes follow, as requested over the link. */
 const welcome = Buffer.from(
   'HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: quire\r\n\r\n',
 )
 
 /**
- * Connections beside the links, for the bytes of large files: frames, and a fresh buffer for all that is read, cost several
- * times what TLS does. Whoever wants the bytes connects, for only a socket that was dialled can be read into one buffer.
- * [N15] A pipe leads only between members that have a link, at most one each way, and ends with it.
+ * Extra connections for the bytes of large files: framing and a new buffer per read cost several times as much as TLS. The
+ * receiver dials, because only a dialled socket can read into one reused buffer. [N15] A pipe exists only between members that
+ * have a link, at most one per direction, and ends with the link.
  */
 export class Pipes {
   readonly #options: Pick<PeerNetworkOptions, 'channel' | 'clock'>
   readonly #in = new Map<DeviceId, Duplex>()
   readonly #out = new Map<DeviceId, Duplex>()
-  /** Not tried again while the link stands: each time would cost as long as a handshake may take. */
+  /** Members whose pipe failed to open. No retry while the link lasts: each could cost a full handshake timeout. */
   readonly #unreached = new Set<DeviceId>()
 
   constructor(options: Pick<PeerNetworkOptions, 'channel' | 'clock'>) {
     this.#options = options
   }
 
-  /** Connects to a member, which has this key; null: it is not to be reached there, or gives nothing this way. */
+  /** Opens a pipe from the member with this key; null if the member is unreachable at the address or refuses. */
   async from(id: DeviceId, pin: string, address: Address): Promise<PipeIn | null> {
     const { channel, clock } = this.#options
     if (this.#unreached.has(id)) return null
@@ -59,14 +59,13 @@ export class Pipes {
     return isWelcome ? pipe : null
   }
 
-  /** A member has connected for bytes. */
   accept(id: DeviceId, stream: Duplex): void {
     keep(this.#out, id, stream)
-    stream.resume() // or its end is not heard
+    stream.resume() // otherwise the close event never fires
     stream.write(welcome)
   }
 
-  /** Null: it has not connected. */
+  /** Null if the member has not opened a pipe to us. */
   to(id: DeviceId): PipeOut | null {
     const stream = this.#out.get(id)
     if (stream === undefined) return null
@@ -76,7 +75,7 @@ export class Pipes {
       })
   }
 
-  /** Its last link is gone. */
+  /** Call when the member's last link is gone. */
   cut(id: DeviceId): void {
     this.#unreached.delete(id)
     this.#in.get(id)?.destroy()
@@ -84,7 +83,7 @@ export class Pipes {
   }
 }
 
-/** The newest takes the place of the one before. */
+/** A new pipe replaces the member's previous one. */
 function keep(pipes: Map<DeviceId, Duplex>, id: DeviceId, stream: Duplex): void {
   pipes.get(id)?.destroy()
   pipes.set(id, stream)
@@ -125,7 +124,7 @@ class Filling implements PipeIn {
   }
 
   take(bytes: Uint8Array): void {
-    if (this.#filled + bytes.length > this.#into.length) return this.close() // nobody asked for that
+    if (this.#filled + bytes.length > this.#into.length) return this.close() // more bytes than requested
     this.#into.set(bytes, this.#filled)
     this.#filled += bytes.length
     if (this.#filled === this.#into.length) this.#settle(true)

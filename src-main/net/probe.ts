@@ -3,21 +3,21 @@ import { parseAddress } from './address.ts'
 import type { SecureChannel } from './channel.ts'
 import { dialUpgrade, memberProtocol } from './upgrade.ts'
 
-/** What came of trying an address, for a person who looks for the reason. */
+/** The result of probing an address, for connection diagnostics. */
 export type Probed =
-  /** The member that was looked for is there. */
+  /** The expected member answered. */
   | 'answers'
-  /** Somebody with another key is there. */
+  /** A device with another key answered. */
   | 'somebody-else'
-  /** It is there and does not take us in. */
+  /** The device rejected our upgrade. */
   | 'turns-away'
   /** The machine says that nothing listens there. */
   | 'refused'
-  /** Nothing came back at all. */
+  /** The attempt timed out. */
   | 'silent'
-  /** No way leads there: another network, or no such machine in ours. */
+  /** No route to the host, or its name does not resolve. */
   | 'no-way'
-  /** What is there speaks something else. */
+  /** The server speaks another protocol. */
   | 'not-ours'
 
 const codes: Readonly<Record<string, Probed>> = {
@@ -34,7 +34,7 @@ const codes: Readonly<Record<string, Probed>> = {
   'Unexpected server response: 503': 'turns-away',
 }
 
-/** Knocks at an address as a member does, says nothing, and goes. */
+/** Connects and upgrades like a member, then disconnects without a hello. */
 export async function probe(
   at: { readonly channel: SecureChannel; readonly clock: Clock },
   text: string,

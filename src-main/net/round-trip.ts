@@ -1,10 +1,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { tripEveryMs } from './limits.ts'
 
-/**
- * How long a word and its answer take on the way to a peer: the smoothed time and four times its deviation, so that nearly
- * every answer is sooner (RFC 6298 §2).
- */
+/** Upper estimate of a peer's round-trip time: the smoothed time plus four times its deviation (RFC 6298 §2). */
 export class RoundTrip {
   readonly #clock: Clock
   #asked: { readonly mark: number; readonly at: number } | null = null
@@ -22,7 +19,7 @@ export class RoundTrip {
     return this.#smoothedMs === null ? null : this.#smoothedMs + 4 * this.#deviationMs
   }
 
-  /** A number to ask the way with, below 0; null: not now. */
+  /** Returns the number for a measuring ping, or null if none is due. Negative, to differ from the numbers of Pace. */
   due(slowdown = 1): number | null {
     const now = this.#clock.now()
     if (now - this.#askedAt < tripEveryMs * slowdown) return null

@@ -2,8 +2,8 @@ import { encodeFrame } from './frame.ts'
 import { appendQueueMax, chunkQueueMax, queueBytesMax, urgentQueueMax } from './limits.ts'
 
 /**
- * What waits to be sent to one peer. A heartbeat that stands behind a megabyte of entries costs an election, so classes
- * overtake: urgent (elections, heartbeats, acknowledgements, status), then appends and asks, then snapshot chunks.
+ * Send priority. A heartbeat queued behind a megabyte of entries causes an election, so the order is: urgent (elections,
+ * heartbeats, acknowledgements, status), then appends and asks, then snapshot chunks.
  */
 export type SendClass = 'urgent' | 'append' | 'chunk'
 
@@ -20,10 +20,10 @@ export class SendQueue {
     chunk: [],
   }
   #bytes = 0
-  /** A long frame of which some has been handed out. */
+  /** A long frame that is partly sent. */
   #begun: { readonly frame: Uint8Array; at: number } | null = null
 
-  /** False: no room, it is dropped. */
+  /** False if the queue is full and the frame is dropped. */
   push(kind: SendClass, frame: Uint8Array): boolean {
     const queue = this.#queues[kind]
     if (queue.length >= queueMax[kind] || this.#bytes + frame.length > queueBytesMax) return false
@@ -32,12 +32,11 @@ export class SendQueue {
     return true
   }
 
-  /** What nothing may hold up. */
   shiftUrgent(): Uint8Array | null {
     return this.#taken(this.#queues.urgent.shift() ?? null)
   }
 
-  /** What may wait: a whole frame, or the next part of one that is longer than `bytesMax`. */
+  /** The next non-urgent frame, or its next part if the frame is longer than `bytesMax`. */
   shift(bytesMax: number): Uint8Array | null {
     const { append, chunk } = this.#queues
     if (this.#begun === null) {
@@ -54,7 +53,7 @@ export class SendQueue {
     return encodeFrame({ kind: 'part', bytes: frame.subarray(at, end), isLast })
   }
 
-  /** Over another link a frame begins anew: the parts of it that have left are of no use there. */
+  /** Call when the link changes: parts are reassembled per link, so a partly sent frame starts again. */
   restart(): void {
     if (this.#begun !== null) this.#begun.at = 0
   }

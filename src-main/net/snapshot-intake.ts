@@ -17,7 +17,7 @@ export interface Offer {
   readonly from: DeviceId
   readonly stream: number
   readonly size: number
-  /** The MsgSnap, judged already. */
+  /** The MsgSnap, already validated. */
   readonly message: Message
 }
 
@@ -31,7 +31,7 @@ interface Intake extends Offer {
   receiver: SnapshotReceiver | null
   /** The next offset to take in; everything before is written or in the queue of writes. */
   expected: number
-  /** We asked for `expected` again: what is still on the way from before is dropped. */
+  /** We asked the sender to resend from `expected`; other chunks in flight are dropped. */
   isRewinding: boolean
   corruptions: number
   /** Writes in order, one after the other. */
@@ -39,18 +39,18 @@ interface Intake extends Offer {
   stopClock: () => void
 }
 
-/** Takes in one snapshot at a time: only a leader sends them, and the one of the highest term is the leader. */
+/** Receives one snapshot at a time. Only leaders send snapshots, so the offer with the highest term wins. */
 export class SnapshotIntake {
   readonly #options: SnapshotIntakeOptions
   #intake: Intake | null = null
-  /** The last one that arrived whole: its sender may not have heard that. */
+  /** The last completed transfer, in case its sender missed our `done` frame and offers again. */
   #arrived: Offer | null = null
 
   constructor(options: SnapshotIntakeOptions) {
     this.#options = options
   }
 
-  /** Bytes of the one that is coming in; null: none is. */
+  /** Progress of the incoming snapshot; null if there is none. */
   get progress(): SnapshotProgress | null {
     return this.#intake && { done: this.#intake.expected, total: this.#intake.size }
   }
@@ -78,10 +78,10 @@ export class SnapshotIntake {
     intake.writes = this.#open(intake)
   }
 
-  /** Answers why the link must end, or null. */
+  /** Returns the reason to close the link, or null. */
   chunk(from: DeviceId, frame: Extract<SnapshotFrame, { kind: 'chunk' }>): string | null {
     const intake = this.#intake
-    // Not ours any more: it crossed with our refusal.
+    // The chunk was in flight when we ended its transfer.
     if (intake === null || intake.from !== from || intake.stream !== frame.stream) return null
     if (intake.receiver === null) return 'a chunk that nobody asked for'
     if (frame.offset !== intake.expected) {
@@ -109,7 +109,7 @@ export class SnapshotIntake {
     return null
   }
 
-  /** Its sender is no member any more, or has started anew: nothing more will come. */
+  /** Call when the sender was removed or has restarted: its transfer will not continue. */
   forget(from: DeviceId): void {
     if (this.#intake?.from === from) this.#drop(this.#intake, 'its sender is gone')
     if (this.#arrived?.from === from) this.#arrived = null
@@ -149,7 +149,7 @@ export class SnapshotIntake {
   }
 
   #rewind(intake: Intake): void {
-    if (intake.receiver === null) return // It answers once it is open.
+    if (intake.receiver === null) return // `#open` replies later.
     intake.isRewinding = true
     const { stream, expected, from } = intake
     this.#options.reply(from, { kind: 'ack', stream, offset: expected, isRewind: true })
@@ -172,7 +172,7 @@ export class SnapshotIntake {
     this.#options.reply(offer.from, { kind: 'done', stream: offer.stream, arrived, reason })
   }
 
-  /** What was written of it is thrown away, after the write that is under way. */
+  /** Discards the partial snapshot once the current write has finished. */
   #drop(intake: Intake, reason: string): void {
     const { log } = this.#options
     log.info(`net: dropped a snapshot from ${intake.from} at ${intake.expected}: ${reason}`)

@@ -11,7 +11,7 @@ import {
 import { widening } from './pace.ts'
 
 export interface SnapshotSenderOptions {
-  /** Names this transfer among all of ours. */
+  /** Transfer id, unique among our transfers. */
   readonly stream: number
   /** The MsgSnap, encoded, its snapshot without data. */
   readonly message: Uint8Array
@@ -19,24 +19,24 @@ export interface SnapshotSenderOptions {
   readonly clock: Clock
   readonly log: Log
   readonly send: (frame: SnapshotFrame) => void
-  /** Once: true when the peer has it whole. */
+  /** Called once; true if the peer has the whole snapshot. */
   readonly settled: (arrived: boolean) => void
 }
 
 /**
- * Streams one snapshot to one peer. The receiver says from where: zero at first, later wherever a broken link or a
- * damaged chunk left it. At most a window of bytes is on the way. It doubles while acknowledgements are quick and halves
- * when they are slow: on a slow way what is already on it delays every heartbeat behind it.
+ * Streams one snapshot to one peer. The receiver chooses the offset: zero at first, later the point of a broken link or a
+ * damaged chunk. At most one window of bytes is in flight, because they delay heartbeats on a slow link. The window doubles on
+ * quick acknowledgements and halves on slow ones.
  */
 export class SnapshotSender {
   readonly #options: SnapshotSenderOptions
   /** Next offset to read; null: the receiver has not said where to begin. */
   #next: number | null = null
-  /** Up to where anything was ever sent: over a new link an answer to the old one may still come. */
+  /** Highest offset ever sent: an acknowledgement for the old link may still arrive on a new one. */
   #furthest = 0
   #acknowledged = 0
   #window = snapshotChunkBytes
-  /** Chunks on the way: where they end and when they left. */
+  /** Chunks in flight: end offset and send time. */
   #onTheWay: { readonly end: number; readonly at: number }[] = []
   #isReading = false
   /** Counts rewinds: a chunk that was read before one is not sent after it. */
@@ -53,7 +53,7 @@ export class SnapshotSender {
     return this.#options.stream
   }
 
-  /** There is a link, or a new one: (re)introduces the snapshot. */
+  /** Call at the start and whenever the link changes. */
   offer(): void {
     if (this.#isOver) return
     this.#pause()
@@ -68,7 +68,7 @@ export class SnapshotSender {
 
   acknowledged(offset: number, isRewind: boolean): void {
     if (this.#isOver) return
-    if (this.#next === null && !isRewind) return // It crossed with our new offer, which will be answered.
+    if (this.#next === null && !isRewind) return // Sent before our new offer, which gets its own reply.
     if (offset > this.#furthest)
       return this.#end(false, 'an acknowledgement of what was never sent')
     if (offset > this.#acknowledged) this.#progress()

@@ -11,7 +11,7 @@ export interface SnapshotTrafficOptions extends Pick<PeerNetworkOptions, 'clock'
   readonly events: Pick<NetworkEvents, 'receiveSnapshot' | 'onSnapshot'>
 }
 
-/** Snapshots on their way, in both directions: at most one to each member, at most one from anybody. */
+/** Snapshot transfers: at most one outgoing per member, and one incoming in total. */
 export class SnapshotTraffic {
   readonly #options: SnapshotTrafficOptions
   readonly #reply: (to: DeviceId, frame: SnapshotFrame) => void
@@ -35,7 +35,7 @@ export class SnapshotTraffic {
     })
   }
 
-  /** Streams to a member; an older stream to the same one gives way. */
+  /** Cancels any earlier transfer to the same member. */
   send(message: Message, reader: SnapshotReader, settled: (arrived: boolean) => void): void {
     const id = String(message.to)
     const { clock, log } = this.#options
@@ -56,7 +56,7 @@ export class SnapshotTraffic {
     sender.offer()
   }
 
-  /** Of the one that is coming in; null: none is. */
+  /** Progress of the incoming snapshot; null if there is none. */
   get incoming(): SnapshotProgress | null {
     return this.#intake.progress
   }
@@ -70,12 +70,12 @@ export class SnapshotTraffic {
     this.#senders.get(id)?.pause()
   }
 
-  /** It was started anew: what it was sending us died with it. What we send it begins again when it asks. */
+  /** The member has restarted: its transfer to us is dropped. Our transfer resumes at the offset that it asks for. */
   restarted(id: DeviceId): void {
     this.#intake.forget(id)
   }
 
-  /** It is no member any more. */
+  /** Cancels the transfers to and from a member that was cut off. */
   cut(id: DeviceId): void {
     this.#senders.get(id)?.cancel('its receiver was cut off')
     this.#intake.forget(id)
@@ -85,11 +85,11 @@ export class SnapshotTraffic {
     this.#intake.offer({ from, ...offer })
   }
 
-  /** Answers why the link must end, or null. */
+  /** Returns the reason to close the link, or null. */
   received(from: DeviceId, frame: Exclude<SnapshotFrame, { kind: 'offer' }>): string | null {
     if (frame.kind === 'chunk') return this.#intake.chunk(from, frame)
     const sender = this.#senders.get(from)
-    // Of a stream that we gave up: it crossed with our next offer.
+    // A late response to a transfer that we have cancelled.
     if (sender?.stream !== frame.stream) return null
     if (frame.kind === 'ack') sender.acknowledged(frame.offset, frame.isRewind)
     else sender.done(frame.arrived, frame.reason)

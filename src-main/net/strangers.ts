@@ -2,8 +2,8 @@ import type { Socket } from 'node:net'
 import { strangersMax, strangersPerHostMax } from './limits.ts'
 
 /**
- * Connections that have not shown yet whom they belong to. There are few places for each address, and some for all; who
- * comes gets the place of the oldest one, so that nobody keeps others out by holding on to a connection.
+ * Unauthenticated connections, limited per host and in total. At the limit a new connection evicts the oldest, so that an
+ * attacker cannot block others by keeping connections open.
  */
 export class Strangers {
   /** By the other end's "HOST:PORT", the oldest first. */
@@ -17,7 +17,7 @@ export class Strangers {
     this.#all.set(from, socket)
   }
 
-  /** It is gone, or is no stranger any more. */
+  /** Call when the connection has closed or is authenticated. */
   delete(from: string): void {
     this.#all.delete(from)
   }

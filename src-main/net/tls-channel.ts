@@ -10,11 +10,11 @@ import type { ChannelProof, Connected, SecureChannel } from './channel.ts'
 import { handshakeMs } from './limits.ts'
 
 /**
- * TLS 1.3 with a certificate at both ends. No authority vouches for anybody: a handshake proves that the other end holds
- * a key, and the pin of that key is all that is believed. Whether it is a member's is asked where the upgrade is judged.
+ * Mutual TLS 1.3 without a certificate authority. The handshake proves that the peer holds a key, and only the pin of that key
+ * is trusted. The caller checks whether the pin belongs to a member.
  */
 export function tlsChannel(clock: Clock, credential: Credential): SecureChannel {
-  /** By socket, from its handshake: asked again later, Node does not always have the certificate any more. */
+  /** Saved at the handshake: later, Node does not always have the certificate any more. */
   const proofs = new WeakMap<Duplex, ChannelProof>()
   return {
     createServer: (options) => {
@@ -24,7 +24,7 @@ export function tlsChannel(clock: Clock, credential: Credential): SecureChannel 
         requestCert: true,
         handshakeTimeout: handshakeMs,
       })
-      // Before the HTTP parser hears of it: whoever has no certificate is not answered a single byte.
+      // Runs before the HTTP parser, so that a client without a certificate gets no response.
       server.prependListener('secureConnection', (socket: TLSSocket) => {
         const proof = proofOf(socket)
         if (proof === null) socket.destroy()
@@ -49,7 +49,7 @@ function settings({ keyPem, certificatePem }: Credential) {
     maxVersion: 'TLSv1.3',
     // Pins are checked by us; there is no authority that Node could ask.
     rejectUnauthorized: false,
-    // A resumed session shows no certificate, and what it proves is older than the member table.
+    // A resumed session presents no certificate, and its proof may predate a change of the member table.
     secureOptions: constants.SSL_OP_NO_TICKET,
   } as const
 }
@@ -82,7 +82,7 @@ function connectSecurely(to: {
       ...(taking && readingInto(taking)),
       host,
       port,
-      // Names are hints like addresses: neither sent nor compared.
+      // Host names do not identify a peer, so they are neither sent nor verified.
       servername: '',
       checkServerIdentity: () => undefined,
     })
@@ -99,7 +99,7 @@ function connectSecurely(to: {
       const proof = proofOf(socket)
       end(proof === null ? fail('it has shown no certificate') : ok({ socket, proof }))
     }
-    // The message of a system's error carries the address, its code does not.
+    // Prefer the error code: the message contains the full address, which must not be logged.
     const failed = (error: NodeJS.ErrnoException) => end(fail(error.code ?? 'it failed'))
     const closed = () => end(fail('closed during the handshake'))
     const stopClock = clock.after(ms, () => end(fail('no answer in time')))
@@ -109,10 +109,10 @@ function connectSecurely(to: {
   })
 }
 
-/** Of a TLS record, the most that is read at once. */
+/** Largest payload of a TLS record, and so of one read. */
 const recordBytesMax = 16 * 1024
 
-/** Every buffer that Node makes for what it reads counts for the garbage collector, which looks through all notes for it. */
+/** Reuses one buffer: a new buffer per read triggers garbage collections, and each of them scans all notes. */
 function readingInto(taking: (bytes: Uint8Array) => void) {
   const callback = (count: number, buffer: Uint8Array): boolean => {
     taking(buffer.subarray(0, count))
@@ -122,5 +122,5 @@ function readingInto(taking: (bytes: Uint8Array) => void) {
 }
 
 function ignoreNoise(): void {
-  // The reason was told already.
+  // The failure was already reported.
 }

@@ -15,14 +15,14 @@ import {
   pairingMessageBytesMax,
 } from './limits.ts'
 
-/** What the two sides speak after the upgrade; a number more when an older device could not follow. */
+/** WebSocket subprotocols. Increment the number on an incompatible change. */
 export const memberProtocol = 'quire-peer.1'
 export const pairingProtocol = 'quire-pairing.1'
 export type Protocol = typeof memberProtocol | typeof pairingProtocol
-/** No WebSocket: bytes as they are (pipes.ts). */
+/** Raw bytes without WebSocket framing (pipes.ts). */
 export const bytesProtocol = 'quire-bytes.1'
 
-/** Until the other end has answered our close; after that the socket is destroyed. */
+/** How long the peer has to answer our close before the socket is destroyed, in ms. */
 const closeTimeout = 2_000
 
 function limits(protocol: Protocol) {
@@ -30,7 +30,7 @@ function limits(protocol: Protocol) {
     maxPayload: protocol === memberProtocol ? frameBytesMax : pairingMessageBytesMax,
     maxFragments: fragmentsMax,
     maxBufferedChunks: bufferedChunksMax,
-    // A small frame that inflates to a large one, and a compressor's memory for each link: not worth it on a LAN.
+    // Compression allows decompression bombs and costs memory per link: not worth it on a LAN.
     perMessageDeflate: false,
     closeTimeout,
   }
@@ -42,8 +42,8 @@ export function upgrader(protocol: Protocol): WebSocketServer {
 }
 
 /**
- * May this request become a WebSocket, and of which kind? Browsers send an Origin and cookies and are pointed at us by
- * names; devices of ours do none of that. The error is for the log.
+ * Validates an upgrade request and returns its subprotocol. An Origin, a cookie or a DNS name as Host indicates a browser; our
+ * devices send none of them. The error is for the log.
  */
 export function judgeUpgrade(
   request: IncomingMessage,
@@ -70,7 +70,7 @@ export interface Upgraded {
   readonly proof: ChannelProof
 }
 
-/** Connects, lets the channel prove what it can, and upgrades; all within `ms`. The error is for the log. */
+/** Connects, completes the handshake and upgrades, all within `ms`. The error is for the log. */
 export async function dialUpgrade(
   channel: SecureChannel,
   clock: Clock,
@@ -85,8 +85,8 @@ export async function dialUpgrade(
   const socket = new WebSocket(`ws://${hostHeader(to.address)}/`, to.protocol, {
     ...limits(to.protocol),
     createConnection: (() => stream) as never,
-    // A mask keeps what a page sends from being taken for HTTP by a proxy (RFC 6455 §10.3). Here is no page, and inside TLS
-    // no proxy; and masking costs more than the rest of the way. One of zeros is skipped at both ends.
+    // Masking stops a proxy from reading a web page's data as HTTP (RFC 6455 §10.3). There is no page here and no proxy inside
+    // TLS, and masking costs more than the rest of sending. Both ends skip an all-zero mask.
     generateMask: (mask) => void mask.fill(0),
     maxHeaderSize: headerBytesMax,
   })
@@ -106,7 +106,7 @@ function opening(socket: WebSocket, clock: Clock, ms: number): Promise<Outcome<n
       settle(outcome)
     }
     const opened = () => end(ok(null))
-    // The message of a system's error carries the address, its code does not.
+    // Prefer the error code: the message contains the full address, which must not be logged.
     const failed = (error: NodeJS.ErrnoException) => end(fail(error.code ?? error.message))
     const stopClock = clock.after(ms, () => end(fail('no upgrade in time')))
     socket.on('open', opened)
@@ -115,5 +115,5 @@ function opening(socket: WebSocket, clock: Clock, ms: number): Promise<Outcome<n
 }
 
 function ignoreNoise(): void {
-  // The reason was told already.
+  // The failure was already reported.
 }

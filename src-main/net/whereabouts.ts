@@ -4,17 +4,17 @@ import { parseAddress } from './address.ts'
 import { whereaboutsMax } from './limits.ts'
 
 export interface Search {
-  /** Null: nobody is missing. */
+  /** Candidate addresses of the offline members; null: all members are online. */
   readonly wanted: readonly string[] | null
-  /** Somebody who is not missing lives there. */
+  /** Addresses of the online members. */
   readonly taken: ReadonlySet<string>
 }
 
-/** Where members have been met or say that they listen. Hints, like every address: whoever answers says who it is. */
+/** Addresses at which members were reached or that they advertise. Only hints: the handshake identifies the peer. */
 export class Whereabouts {
   /** Newest first. */
   readonly #met = new Map<DeviceId, readonly string[]>()
-  /** Addresses that surely lead to this run of the member, so that nobody else is looked for there. */
+  /** Addresses of each member's current run. They are not dialled in search of other members. */
   readonly #current = new Map<DeviceId, { readonly session: string; readonly at: Set<string> }>()
 
   met(id: DeviceId, session: string, addresses: readonly string[]): void {
@@ -31,7 +31,6 @@ export class Whereabouts {
     return this.#met.get(id) ?? []
   }
 
-  /** Where to look for the missing, and where not. */
   search(others: readonly MemberRecord[], isHere: (id: DeviceId) => boolean): Search {
     const taken = new Set<string>()
     const wanted = new Set<string>()
