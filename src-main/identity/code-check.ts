@@ -11,9 +11,9 @@ const exporterLabel = 'EXPERIMENTAL quire-pairing.1'
 const exporterBytes = 32
 
 /**
- * The code by SPAKE2. The member that typed it is side A, the newcomer that shows it side B. Both keys and this very
- * channel's secret go in: somebody between the two has two channels with two secrets, so that even the right code at
- * both of them proves nothing.
+ * Verifies the pairing code with SPAKE2. The device where the code is typed is side A, the device that shows it is side B. Both
+ * pins and the channel's exported secret are inputs. A man in the middle has two channels with different secrets, so relaying
+ * fails even when the code is right.
  */
 export function codeCheck(random: Random): CodeCheck {
   return {

@@ -3,12 +3,12 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { PairingLink } from './pairing.ts'
 import { decodePairing, encodePairing, type PairingMessage } from './pairing-message.ts'
 
-/** Messages that came before anybody asked for them; more is not how pairing goes. */
+/** Limit on buffered messages. More is a protocol violation. */
 export const unreadMax = 4
 
 export type Silence = 'gone' | 'timed-out' | 'malformed'
 
-/** One side's view of the exchange: say something, wait for the next thing, for so long and no longer. */
+/** One side of a pairing exchange: sends messages, and receives them with a timeout. */
 export class Conversation {
   readonly link: PairingLink
   readonly #clock: Clock
@@ -38,7 +38,7 @@ export class Conversation {
     this.link.send(encodePairing(message))
   }
 
-  /** The next message, heard already or within `ms`. After an error there is nothing more to hear. */
+  /** The next message, buffered or arriving within `ms`. An error ends the conversation. */
   async next(ms: number): Promise<Outcome<PairingMessage, Silence>> {
     const message = this.#unread.shift()
     if (message !== undefined) return ok(message)

@@ -7,11 +7,11 @@ import type { Random } from '../../src-shared/base/random.ts'
 import { bitString, der, explicitTag, pem, tags } from './der.ts'
 
 /**
- * What a device proves itself with. The certificate says nothing but the key and is signed by it: who it belongs to is
- * the member table's word, which names the key by its pin.
+ * A device's key and self-signed certificate. The certificate carries only the key; the member table maps the key's pin to a
+ * device.
  */
 export interface Credential {
-  /** The private scalar, 32 bytes. Leaves this device in no form. */
+  /** The private scalar, 32 bytes. Never leaves this device. */
   readonly secret: Uint8Array
   /** PKCS #8 and X.509, in PEM, as TLS takes them. */
   readonly keyPem: string
@@ -29,8 +29,8 @@ export function newCredential(random: Random): Credential {
 }
 
 /**
- * Everything follows from the secret: nothing else has to be kept. The certificate is signed anew each time, so it is
- * another one in its signature alone. Node's own curve does this in a millisecond; every start waits for it.
+ * Derives everything from the secret, so only the secret is stored. Two calls differ only in the certificate's signature. Every
+ * start waits for this, so it uses Node's native curve, which takes a millisecond.
  */
 export function credentialOf(secret: Uint8Array): Credential {
   assert(isSecret(secret), 'a secret is a scalar of the curve')
@@ -100,16 +100,13 @@ function privateKeyInfo(secret: Uint8Array, publicPoint: Uint8Array): Uint8Array
   return der(tags.sequence, integer(0), keyAlgorithm, der(tags.octetString, inner))
 }
 
-/** The same on every device: whoever connects is shown it before we know who that is. */
+/** The same on every device, because unauthenticated clients see the certificate. */
 const everyonesName = der(
   tags.sequence,
   der(tags.set, der(tags.sequence, object.commonName, text(tags.utf8String, 'Quire'))),
 )
 
-/**
- * From long ago to the end of time (RFC 5280 §4.1.2.5): a clock that is wrong must not lock a device out, and what ends
- * a device's right to speak is the member table.
- */
+/** Never expires (RFC 5280 §4.1.2.5): a wrong clock must not lock a device out. The member table handles revocation. */
 const validity = der(
   tags.sequence,
   text(tags.utcTime, '200101000000Z'),

@@ -1,6 +1,6 @@
 import { joined } from '../../src-shared/base/bytes.ts'
 
-/** The little of DER (X.690) that one kind of key and one kind of certificate need: writing only, nothing foreign is read. */
+/** The subset of DER (X.690) that our key and certificate need. Encoding only: no untrusted input is parsed. */
 
 export const tags = {
   integer: 0x02,

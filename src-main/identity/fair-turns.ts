@@ -6,8 +6,8 @@ interface Waiting {
 }
 
 /**
- * Lets one at a time through, so many milliseconds apart. Of those who wait the one whose host had its last turn longest
- * ago is next: whoever asks without end takes turns from itself.
+ * A fair rate limiter: releases one waiter every `apartMs`. The least recently served host goes first, so a host that floods
+ * delays only itself.
  */
 export class Turns {
   readonly #clock: Clock
@@ -22,7 +22,7 @@ export class Turns {
     this.#apartMs = apartMs
   }
 
-  /** Resolves when it is this one's turn; who is gone before that takes none. */
+  /** Resolves at the caller's turn, or without using a turn if `gone` resolves first. */
   async next(host: string, gone: Promise<void>): Promise<void> {
     await new Promise<void>((go) => {
       const waiting = { host, go }

@@ -22,39 +22,39 @@ import {
 } from './shape.ts'
 import { fileVault, type Vault } from './vault.ts'
 
-/** What this device is, in the group that it belongs to now. A new one is made at every joining, none is used twice. */
+/** This device's identity in its current group. Every join creates a new identity; none is reused. */
 export interface Identity {
   readonly nodeId: DeviceId
   readonly name: string
   readonly clusterId: ClusterId
-  /** Its key, as new as its id. */
+  /** Created together with the id. */
   readonly credential: Credential
-  /** How often it was started, this time included: durable before anything is said to anybody. */
+  /** Number of starts, including this one. Durable before any message is sent. */
   readonly bootCounter: number
 }
 
 export interface IdentityRefused {
-  /** damaged: it does not match its checksum. newer, older: written by an app whose directories we do not read. locked: the vault keeps its key. */
+  /** damaged: malformed or wrong checksum. newer, older: an unsupported format. locked: the vault does not release the key. */
   readonly kind: 'damaged' | 'newer' | 'older' | 'locked'
   readonly file: string
   readonly message: string
 }
 
 /**
- * identity/identity.json: {"format": "quire-device", "version": 1, "identity": {…}, "crc32": of the identity's JSON};
- * mode 0600. Its key is in it, sealed by the vault that it names: id and key are one, and change in one rename.
- * One flipped bit in an id would make this device somebody else, who could vote again in our stead; hence the checksum.
+ * identity/identity.json: {"format": "quire-device", "version": 1, "identity": {…}, "crc32": of the identity's JSON}; mode
+ * 0600. The file includes the key, sealed by the named vault, so that one rename changes id and key together. It has a checksum
+ * because a flipped bit in the id would let this device vote again as another device.
  *
- * It stands for the whole directory: where its format is an older one, so are those of the files beside it.
+ * Its format applies to the whole directory: if this file has an older format, so do the others.
  */
 const dir = 'identity'
 export const identityFile = `${dir}/identity.json`
 const format = 'quire-device'
 const version = 1
-/** Of the builds before the first release, whose directories no later one reads. */
+/** The format of pre-release builds, which later builds do not read. */
 const olderFormat = 'quire-identity'
 const fileBytesMax = 8_192
-/** Of a sealed secret, in base64. */
+/** Length of a sealed secret in base64. */
 const sealedUnitsMax = 2_048
 const vaultNameUnitsMax = 64
 
@@ -64,7 +64,7 @@ export function soloIdentity(random: Random, name: string): Omit<Identity, 'boot
   return { nodeId: newDeviceId(random), clusterId: newClusterId(random), name, credential }
 }
 
-/** Reads who we are and counts this start, durably. Null: this directory has no identity yet. Disk failures reject. */
+/** Reads the identity and durably increments its boot counter. Null if there is none yet. Rejects on a disk failure. */
 export async function openIdentity(
   disk: Disk,
   vault: Vault,
@@ -76,7 +76,7 @@ export async function openIdentity(
   return ok(started)
 }
 
-/** Why a directory is left as it is, whoever's it may be; null: it is read. Asks for no key and changes nothing. */
+/** Returns a refusal if the directory has an older or newer format, else null. Needs no key and writes nothing. */
 export async function foreignDirectory(disk: Disk): Promise<IdentityRefused | null> {
   const bytes = await readWhole(disk)
   const kept = bytes === null ? null : keptIn(bytes)
@@ -94,8 +94,8 @@ export async function readIdentity(
 }
 
 /**
- * Who we were, for a device whose key is lost: with a new key that nobody knows, and that is not kept. It is good for
- * reading what lies here, and for nothing that others would have to believe. Changes nothing.
+ * The stored identity with a temporary new key, for a device whose key is lost. Good only for reading local data, because no
+ * peer knows the new key. Writes nothing.
  */
 export async function identityWithoutKey(
   disk: Disk,
@@ -127,7 +127,7 @@ function readWhole(disk: Disk): Promise<Uint8Array | null> {
   return readIfThere(disk, identityFile, 0, fileBytesMax)
 }
 
-/** Old or new after any crash, never half. */
+/** Atomic: a crash leaves the old file or the new one. */
 async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<void> {
   const { nodeId, name, clusterId, bootCounter, credential } = identity
   const sealed = Buffer.from(await vault.seal(credential.secret)).toString('base64')
@@ -145,7 +145,7 @@ async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity,
   return credential.ok ? ok({ ...fields, credential: credential.value }) : credential
 }
 
-/** What the file says, its key still sealed. */
+/** The file's content, with the key still sealed. */
 type Kept = Omit<Identity, 'credential'> & { readonly key: unknown }
 
 function keptIn(bytes: Uint8Array): Outcome<Kept, IdentityRefused> {
@@ -168,7 +168,7 @@ function keptIn(bytes: Uint8Array): Outcome<Kept, IdentityRefused> {
   return ok({ nodeId, name, clusterId, bootCounter, key })
 }
 
-/** A key that lies open is taken by any vault: every start writes the file anew, and so seals it. */
+/** An unencrypted key is accepted with any vault: every start rewrites the file, which seals the key. */
 async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, IdentityRefused>> {
   if (!isFields(key)) return refuse('damaged', 'it has no key')
   const { vault: name, sealed } = key

@@ -2,8 +2,8 @@
 export const nameUnitsMax = 64
 
 /**
- * A device's name as it may be shown: what others call themselves reaches our screen, so nothing in it may move the
- * cursor, turn the writing direction or hide. Empty when nothing is left.
+ * Sanitizes a device name for display. Names come from other devices, so control, bidirectional and invisible characters are
+ * replaced. The result may be empty.
  */
 export function cleanName(name: string): string {
   const visible = name

@@ -21,14 +21,14 @@ export interface PairWith {
   readonly address: string
   /** As it was typed: spaces and dashes do not matter. */
   readonly code: string
-  /** Of this member's key. */
+  /** Pin of this device's key. */
   readonly pin: string
   readonly dial: DialPairing
   readonly check: CodeCheck
   readonly clock: Clock
 }
 
-/** The member's side: shows the newcomer that the code is known, and gets to know the newcomer. */
+/** The side where the code is typed: proves the code and receives the other device's description. */
 export async function pairWith(ask: PairWith): Promise<Outcome<PairedNewcomer, PairingRefused>> {
   const code = ask.code.replace(/[\s-]/g, '')
   if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
@@ -62,7 +62,7 @@ async function prove(
   const welcome = await answerTo(talk, 'welcome', stepMs)
   if (!welcome.ok) return welcome
   const { newcomer, proof: theirs } = welcome.value
-  // Whoever lets any code pass may be anybody.
+  // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return refuse('malformed', notOurs)
   if (newcomer.pin !== link.pin) return refuse('malformed', notOurs)
   return ok({
@@ -100,7 +100,7 @@ async function prove(
   })
 }
 
-/** Sends the invitation and hears what comes of it. An error: it cannot join; silence says nothing. */
+/** Sends the invitation. Fails only if the newcomer refuses: without a response it may still have joined. */
 export async function invited(
   talk: Conversation,
   invitation: Invitation,

@@ -23,7 +23,7 @@ import {
   writeJson,
 } from './shape.ts'
 
-/** What travels while two devices pair; see pairing.ts for the order. JSON in UTF-8, bytes as base64. */
+/** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */
 export type PairingMessage =
   | { readonly kind: 'try'; readonly share: Uint8Array }
   | { readonly kind: 'share'; readonly share: Uint8Array }
@@ -43,7 +43,7 @@ export type PairingMessage =
       readonly triesLeft: number | null
     }
 
-/** Of a share or a proof. */
+/** Applies to shares as well. */
 const proofBytesMax = 256
 const messageUnitsMax = 1_000
 const triesLeftMax = 9

@@ -29,24 +29,24 @@ export interface OpenPairing {
   readonly random: Random
   readonly clock: Clock
   readonly check: CodeCheck
-  /** Of our key. */
+  /** Pin of this device's key. */
   readonly pin: string
   /** The code before this one was used up by wrong tries. */
   readonly isLong: boolean
-  /** Why this device cannot be added now, for the person at the member; null: it can. The code stays unspent. */
+  /** Why this device cannot be added now, shown to the other device's user; null if it can. The code stays valid. */
   readonly whyNot: () => string | null
-  /** Asked when a code was right: what we are by then. The id must stay the same while the window is open. */
+  /** Describes this device after a correct code. The id must stay the same while the window is open. */
   readonly describe: () => NewcomerFacts
   /** Our addition is committed: start the new membership. The error is for the person at the member. */
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, string>>
   readonly changed: (state: PairingWindowState) => void
-  /** Only of a member that lets others in: somebody knows the code and asks. Resolves when all is said. */
+  /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
   readonly admit?: (asked: Answering) => Promise<void>
 }
 
 /**
- * The newcomer's side: one code, shown for two minutes, spent once. It fails closed: whatever is not exactly the exchange
- * counts against a short code, or ends it. A long code bears any number of tries, one after the other.
+ * The side that shows the code. A code is valid for two minutes and for one use. It fails closed: any deviation from the
+ * protocol counts against a short code or invalidates it. A long code allows any number of tries, at a limited rate.
  */
 export class PairingWindow {
   readonly #options: OpenPairing
@@ -56,11 +56,11 @@ export class PairingWindow {
   readonly #talks = new Set<Conversation>()
   readonly #turns: Turns
   #state: PairingWindowState
-  /** Counted when they come, and no more when the code was right. */
+  /** Incremented when a try starts, decremented if its code was correct. */
   #tries = 0
-  /** Where those came from. */
+  /** Hosts that sent wrong codes. */
   readonly #hosts = new Set<string>()
-  /** Exchanges that are being judged, or were right and wait for the confirmation. */
+  /** Exchanges that are being checked, or had the correct code and wait for the confirmation. */
   readonly #current = new Set<Conversation>()
   #isPastTime = false
 
@@ -74,14 +74,14 @@ export class PairingWindow {
     this.#state = this.#waiting()
     this.#stopExpiry = clock.after(windowMs, () => {
       this.#isPastTime = true
-      // Who has proven the code in time may finish; everybody else is late.
+      // An exchange that started in time may finish.
       if (this.#state.kind === 'waiting' && this.#current.size === 0) {
         this.#become({ kind: 'expired' })
       }
     })
   }
 
-  /** Somebody guesses: the next code has to bear it. */
+  /** Whether an attacker may be guessing, so that the next code must be a long one. */
   get isGuessedAt(): boolean {
     return this.#state.kind === 'burnt' || (this.#options.isLong && this.#tries > 0)
   }
@@ -90,7 +90,6 @@ export class PairingWindow {
     return this.#state
   }
 
-  /** A connection from somebody who wants to pair. */
   accept(link: PairingLink): void {
     const talk = new Conversation(link, this.#options.clock)
     this.#talks.add(talk)
@@ -102,7 +101,7 @@ export class PairingWindow {
     })
   }
 
-  /** The person closed it. A joining that was confirmed goes on: the code is spent, the other side counts on us. */
+  /** The user closed the window. A confirmed join continues: the code is spent and the member relies on us. */
   close(): void {
     if (this.#state.kind === 'waiting') this.#become({ kind: 'closed' })
   }
@@ -114,7 +113,7 @@ export class PairingWindow {
     if (this.#options.isLong) await this.#turns.next(host, talk.closed)
     const refused = this.#refusal()
     if (refused !== null) return this.#refuse(talk, refused)
-    // Counted before anything is answered: whoever hangs up after our share has learned no more than a wrong guess.
+    // Count before responding, so that disconnecting after our share costs a try like a wrong guess.
     this.#tries += 1
     this.#current.add(talk)
     this.#tell()
@@ -131,7 +130,7 @@ export class PairingWindow {
     if (!answer.ok || answer.value.kind !== 'proof') return
     const proof = shown.check(answer.value.proof)
     if (proof === null) return this.#refuse(talk, 'wrong-code')
-    this.#tries -= 1 // It was no guess.
+    this.#tries -= 1 // A correct code does not use up a try.
     talk.link.proven()
     this.#tell()
     if (this.#isRefused(talk)) return
@@ -170,7 +169,7 @@ export class PairingWindow {
     { newcomer, bring }: Asking,
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
-    // It will speak with the key that it has shown, or as nobody.
+    // The newcomer must join with the key that it proved on this connection.
     if (newcomer.pin !== talk.link.pin) return this.#refuse(talk, 'malformed')
     this.#become({ kind: 'asked', newcomer })
     await admit({
@@ -201,12 +200,12 @@ export class PairingWindow {
       return
     }
     talk.say({ kind: 'refused', refused: 'failed', message: joined.error, triesLeft: null })
-    // The port may close together with the window; whoever has heard us hangs up.
+    // The state change may close the port, so first wait until the peer has read the refusal and disconnects.
     await talk.next(stepMs)
     this.#become({ kind: 'failed', reason: joined.error })
   }
 
-  /** Who knows the code is told why it is of no use now. */
+  /** After a correct code: tells the peer the reason if pairing is not possible now. */
   #isRefused(talk: Conversation): boolean {
     if (this.#state.kind !== 'waiting') {
       this.#refuse(talk, this.#refusal() ?? 'closed')
@@ -217,11 +216,11 @@ export class PairingWindow {
     return why !== null
   }
 
-  /** Why nobody may try now; null: go on. */
+  /** Why no try is allowed now; null if one is. */
   #refusal(): PairingRefusedKind | null {
     switch (this.#state.kind) {
       case 'waiting':
-        // As many as a code bears are being judged: one of them may still be the right one.
+        // All remaining tries are in progress, and one of them may still succeed.
         return this.#triesLeft() === 0 ? 'busy' : null
       case 'joining':
       case 'asked':
@@ -245,7 +244,7 @@ export class PairingWindow {
     return this.#options.isLong ? null : triesMax - this.#tries
   }
 
-  /** An exchange is over and the code unspent: is it still good? */
+  /** After an exchange that did not spend the code: checks whether the code is burnt or expired. */
   #settleWaiting(): void {
     if (this.#state.kind !== 'waiting' || this.#current.size > 0) return
     if (this.#triesLeft() === 0) this.#become({ kind: 'burnt', hosts: [...this.#hosts].sort() })
@@ -291,7 +290,7 @@ const words: Record<PairingRefusedKind, string> = {
   failed: 'The new device could not join.',
 }
 
-/** Opens the window: from now on the code is good. */
+/** The code is valid from this call on. */
 export function openPairing(options: OpenPairing): PairingWindow {
   return new PairingWindow(options)
 }

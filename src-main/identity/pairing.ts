@@ -1,6 +1,6 @@
 /**
- * Adding a device by code: the newcomer shows six digits, a person types them on a member. Here are the words that both
- * sides share; pairing-window.ts is the newcomer, pair-with.ts the member, pairing-message.ts what travels.
+ * Adding a device by code: the newcomer shows six digits, a person types them on a member. This file has the types that both
+ * sides share; pairing-window.ts is the newcomer, pair-with.ts the member, pairing-message.ts the messages.
  *
  *   member                              newcomer
  *   try {share}            ->                       counted before anything is answered, across connections
@@ -8,16 +8,16 @@
  *   proof {proof}          ->                       wrong: refused, and the third time the code is burnt
  *                          <-  welcome {proof, newcomer}
  *   (asks the leader whether a change can commit; may abandon, and the code is still good)
- *   confirm {by}           ->                       the code is spent
+ *   confirm {host}         ->                       the code is spent
  *                          <-  confirmed
  *   (the leader commits the addition)
  *   invitation {cluster…}  ->                       starts its new membership; forgets it when nothing comes for a minute
  *                          <-  joined
  *
- * A device that is in the member's own group already, and only lost it, is told so instead of `confirm`: `linked {by}`.
+ * A device that is already in the member's group and only lost contact gets `linked {host}` instead of `confirm`.
  *
  * Where a firewall keeps the member out, the member shows the code and the newcomer types it. Up to `welcome` all is the same;
- * then nothing of the group is said before a person at the member has agreed:
+ * then the member sends no invitation until its user has agreed:
  *
  *   newcomer                            member
  *   ask-in {newcomer}      ->                       the code is spent; a person is asked
@@ -29,35 +29,35 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 
 export const codeDigits = 6
-/** After a code was used up by wrong tries: this one cannot be, and is as hard to guess in all the time it lasts. */
+/** Used after wrong tries burnt a code. It cannot be burnt, and is at least as hard to guess over its whole lifetime. */
 export const longCodeDigits = 10
 export const windowMs = 120_000
-/** Of a short code. */
+/** Applies to a short code only. */
 export const triesMax = 3
-/** Between two tries of a long code: 1,200 of ten thousand million fit into its time. */
+/** Interval between tries of a long code: its lifetime allows 1,200 guesses out of 10^10. */
 export const longTryMs = 100
-/** A step of the exchange that a machine answers. */
+/** Timeout of a step that needs no user action. */
 export const stepMs = 5_000
 /** From a right code to the confirmation: the member asks the leader whether a change can commit. */
 export const provenMs = 20_000
-/** From asking to be let in to the invitation: a person is called, and the leader commits. */
+/** Timeout from a join request to the invitation: a user must agree, and the leader must commit. */
 export const askedMs = windowMs + 60_000
-/** From the confirmation to the invitation, in which the leader commits; and then without anything coming in. */
+/** Timeout from the confirmation to the invitation, while the leader commits; then the idle timeout of the join. */
 export const joiningMs = 60_000
 export const messageBytesMax = 64 * 1024
 
 /** A connection to the other side of a pairing, on the newcomer's peer listener. Messages are whole, in order. */
 export interface PairingLink {
-  /** Of the other end, for the log. */
+  /** The peer's address. */
   readonly address: string
-  /** Of the other end's key. */
+  /** Pin of the peer's key. */
   readonly pin: string
-  /** See ChannelProof: what ties the code to this very channel. */
+  /** See ChannelProof. Binds the code to this channel. */
   exported(label: string, length: number): Uint8Array
   send(bytes: Uint8Array): void
-  /** The other end knows the code: it does not give way to newer connections any more. */
+  /** Call when the peer has proven the code: newer connections then cannot evict this one. */
   proven(): void
-  /** Once, right away. `closed` comes last and always. */
+  /** Call once, immediately. `closed` is always the last event. */
   listen(ears: { message(bytes: Uint8Array): void; closed(): void }): void
   /** What was sent before still arrives. */
   close(): void
@@ -91,30 +91,30 @@ export interface Binding {
 
 export interface TypedCode {
   readonly share: Uint8Array
-  /** Takes B's share, gives A's proof; null: the share is not one. */
+  /** Takes B's share and returns A's proof; null if the share is invalid. */
   prove(share: Uint8Array): Uint8Array | null
   /** Does B know the code too? */
   accepts(proof: Uint8Array): boolean
 }
 
 export interface ShownCode {
-  /** Takes A's share, gives B's; null: the share is not one. */
+  /** Takes A's share and returns B's; null if the share is invalid. */
   answer(share: Uint8Array): Uint8Array | null
   /** B's own proof, if A's was right. */
   check(proof: Uint8Array): Uint8Array | null
 }
 
-/** Who wants in. The id is new: no identity is used twice. */
+/** The device that wants to join. The id is new: no identity is used twice. */
 export interface NewcomerFacts {
   readonly id: DeviceId
   readonly name: string
   /** "HOST:PORT" of its peer listener, best first. */
   readonly addresses: readonly string[]
-  /** Of the key that it will have as a member, which is the one that it pairs with. */
+  /** Pin of the key that the device pairs with and keeps as a member. */
   readonly pin: string
   /** It has notes of its own, to be brought along or left. */
   readonly hasNotes: boolean
-  /** It shows the code to let others in: whoever typed it is the newcomer. */
+  /** This device shows the code to admit others, so the device that typed the code is the newcomer. */
   readonly isHost?: true
   /** The group that it is in now; absent: none, or an older version that does not say. */
   readonly present?: PresentGroup
@@ -122,13 +122,13 @@ export interface NewcomerFacts {
 
 export interface PresentGroup {
   readonly clusterId: ClusterId
-  /** Under which it is known there. */
+  /** The device's id in that group. */
   readonly id: DeviceId
-  /** The members that it knows, itself left out. */
+  /** The other members that the device knows. */
   readonly others: readonly DeviceId[]
 }
 
-/** Which member lets it in, shown on the newcomer's screen. */
+/** The member that admits the newcomer, shown on the newcomer's screen. */
 export interface Host {
   readonly id: DeviceId
   readonly name: string
@@ -171,18 +171,18 @@ export interface PairingRefused {
 export interface PairedNewcomer {
   readonly newcomer: NewcomerFacts
   confirm(host: Host): Promise<Outcome<null, PairingRefused>>
-  /** After the addition is committed. An error: the newcomer said that it cannot join; its silence says nothing. */
+  /** Call after the addition is committed. Fails only if the newcomer refuses, not if it is silent. */
   complete(invitation: Invitation): Promise<Outcome<null, PairingRefused>>
   abandon(): void
-  /** It is in our group already: the code is spent, and it goes back to being who it is. */
+  /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
   linked(host: Host): void
-  /** It lets others in: asks it to. `joined` comes behind an invitation. */
+  /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
   askIn(asking: Asking): Promise<Outcome<AskedIn, PairingRefused>>
-  /** Null: we are in; else why not, for the person there. */
+  /** Null reports success; a string is the reason for failure, shown to the other device's user. */
   joined(refusal: string | null): void
 }
 
-/** Who wants in by a code that a member shows. */
+/** A request to join, using a code that a member shows. */
 export interface Asking {
   readonly newcomer: NewcomerFacts
   /** Its own notes come along. */
@@ -194,14 +194,14 @@ export type AskedIn =
   /** We are in its group already. */
   | { readonly kind: 'linked'; readonly host: Host }
 
-/** What a member answers to who asks to be let in. */
+/** A join request with the member's possible responses. */
 export interface Answering extends Asking {
   complete: PairedNewcomer['complete']
   linked: PairedNewcomer['linked']
   refuse(message: string): void
 }
 
-/** The newcomer's side, as its person sees it. */
+/** The state of the device that shows the code, as its user sees it. */
 export type PairingWindowState =
   | {
       readonly kind: 'waiting'
@@ -212,7 +212,7 @@ export type PairingWindowState =
     }
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }
-  /** Somebody typed the code of a member, and wants in. */
+  /** A newcomer has proven this member's code and asks to join. */
   | { readonly kind: 'asked'; readonly newcomer: NewcomerFacts }
   /** The host is in the group that this device is in already. */
   | { readonly kind: 'linked'; readonly host: Host }

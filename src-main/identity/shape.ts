@@ -1,4 +1,4 @@
-/** Reading JSON that somebody else wrote: each question is asked once, at the gate. */
+/** Validators for untrusted JSON, applied once where the data enters. */
 import { isDeviceId } from '../../src-shared/base/ids.ts'
 import {
   addressesMax,
@@ -12,7 +12,7 @@ export type JsonFields = Readonly<Record<string, unknown>>
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 const encoder = new TextEncoder()
 
-/** Undefined, which JSON cannot say, when the bytes are not JSON in UTF-8. */
+/** Returns undefined, which is no JSON value, if the bytes are not JSON in UTF-8. */
 export function readJson(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(decoder.decode(bytes))
@@ -53,7 +53,7 @@ export function isPin(value: unknown): value is string | null {
   return value === null || (typeof value === 'string' && hex64.test(value))
 }
 
-/** Of one table, the removed included. */
+/** Size of a member table, including removed members. */
 export const membersMax = 256
 
 export function isAddresses(value: unknown): value is readonly string[] {
@@ -68,7 +68,7 @@ export function isName(value: unknown): value is string {
   return isText(value, deviceNameLengthMax)
 }
 
-/** Null when any record is not one. */
+/** Null if any record is invalid. */
 export function readMembers(value: unknown): readonly MemberRecord[] | null {
   if (!Array.isArray(value) || value.length > membersMax) return null
   const members: MemberRecord[] = []

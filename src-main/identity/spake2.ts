@@ -1,6 +1,6 @@
 /**
- * SPAKE2 over P-256 with SHA-256, HKDF and HMAC (RFC 9382): two sides that know the same short word find out that they
- * do, and whoever listens or sits between them learns nothing from which the word could be guessed later.
+ * SPAKE2 over P-256 with SHA-256, HKDF and HMAC (RFC 9382). Two sides confirm that they know the same short password. An
+ * eavesdropper or a man in the middle learns nothing that allows offline guessing.
  */
 
 import { p256 } from '@noble/curves/nist.js'
@@ -13,7 +13,7 @@ import type { Random } from '../../src-shared/base/random.ts'
 const { Point } = p256
 type CurvePoint = InstanceType<typeof Point>
 
-/** RFC 9382 §4: nobody knows their logarithms. */
+/** The points M and N (RFC 9382 §4), whose discrete logarithms are unknown. */
 const blindA = Point.fromHex('02886e2f97ace46e55ba9dd7242579f2993b64e16ef3dcab95afd497333d8fa12f')
 const blindB = Point.fromHex('03d8bbd6c639c62937b04d997f38c3770719c629d7014d49a24b4f98baa1292b49')
 
@@ -26,7 +26,7 @@ const wideBytes = 48
 
 export type Side = 'a' | 'b'
 
-/** What both sides say of themselves and of the channel; one different bit and neither believes the other. */
+/** Identities and channel binding. Confirmation fails unless both sides use the same context. */
 export interface Context {
   readonly nameA: Uint8Array
   readonly nameB: Uint8Array
@@ -42,13 +42,13 @@ export interface Confirmations {
 export interface Exchange {
   /** To be sent. */
   readonly share: Uint8Array
-  /** Null: what the other side sent is no share. */
+  /** Null if the peer's share is invalid. */
   finish(othersShare: Uint8Array): Confirmations | null
 }
 
 /**
- * The word as a scalar. The RFC asks for a slow hash where the word is kept (§3.2); ours is shown for two minutes, used
- * once and never kept, and nothing that is sent lets anybody try words without asking us.
+ * The password as a scalar. The RFC asks for a slow hash for stored passwords (§3.2). Ours is shown for two minutes, used once
+ * and never stored, and no message allows offline guessing.
  */
 export function wordScalar(word: string, salt: string): bigint {
   const wide = hkdf(sha256, encoder.encode(word), encoder.encode(salt), undefined, wideBytes)
@@ -59,7 +59,7 @@ export function randomScalar(random: Random): bigint {
   return 1n + (numberOf(random.bytes(wideBytes)) % (Point.Fn.ORDER - 1n))
 }
 
-/** One side's part, with a scalar of its own that is used once. */
+/** Starts one side of the exchange. The secret scalar `own` must be used only once. */
 export function exchange(side: Side, word: bigint, own: bigint, context: Context): Exchange {
   const [ourBlind, theirBlind] = side === 'a' ? [blindA, blindB] : [blindB, blindA]
   const share = Point.BASE.multiply(own).add(ourBlind.multiply(word)).toBytes(false)
@@ -68,7 +68,7 @@ export function exchange(side: Side, word: bigint, own: bigint, context: Context
     finish: (othersShare) => {
       const point = readShare(othersShare)
       const unblinded = point?.subtract(theirBlind.multiply(word))
-      // The neutral point is what somebody sends who wants the secret to be known (§6).
+      // The identity element would make the shared secret predictable (§6).
       if (unblinded === undefined || unblinded.is0()) return null
       const secret = unblinded.multiply(own).toBytes(false)
       const [shareA, shareB] = side === 'a' ? [share, othersShare] : [othersShare, share]
@@ -83,11 +83,11 @@ function readShare(bytes: Uint8Array): CurvePoint | null {
   try {
     return Point.fromBytes(bytes)
   } catch {
-    return null // the library's only way to say that it is none
+    return null // the library throws on an invalid point
   }
 }
 
-/** RFC 9382 §3.3 and §4: what each side proves to the other with, bound to every byte that was said. */
+/** RFC 9382 §3.3 and §4: both sides' confirmation MACs over the whole transcript. */
 function confirmations(agreed: {
   readonly shareA: Uint8Array
   readonly shareB: Uint8Array

@@ -1,7 +1,4 @@
-/**
- * An ISO 8601 time in UTC, moved by milliseconds. Pure arithmetic on the calendar: only host/ may ask what time it is,
- * so what comes in is its answer.
- */
+/** Adds milliseconds to an ISO 8601 UTC time. Uses calendar arithmetic, not Date, because only host/ may read the clock. */
 export function later(wall: string, ms: number): string {
   const parts = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)\.(\d{3})Z$/.exec(wall)
   if (parts === null) return wall

@@ -1,16 +1,16 @@
 /**
- * Where a secret is kept from whoever reads the disk. The file that holds the sealed secret is readable by this user only
- * in any case; what a vault adds is up to the shell: the system's key ring where there is one.
+ * Protects a secret at rest. The file with the sealed secret is always readable by this user only. The shell chooses any
+ * further protection: the system's key ring where there is one.
  */
 export interface Vault {
-  /** Written beside what it sealed: another vault must not try to open it. */
+  /** Stored with the sealed secret, so that another vault does not try to open it. */
   readonly name: string
   seal(secret: Uint8Array): Promise<Uint8Array>
   /** `by`: the name of the vault that sealed it. Null: it is not ours, or the key ring is locked. */
   open(sealed: Uint8Array, by: string): Promise<Uint8Array | null>
 }
 
-/** Adds nothing: the secret is as safe as the file's mode (0600). For machines without a person in front of them. */
+/** No encryption: only the file mode (0600) protects the secret. For headless machines. */
 export const fileVault: Vault = {
   name: 'file',
   seal: async (secret) => secret,
