@@ -10,14 +10,14 @@ import {
 
 const firstBytes = 64 * 1024
 
-/** Records one behind the other in a buffer that is used again and again. */
+/** Consecutive log records in a reused buffer. */
 export class Batch {
   #buffer = Buffer.allocUnsafe(firstBytes)
   #length = 0
   #link: RecordLink = { sequence: 1, checksum: 0 }
   #durable = 0
 
-  /** Empties it; the next record belongs at `link`. All before that is durable. */
+  /** Empties the batch. The next record continues `link`; all earlier records are durable. */
   begin(link: RecordLink): void {
     if (this.#buffer.length > batchBytesKept) this.#buffer = Buffer.allocUnsafe(firstBytes)
     this.#length = 0

@@ -5,7 +5,7 @@ import { FrameReader, SnapshotDamaged, type SnapshotFileFrame } from './frame-re
 import { type Pointer, snapshotName } from './shelf.ts'
 import { decodeFootParent, decodeMetadata, frameTypes } from './snapshot-format.ts'
 
-/** One part of a snapshot file, found whole. */
+/** One verified part of a snapshot file. */
 export interface SnapshotPart {
   readonly file: string
   readonly from: number
@@ -15,15 +15,15 @@ export interface SnapshotPart {
   readonly parent: Pointer | null
 }
 
-/** One snapshot file, found whole: at least one part, newest first. */
+/** One verified snapshot file: at least one part, newest first. */
 export interface SnapshotFile {
   readonly name: string
   readonly size: number
   readonly parts: readonly SnapshotPart[]
-  /** Its first part's. */
+  /** The pointer of the first part. */
   readonly pointer: Pointer
   readonly metadata: SnapshotMetadata
-  /** Its last part's. */
+  /** The parent of the last part. */
   readonly parent: Pointer | null
 }
 
@@ -31,8 +31,8 @@ export interface SnapshotFile {
 export type Chain = readonly SnapshotFile[]
 
 /**
- * Is handed each record as soon as its own bytes are checked; all of it counts only when the reading ends well. The bytes are
- * lent: whoever keeps them copies them, for they hold on to all that was read with them.
+ * Receives each record as soon as its checksum is verified. The records are valid only if the whole read succeeds. Copy the
+ * bytes to keep them: they are a view that keeps the whole read buffer alive.
  */
 export type Take = (record: StateRecord) => void
 
@@ -80,8 +80,8 @@ async function readPart(reader: FrameReader, file: string, take: Take): Promise<
 }
 
 /**
- * Follows the parents of a snapshot to the last. `sizes` are those of the files in snap/; one of `files` is not read again,
- * unless its records are wanted: `take` is handed every live one once.
+ * Reads a snapshot and all its ancestors. `sizes` lists the files in snap/. Files in `files` are read again only if `take` is
+ * given, which receives every live record once.
  */
 export async function readChain(
   disk: Disk,
@@ -107,7 +107,7 @@ export async function readChain(
   return chain
 }
 
-/** A newer part hides what the older ones say of the same key. */
+/** A key in a newer part overrides the same key in older parts. */
 function onlyLive(take: Take): Take {
   const seen = new Set<string>()
   return (record) => {
@@ -122,7 +122,7 @@ export function isSame(a: Pointer | null, b: Pointer | null): boolean {
   return a.index === b.index && a.term === b.term && a.checksum === b.checksum
 }
 
-/** Every live record once. A newer part hides what the older ones say of the same key. */
+/** Yields every live record once. A key in a newer part overrides the same key in older parts. */
 export async function* chainRecords(disk: Disk, chain: Chain): AsyncGenerator<StateRecord> {
   const parts = chain.flatMap((file) => file.parts)
   const seen = new Set<string>()
@@ -131,13 +131,13 @@ export async function* chainRecords(disk: Disk, chain: Chain): AsyncGenerator<St
     for await (const record of partRecords(disk, part)) {
       if (seen.has(record.key)) continue
       if (!isLast) seen.add(record.key)
-      // A copy: a few kept bytes must not hold on to all that was read ahead with them.
+      // Copy, so that a small record does not keep the whole read-ahead buffer alive.
       if (record.bytes !== null) yield { key: record.key, bytes: record.bytes.slice() }
     }
   }
 }
 
-/** What one part says, in its order; `bytes` null: gone. */
+/** The records of one part, in order; `bytes` null: the key was deleted. */
 export async function* partRecords(disk: Disk, part: SnapshotPart): AsyncGenerator<StateRecord> {
   const reader = new FrameReader(disk, { name: part.file, from: part.from, size: part.to })
   await reader.begin()

@@ -12,7 +12,7 @@ import { type Survey, surveyDirectory } from './survey.ts'
 export type JournalVerdict = 'sound' | 'repairable' | 'damaged'
 
 export interface JournalFinding {
-  /** note: worth knowing, nothing wrong. repairable: the next start puts it right and loses nothing. */
+  /** note: for information only. repairable: the next start repairs it without loss. */
   readonly severity: 'note' | 'repairable' | 'damaged'
   readonly file: string
   readonly offset: number | null
@@ -24,11 +24,11 @@ export interface JournalFinding {
 export interface Examination {
   readonly verdict: JournalVerdict
   readonly findings: readonly JournalFinding[]
-  /** What is there, in one sentence; null when it cannot be told. */
+  /** One sentence on the journal's content; null if the journal is damaged. */
   readonly summary: string | null
 }
 
-/** Reads all of wal/ and snap/ of a directory that no process uses, changes nothing, and says what it found. */
+/** Checks all of wal/ and snap/ without writing. No other process may be using the directory. */
 export async function examineJournal(disk: Disk): Promise<Examination> {
   const surveyed = await surveyDirectory(disk)
   const notes = await strangers(disk)
@@ -70,7 +70,7 @@ function leftover(file: string): JournalFinding {
 
 const nowhere = { offset: null, entryIndex: null, advice: null } as const
 
-/** The log could not be read to its end: which snapshots are whole matters all the more. */
+/** The survey stops at its first error, but recovery needs to know which snapshots are intact. */
 async function otherDamage(disk: Disk, first: JournalRefused): Promise<JournalFinding[]> {
   const found: JournalFinding[] = []
   for (const { name, size } of await listOrNothing(disk, 'snap')) {
@@ -90,7 +90,7 @@ async function otherDamage(disk: Disk, first: JournalRefused): Promise<JournalFi
   return found
 }
 
-/** Files that are none of the journal's, and what earlier starts set aside. */
+/** Reports unknown files, and files that earlier starts set aside. */
 async function strangers(disk: Disk): Promise<JournalFinding[]> {
   const known = ['mark', 'reserve']
   const wal = (await listOrNothing(disk, 'wal')).filter(

@@ -10,7 +10,6 @@ import {
 } from './snapshot-format.ts'
 import { bufferOf } from './u64.ts'
 
-/** What one read asks of the disk. */
 const readAheadBytes = 1024 * 1024
 
 /** A snapshot does not read back as it was written. */
@@ -37,14 +36,14 @@ export interface SnapshotFileFrame {
   readonly end: number
 }
 
-/** What was asked of the disk, from one place in the file to another. */
+/** A disk read of the range [from, to). */
 interface Piece {
   readonly from: number
   readonly to: number
   readonly bytes: Promise<Uint8Array>
 }
 
-/** Reads a file of frames from front to back; every frame it answers is whole and in its place. */
+/** Reads a file of frames sequentially and verifies each frame's checksums and order. */
 export class FrameReader {
   readonly #disk: Disk
   readonly #file: string
@@ -52,7 +51,7 @@ export class FrameReader {
   #at: number
   #ahead: Buffer = Buffer.alloc(0)
   #aheadFrom = 0
-  /** The disk reads it while the frames before it are checked. */
+  /** Read-ahead, which runs while the earlier frames are checked. */
   #coming: Piece | null = null
   #ordinal = 0
   #previous = 0
@@ -72,7 +71,7 @@ export class FrameReader {
     return this.#at >= this.#size
   }
 
-  /** Begins a part: its preamble. */
+  /** Reads the preamble of a part. */
   async begin(): Promise<void> {
     const bytes = this.#here(preambleBytes) ?? (await this.#fetch(preambleBytes))
     const checked = checkPreamble(bytes, 'QUIRESNP')
@@ -111,14 +110,14 @@ export class FrameReader {
     return {
       type: head.type,
       key: bytes.toString('utf8', frameHeaderBytes, bodyAt),
-      // A plain array: what is made of it goes to rooms that know of no Buffer.
+      // A plain Uint8Array: the data goes to modules that do not use Node's Buffer.
       bytes: new Uint8Array(bytes.buffer, bytes.byteOffset + bodyAt, end - bodyAt),
       checksum,
       end: this.#at,
     }
   }
 
-  /** The next `length` bytes when they were read already; else null. No promise: there are tens of thousands of frames. */
+  /** The next `length` bytes if they are buffered, else null. Synchronous, because there are tens of thousands of frames. */
   #here(length: number): Buffer | null {
     const from = this.#at - this.#aheadFrom
     return from + length <= this.#ahead.length ? this.#ahead.subarray(from, from + length) : null
@@ -129,7 +128,7 @@ export class FrameReader {
     if (this.#at >= this.#aheadFrom + this.#ahead.length) await this.#readOn()
     const here = this.#here(length)
     if (here !== null) return here
-    // It lies across two pieces, or is larger than one.
+    // The range spans two pieces, or is larger than one.
     const to = Math.min(this.#size, this.#at + length)
     return bufferOf(await this.#disk.read(this.#file, this.#at, to))
   }
@@ -143,7 +142,7 @@ export class FrameReader {
     this.#aheadFrom = piece.from
   }
 
-  /** Its failure is heard when its turn comes, and not at all when nobody reads so far. */
+  /** A read error surfaces only if and when the piece is awaited. */
   #ask(from: number): Piece {
     const to = Math.min(this.#size, from + readAheadBytes)
     const bytes = this.#disk.read(this.#file, from, to)

@@ -1,6 +1,6 @@
 /**
- * CRC-32 (zip's) of the bytes in [from, to). For the few bytes of a record's header a loop of our own beats the way into Node's
- * library and the view it would need: half the time of reading a log. All that is longer goes there.
+ * CRC-32 (as in zip) of the bytes in [from, to). For a short header this loop is faster than a native call and the view that it
+ * needs, which took half the time of reading a log. Longer data uses Node's crc32.
  */
 export function headChecksum(bytes: Uint8Array, from: number, to: number): number {
   const steps = table()
@@ -13,7 +13,7 @@ export function headChecksum(bytes: Uint8Array, from: number, to: number): numbe
 
 let made: Int32Array | undefined
 
-/** Made at the first use: nothing works at import time. */
+/** Built on first use, so that importing does no work. */
 function table(): Int32Array {
   if (made !== undefined) return made
   made = new Int32Array(256)

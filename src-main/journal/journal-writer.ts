@@ -1,8 +1,7 @@
 /**
- * Appends to the log. One idea that needs its 200 lines together: one batch is on its way at a time,
- * everything that arrives meanwhile is the next one, and nothing is believed durable before its
- * fsync came back. Positions move only then; so a batch that the disk had no room for leaves no
- * trace but bytes behind the end, which are cut before the next is tried.
+ * Appends to the log with group commit: one batch is written at a time, and appends that arrive meanwhile form the next.
+ * Positions advance only after the fsync. So a batch that hits a full disk leaves only bytes past the end, which are truncated
+ * before the next write.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
@@ -38,9 +37,9 @@ export interface LogWriterOptions {
   readonly journal: Buffer
   readonly end: LogEnd
   readonly segmentBytesMax: number
-  /** What has to be put right before the first write; null when nothing has. It may be tried again. */
+  /** A repair to run before the first write, or null. It must be safe to retry. */
   readonly mend: (() => Promise<void>) | null
-  /** `end` moved: the mark does not name all that is durable any more. */
+  /** Called when `end` has advanced, so the mark is out of date. */
   onDurable(): void
   /** A new segment begins with this index. */
   onSegment(segment: { name: string; number: number; firstIndex: number }): void
@@ -51,7 +50,7 @@ export class JournalWriter {
   readonly #batch = new Batch()
   readonly #waiting: Waiting[] = []
   #end: LogEnd
-  /** The last index if all that waits succeeds. */
+  /** The last index if all queued appends succeed. */
   #expected: number
   #mend: (() => Promise<void>) | null
   #draining: Promise<void> | null = null
@@ -73,9 +72,8 @@ export class JournalWriter {
   }
 
   /**
-   * Resolves when it is durable. What is appended in one turn is durable together or not at all.
-   * Rejects with a DiskFailed `full` or `read-only` when nothing of it was stored and it may be tried
-   * again; all else is final.
+   * Resolves when durable. Appends of one turn are durable together or not at all. After a DiskFailed `full` or `read-only`
+   * nothing was stored and the caller may retry; any other failure is final.
    */
   append(append: LogAppend): Promise<void> {
     if (this.#failed !== null) return Promise.reject(this.#failed)
@@ -87,14 +85,14 @@ export class JournalWriter {
   }
 
   /**
-   * After this the disk holds nothing of what was refused for want of space: until then a record may
-   * lie behind the end that a start would believe. Rejects as `append` does.
+   * Removes the remains of a write that hit a full disk. Until then a restart could accept a record past the end. Rejects as
+   * `append` does.
    */
   async cutBack(): Promise<void> {
     if (this.#mend !== null) await this.append({ kind: 'save', hardState: null, entries: [] })
   }
 
-  /** The machine failed elsewhere: nothing is written any more. */
+  /** Stops all writing after a fatal error. */
   fail(cause: Error): void {
     if (this.#failed !== null) return
     this.#failed = cause
@@ -120,7 +118,7 @@ export class JournalWriter {
   }
 
   async #drain(): Promise<void> {
-    // One turn later: what is saved in the same turn shares the first fsync.
+    // Yield once, so that appends of the same turn share the first fsync.
     await null
     while (this.#waiting.length > 0 && this.#failed === null) {
       const taken = this.#waiting.splice(0)
@@ -140,10 +138,10 @@ export class JournalWriter {
     if (this.#end.isSealed) await this.#beginSegment()
     const { disk } = this.#options
     const next = this.#encode(taken)
-    if (this.#batch.length === 0) return // nothing that is not there already
+    if (this.#batch.length === 0) return // the log already has all of it
     const { segment, offset } = this.#end
-    // Until the fsync is back, what stands behind `offset` counts for nothing. It goes durably: after
-    // a power cut, pieces of what was tried before may not lie among those of what is tried next.
+    // Bytes past `offset` are invalid until the fsync returns. The truncation is synced, so that a power cut cannot mix sectors
+    // of a failed attempt with those of the next.
     const cut = async (): Promise<void> => {
       await disk.truncate(segment.name, offset)
       await syncForGood(disk, segment.name)
@@ -157,9 +155,8 @@ export class JournalWriter {
   }
 
   /**
-   * In one write: what a short one left is cut first. Were only the rest written behind it, a power cut
-   * could keep one of the two without the other in the sector that both lie in, and half a sector looks
-   * like rot, not like a piece that is missing.
+   * After a short write, truncates and writes the whole batch again. If only the rest were appended, a power cut could keep
+   * just one of the two writes in their shared sector, and half a sector looks like corruption, not like a torn write.
    */
   async #writeInOne(name: string, offset: number, cut: () => Promise<void>): Promise<void> {
     const { disk } = this.#options
@@ -172,7 +169,7 @@ export class JournalWriter {
     }
   }
 
-  /** Entries first, the hard state after what it speaks of; of several only the last one counts. */
+  /** Entries come before the hard state that refers to them. Only the last hard state is written. */
   #encode(taken: readonly Waiting[]): LogEnd {
     const batch = this.#batch
     batch.begin(this.#end.link)
@@ -190,9 +187,8 @@ export class JournalWriter {
   }
 
   /**
-   * An entry that the log holds already, same index and same term, is the same entry (paper §5.3) and
-   * is not written again: a replica that repeats what was saved must not cut off what follows. What a snapshot covers is
-   * agreed to for good, and the log may know it no more.
+   * Skips an entry whose index and term are already in the log (the same entry, paper §5.3), because writing it again would
+   * truncate later entries. Also skips entries that a snapshot covers: they are committed and may be compacted.
    */
   #encodeSave(before: LogEnd, append: LogAppend & { kind: 'save' }): LogEnd {
     let { lastIndex, lastTerm, runs } = before
@@ -242,7 +238,7 @@ export class JournalWriter {
 
   #refuse(taken: readonly Waiting[], cause: unknown): void {
     const isSpace = isPassing(cause)
-    // What came after builds on what failed: it must not overtake.
+    // Queued appends depend on the failed batch, so they are rejected too.
     for (const waiting of taken) waiting.reject(cause)
     if (!isSpace) return this.fail(cause instanceof Error ? cause : new Error(String(cause)))
     this.#rejectAll(cause)

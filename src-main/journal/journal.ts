@@ -28,10 +28,10 @@ export interface JournalParts {
   /** Oldest first; the last one grows. */
   readonly segments: LiveSegment[]
   readonly clock: Clock
-  /** Null: the start has looked at every snapshot. */
+  /** Null if all snapshots were already verified at startup. */
   readonly checkSpare: (() => Promise<void>) | null
   notify(notice: JournalNotice): void
-  /** What is done once at a clean end. */
+  /** Called once on a clean close. */
   closing(): Promise<void>
 }
 
@@ -40,7 +40,6 @@ export interface LiveSegment {
   readonly firstIndex: number
 }
 
-/** What the disk holds, in numbers. */
 export interface JournalSize {
   readonly segments: number
   readonly snapshotBytes: number
@@ -53,7 +52,7 @@ export class DiskJournal implements Journal {
   /** Snapshots are written and installed one at a time. */
   #turn: Promise<unknown> = Promise.resolve()
   #received = 0
-  /** Snapshot files that the log may name or not: the disk was full just then. */
+  /** Snapshots that the log may or may not reference, because the disk was full during the append. */
   readonly #doubtful: Chain[] = []
   #checkSpare: (() => Promise<void>) | null
   readonly #stopClock: () => void
@@ -62,7 +61,7 @@ export class DiskJournal implements Journal {
   constructor(parts: JournalParts) {
     this.#parts = parts
     this.#checkSpare = parts.checkSpare
-    // Every turn begins with it. If it fails the log has failed, and tells whoever saves next.
+    // `#inTurn` runs the spare check first. If the check fails, the log fails and the next save reports it.
     const check = () => void this.#inTurn(async () => undefined).catch(() => undefined)
     this.#stopClock =
       parts.checkSpare === null ? () => undefined : parts.clock.after(spareCheckMs, check)
@@ -81,7 +80,7 @@ export class DiskJournal implements Journal {
     this.#checkOpen()
     await this.#inTurn(async () => {
       const { shelf, log } = this.#parts
-      if (metadata.index <= shelf.newestIndex) return // a member's newer one came first
+      if (metadata.index <= shelf.newestIndex) return // a newer one was installed first
       const { chain, isAlone } = await this.#write(metadata, state)
       const chains = shelf.with(chain, isAlone)
       try {
@@ -139,7 +138,7 @@ export class DiskJournal implements Journal {
     })
   }
 
-  /** A snapshot has its name, but raft does not want it any more. */
+  /** Drops a snapshot that already has its final file name but that raft no longer wants. */
   async #unwanted(chain: Chain): Promise<void> {
     this.#doubtful.push(chain)
     if (this.#parts.log.failed !== null || this.#isClosed) return
@@ -147,8 +146,8 @@ export class DiskJournal implements Journal {
   }
 
   /**
-   * A snapshot that the log was to name when the disk was full may be named there all the same, until
-   * the log is cut back. Only then its file may go, or another take its name.
+   * A snapshot record that hit a full disk may still be in the log until the log is truncated. Only after that may the
+   * snapshot's file be removed or its name reused.
    */
   async #clearUp(): Promise<void> {
     const { log, shelf } = this.#parts
@@ -174,7 +173,7 @@ export class DiskJournal implements Journal {
     await log.settled()
     mark.stop()
     if (log.failed !== null) return
-    // What was never put right was never synced either, and the mark may not speak of it.
+    // A log that was not repaired was not synced either, so the mark must not cover it.
     if (await this.#isCutBack()) await mark.settle()
     await closing()
   }
@@ -195,7 +194,7 @@ export class DiskJournal implements Journal {
     return { segments: segments.length, snapshotBytes, lastIndex: log.end.lastIndex }
   }
 
-  /** Builds on the newest snapshot; on nothing when that turns out to be unreadable. */
+  /** Writes an incremental snapshot, or a full one if the newest snapshot turns out to be damaged. */
   async #write(
     metadata: SnapshotMetadata,
     state: FrozenState,
@@ -211,7 +210,7 @@ export class DiskJournal implements Journal {
     }
   }
 
-  /** Oldest first, each removal durable before the next: what remains never has a hole. */
+  /** Removes segments oldest first and syncs each removal, so that a crash never leaves a gap. */
   async #release(upTo: number): Promise<void> {
     const { disk, segments } = this.#parts
     try {

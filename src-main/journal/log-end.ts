@@ -7,7 +7,7 @@ import { shelfOf } from './snapshot-shelf.ts'
 import type { Survey } from './survey.ts'
 import { runsOf, type TermRuns } from './term-runs.ts'
 
-/** The end of what is durable. */
+/** The durable end of the log. */
 export interface LogEnd {
   readonly segment: { readonly name: string; readonly number: number }
   readonly offset: number
@@ -20,7 +20,7 @@ export interface LogEnd {
   readonly shelf: SnapshotPointers
 }
 
-/** Where a stopped directory ends; durable once what was found is put right. */
+/** The end of a surveyed log. It is durable once `mendDirectory` has run. */
 export function endOf({ log, chains, isSpareUnread }: Survey): LogEnd {
   return {
     segment: log.last,
@@ -35,7 +35,6 @@ export function endOf({ log, chains, isSpareUnread }: Survey): LogEnd {
   }
 }
 
-/** What the mark says of an end. */
 export function markOf(journal: Buffer, end: LogEnd): JournalMark {
   const { lastIndex, lastTerm, hardState } = end
   const { term, commit } = hardState

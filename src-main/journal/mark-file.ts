@@ -62,9 +62,9 @@ export async function createMark(disk: Disk, mark: JournalMark): Promise<void> {
 }
 
 /**
- * Keeps wal/mark: two copies of what is durable. One rides along, written beside the log without a
- * sync; it names only what was synced before, so whatever of it survives is true. When the log is
- * idle both are written, one after the other and each synced, so that one of the two is always whole.
+ * Writes wal/mark, which records the durable end of the log in two slots. The riding slot is written without a sync; it covers
+ * only synced records, so any version that survives is true. When the log is idle, both slots are written and synced one after
+ * the other, so that one is always intact.
  */
 export class JournalMarkFile {
   readonly #disk: Disk
@@ -74,13 +74,13 @@ export class JournalMarkFile {
     this.#disk = disk
   }
 
-  /** Writes the riding copy unless the last is still being written. Does not wait, and rejects on nothing that passes. */
+  /** Writes the riding slot without a sync; null if a write is in progress. A full or read-only disk resolves to false. */
   ride(mark: JournalMark): Promise<boolean> | null {
     if (this.#working !== null) return null
     return this.#work(() => this.#put(ridingSlot, mark))
   }
 
-  /** Both copies are durable when this resolves to true; false: there is no way to write just now. */
+  /** True: both slots are durable. False: the disk is full or read-only. */
   async settle(mark: JournalMark): Promise<boolean> {
     while (this.#working !== null) await this.#working
     return this.#work(async () => {
@@ -100,7 +100,7 @@ export class JournalMarkFile {
       .then(
         () => true,
         (cause: unknown) => {
-          // An older mark is true as well; a full disk must not fail a member for it.
+          // An older mark is still true, so a full disk need not stop the member.
           if (!isPassing(cause)) throw cause
           return false
         },

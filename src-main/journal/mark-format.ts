@@ -5,7 +5,7 @@ import { journalIdBytes } from './segment.ts'
 import { getU64, putU64 } from './u64.ts'
 
 /**
- * wal/mark: what was once durable, outside the log, so that a log that was cut exactly between two
+ * wal/mark: the durable end of the log, outside the log, so that a log that was cut exactly between two
  * records is noticed. Two slots of 4096 bytes, each:
  *
  *    0       preamble QUIREMRK

@@ -6,15 +6,14 @@ import type { JournalMark } from './mark-format.ts'
 export interface MarkKeeperOptions {
   readonly mark: JournalMarkFile
   readonly clock: Clock
-  /** What is durable now; null: the machine failed, and nothing is written any more. */
+  /** The durable end of the log; null after a fatal error, which stops all writing. */
   current(): JournalMark | null
   failed(cause: unknown): void
 }
 
 /**
- * Decides when the mark is written: a moment after something became durable without a sync, so that
- * a killed process leaves a mark that is a moment old; durably when nothing more came for a while,
- * and now and then when it never stops coming.
+ * Schedules writes of the mark. An unsynced write follows shortly after each durable batch, so that a killed process leaves a
+ * recent mark. A synced write follows when the log is idle, and periodically under constant load.
  */
 export class MarkKeeper {
   readonly #options: MarkKeeperOptions
@@ -26,7 +25,7 @@ export class MarkKeeper {
     this.#options = options
   }
 
-  /** Something became durable that the mark does not name yet. */
+  /** Call when the durable end of the log has advanced. */
   onDurable(): void {
     if (this.#waitsFor === 'ride') return
     this.#await('ride', markRideMs)
@@ -38,7 +37,7 @@ export class MarkKeeper {
     this.#waitsFor = 'nothing'
   }
 
-  /** Both copies name what is durable now, and are durable; unless there is no way to write just now. */
+  /** Writes and syncs both slots. False if the disk is full or read-only. */
   async settle(): Promise<boolean> {
     const current = this.#options.current()
     this.#rides = 0
@@ -64,7 +63,7 @@ export class MarkKeeper {
   #settleSoon(): void {
     this.#waitsFor = 'nothing'
     this.settle().then((isWritten) => {
-      // A full disk may have space later; whatever came meanwhile has set its own time.
+      // Retry after a full disk, unless a newer batch has already set a timer.
       if (!isWritten && this.#waitsFor === 'nothing') this.#await('quiet', markIdleMs)
     }, this.#options.failed)
   }

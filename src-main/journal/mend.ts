@@ -14,10 +14,10 @@ import { createReserve, removeReserve, reserveName } from './reserve.ts'
 import type { SnapshotPointers } from './shelf.ts'
 import type { Survey } from './survey.ts'
 
-/** What could not be read and nothing needs lies here until a person removes it. */
+/** Holds unreadable data that the journal does not need, for the user to inspect. */
 export const setAsideDir = 'set-aside'
 
-/** What a start finds to put right, in words. Empty: nothing. */
+/** Describes the repairs that the survey calls for. */
 export function noticesOf(survey: Survey): JournalNotice[] {
   const { log, mark } = survey
   const notices: JournalNotice[] = []
@@ -36,7 +36,7 @@ export function noticesOf(survey: Survey): JournalNotice[] {
   return [...notices, ...noticesOfShelf(survey, log.replay.shelf), ...cleaned]
 }
 
-/** What is to be put right in snap/. `shelf` is what the log names. */
+/** Describes the repairs in snap/. `shelf` lists the snapshots that the log references. */
 export function noticesOfShelf(
   { chains, spoiled, orphans }: Pick<Survey, 'chains' | 'spoiled' | 'orphans'>,
   shelf: SnapshotPointers,
@@ -54,8 +54,8 @@ function cleanedNotice(file: string): JournalNotice {
 }
 
 /**
- * Puts right what a survey found. Every step may be done again; rejects with a DiskFailed, `full` or
- * `read-only` when there is no way to write just now.
+ * Repairs the problems that a survey found. Every step is idempotent, so the caller may retry after a DiskFailed `full` or
+ * `read-only`.
  */
 export async function mendDirectory(disk: Disk, survey: Survey): Promise<void> {
   await holdFast(disk, survey)
@@ -63,7 +63,7 @@ export async function mendDirectory(disk: Disk, survey: Survey): Promise<void> {
   if (survey.tornBytes > 0) await cutTail(disk, survey)
   for (const { file } of survey.spoiled) await setAsideSnapshot(disk, file)
   if (!isMarkSettled(survey)) {
-    // All that was read is durable by now, and nothing may come after it for days.
+    // The recovered log is durable now, and the next write that would update the mark may be days away.
     await new JournalMarkFile(disk).settle(markOf(survey.log.journal, endOf(survey)))
   }
 }
@@ -75,8 +75,8 @@ export function isMarkSettled({ mark, log }: Survey): boolean {
 }
 
 /**
- * A process that was killed leaves its last writes in the system's memory, where this one has read
- * them. Raft will build on what was recovered, so it must be on the disk before.
+ * A killed process leaves its last writes in the page cache, and recovery may have read them from there. They must be synced
+ * before raft relies on them.
  */
 async function holdFast(disk: Disk, { log }: Survey): Promise<void> {
   const names = await disk.names('')
@@ -86,7 +86,7 @@ async function holdFast(disk: Disk, { log }: Survey): Promise<void> {
     await disk.syncDir('wal')
     await disk.syncDir('snap')
   } catch (cause) {
-    // A read-only disk holds what it has; any other failed sync is final.
+    // A read-only disk has nothing to flush; any other failed sync is final.
     if (cause instanceof DiskFailed && cause.failure === 'full') {
       throw new DiskFailed('broken', cause.file, cause.message)
     }
@@ -94,7 +94,7 @@ async function holdFast(disk: Disk, { log }: Survey): Promise<void> {
   }
 }
 
-/** The reserve is a comfort: without space for it the journal works all the same. */
+/** The reserve is optional: the journal also works if there is no space for it. */
 export async function mendReserve(disk: Disk): Promise<void> {
   try {
     await createReserve(disk)
@@ -108,7 +108,7 @@ export async function clean(disk: Disk, files: readonly string[]): Promise<void>
   for (const file of files) await removeIfThere(disk, file)
 }
 
-/** The bytes go to a place of their own first; then the log ends where it is whole. */
+/** Copies the torn tail to set-aside/, then truncates the log after its last intact record. */
 async function cutTail(disk: Disk, { log, tornBytes }: Survey): Promise<void> {
   const bytes = await disk.read(log.last.name, log.end, log.end + tornBytes)
   // Padded, so that the oldest copy is the first by name.
@@ -118,7 +118,7 @@ async function cutTail(disk: Disk, { log, tornBytes }: Survey): Promise<void> {
     await setAside(disk, copy, bytes)
   } catch (cause) {
     if (!isPassing(cause)) throw cause
-    // No space: that is what the reserve is for. It may be too small for all of it, and then its size is kept.
+    // The disk is full: free the reserve, and keep only as much of the tail as fits in its space.
     await removeReserve(disk)
     await setAside(disk, copy, bytes.subarray(0, reserveBytes)).catch(async (again: unknown) => {
       if (!isPassing(again)) throw again
@@ -132,7 +132,7 @@ async function cutTail(disk: Disk, { log, tornBytes }: Survey): Promise<void> {
 async function setAside(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {
   await disk.makeDir(setAsideDir)
   await syncDirForGood(disk, '')
-  // Room is made first: a crash in between leaves no more than may be kept.
+  // Remove old copies first, so that a crash in between cannot exceed the limit.
   const kept = await disk.list(setAsideDir)
   const surplus = kept.slice(0, Math.max(0, kept.length + 1 - setAsideFilesMax))
   await clean(
@@ -145,7 +145,7 @@ async function setAside(disk: Disk, copy: string, bytes: Uint8Array): Promise<vo
 export async function setAsideSnapshot(disk: Disk, file: string): Promise<void> {
   await disk.makeDir(setAsideDir)
   await disk.rename(file, `${setAsideDir}/${file.slice('snap/'.length)}`).catch(async (cause) => {
-    // Done before, or missing from the start: that is why it was spoiled.
+    // Ignore a missing file: it was moved earlier, or was reported because it is missing.
     if ((await disk.names('snap')).some((name) => `snap/${name}` === file)) throw cause
   })
   await syncDirForGood(disk, setAsideDir)

@@ -27,12 +27,12 @@ export interface JournalOptions {
   readonly random: Random
   /** Smaller than the real one only in tests. */
   readonly segmentBytesMax?: number
-  /** Every notice as it comes up: those of the start, and what is found while the journal is in use. */
+  /** Receives every notice, at startup and later. */
   readonly onNotice?: (notice: JournalNotice) => void
   /**
-   * Is handed the records of the snapshot that `recovered` names in the one pass that checks them: reading them again by
-   * `openSnapshot` would take a start as long once more. They count when `openJournal` has succeeded, and not before. The
-   * snapshot behind that one is checked a while later, or before anything is written beside it; `onNotice` hears of it.
+   * Receives the records of the recovered snapshot while they are verified; a second pass with `openSnapshot` would take as
+   * long again. The records are valid only if `openJournal` succeeds. With this option the spare snapshot is verified later, at
+   * the latest before the next snapshot is saved, and problems go to `onNotice`.
    */
   readonly restore?: Restore
 }
@@ -40,14 +40,13 @@ export interface JournalOptions {
 export interface OpenedJournal {
   readonly journal: Journal
   readonly recovered: Recovered
-  /** What was found and put right; the log line and the screen say so. Empty after a clean stop. */
+  /** The repairs made, for the app's log and the screen. Empty after a clean stop. */
   readonly notices: readonly JournalNotice[]
 }
 
 /**
- * Opens the log and the snapshots below `disk`, or makes them where there are none. Whoever calls
- * this holds the lock of the directory. A full or read-only disk opens all the same: saving then
- * rejects until there is space.
+ * Opens or creates the log and the snapshots on `disk`. The caller must hold the directory lock. An existing journal also opens
+ * on a full or read-only disk; saving then rejects until the disk is writable.
  */
 export async function openJournal(
   disk: Disk,
@@ -65,7 +64,7 @@ export async function openJournal(
   }
 }
 
-/** The mark comes first: a log without a mark is then a damaged one, never a young one. */
+/** Creates the mark first, so that a log without a mark is always damaged, never new. */
 async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promise<OpenedJournal> {
   await clean(disk, unborn.leftovers)
   await disk.makeDir('wal')
@@ -132,8 +131,8 @@ async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promis
 }
 
 /**
- * The log forgets a snapshot that did not read back, so that the next start does not look for it. That everything up to it is
- * agreed to may have been said by that snapshot alone, so it is said in the same batch.
+ * Removes a damaged snapshot from the shelf, so that the next start does not look for it. That snapshot may be the only
+ * evidence of the commit index, so the hard state is written in the same batch.
  */
 async function reshelve(writer: JournalWriter, survey: Survey): Promise<void> {
   const { hardState } = recoveredFrom(survey)
@@ -156,7 +155,7 @@ function assemble(
     end: LogEnd
     segments: LiveSegment[]
     shelf: SnapshotShelf
-    /** What the log says of a shelf whose second snapshot was left for later. */
+    /** The shelf and base index from the log, if the spare snapshot is not verified yet. */
     unread: Pick<Replay, 'shelf' | 'base'> | null
     mend: (() => Promise<void>) | null
   },

@@ -2,11 +2,11 @@ import { crc32 } from 'node:zlib'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
 /**
- * Every file of the journal begins alike in every version: eight letters, the version of its format,
- * a checksum of both. So a newer file is told from a damaged one.
+ * In every version, each journal file starts with an eight-letter magic, a format version and a checksum of both. The checksum
+ * distinguishes a newer file from a damaged one.
  */
 export const preambleBytes = 16
-/** By the eight letters: each format has a version of its own. */
+/** Each file type has its own format version. */
 const versions = { QUIREWAL: 1, QUIREMRK: 1, QUIRERSV: 1, QUIRESNP: 1 } as const
 
 export type Magic = keyof typeof versions

@@ -33,7 +33,6 @@ export interface JournalRead {
   readonly isSealed: boolean
 }
 
-/** Where the reading stands. */
 interface Cursor {
   readonly file: SegmentFile
   readonly bytes: Buffer
@@ -44,9 +43,9 @@ interface Cursor {
 }
 
 /**
- * Reads the whole log and believes nothing: only bytes at the end of the last segment may be
- * unreadable, only when they look like a write that never finished, and only when nothing says that
- * they were once durable: neither the mark nor a later record. `durable` is the mark's sequence number.
+ * Reads and verifies the whole log. Unreadable bytes are tolerated only at the end of the last segment, only if they look like
+ * a torn write, and only if neither the mark nor a later record shows that they were durable. `durable` is the mark's sequence
+ * number.
  */
 export async function readLog(
   disk: Disk,
@@ -58,7 +57,7 @@ export async function readLog(
   return fail(problem ?? refused('damaged', { file: 'wal' }, 'The log has no file.'))
 }
 
-/** What can be read before the first problem, whatever the mark says; null: nothing. For whoever wants what is left. */
+/** For salvage: replays the log up to the first error, ignoring the mark. Null if nothing is readable. */
 export async function readableLog(
   disk: Disk,
   files: readonly SegmentFile[],
@@ -100,7 +99,7 @@ async function readToProblem(
   return { replay, problem: null, log }
 }
 
-/** Its failure is heard when its turn comes, and not at all when an earlier file is refused. */
+/** A read error surfaces only when the file is awaited, so never if an earlier file is refused. */
 function readAhead(disk: Disk, file: SegmentFile | undefined): Promise<Uint8Array> {
   if (file === undefined) return Promise.resolve(new Uint8Array(0))
   const reading = disk.read(file.name, 0, file.size)
@@ -171,7 +170,7 @@ function sayWhat(cursor: Cursor, head: RecordHead | null): string {
   return 'a record whose payload does not match its checksum'
 }
 
-/** Something at the cursor cannot be read: a write that never finished, or damage? */
+/** Classifies an unreadable record at the cursor: null for a torn write, else the refusal. */
 function judgeTail(
   cursor: Cursor,
   replay: Replay,
@@ -206,7 +205,7 @@ function cutOff(cursor: Cursor, replay: Replay): JournalRefused {
   )
 }
 
-/** A whole record further on that says that the one wanted was durable when it was written. */
+/** Finds the offset of a later intact record whose `durable` field covers `sequence`. */
 function findWitness(bytes: Buffer, from: number, sequence: number): number | null {
   const last = bytes.length - recordHeaderBytes - recordTrailerBytes
   for (let at = from; at <= last; at++) {

@@ -12,7 +12,7 @@ export interface SpoiledSnapshot {
   readonly message: string
 }
 
-/** Called for each snapshot that is tried, until one is whole: what was made of an earlier one's records is void. */
+/** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. */
 export type Restore = () => Take
 
 export interface Shelved {
@@ -23,14 +23,14 @@ export interface Shelved {
 }
 
 export interface ShelfToRead {
-  /** As the log names them. */
+  /** The snapshots that the log references. */
   readonly shelf: SnapshotPointers
   /** The index before the first entry of the log. */
   readonly base: number
-  /** What lies in snap/. */
+  /** The listing of snap/. */
   readonly snap: readonly DiskEntry[]
   readonly restore: Restore | null
-  /** Found whole before; they are not read again. */
+  /** Files that are already verified and are not read again. */
   readonly known?: readonly SnapshotFile[]
 }
 
@@ -45,7 +45,7 @@ export async function readShelf(
   const spoiled: SpoiledSnapshot[] = []
   for (const pointer of shelf) {
     const isSpare = chains.length > 0 && !files.has(snapshotName(pointer))
-    // Nobody can tell an orphan from a parent of the spare before that was read.
+    // Until the spare is read, its parent files cannot be distinguished from orphans.
     if (isSpare && restore !== null)
       return ok({ chains, spoiled, orphans: [], isSpareUnread: true })
     const take = chains.length === 0 && restore !== null ? restore() : null

@@ -16,14 +16,14 @@ import { getU64, putU64 } from './u64.ts'
  *    …  u32  closing checksum: the payload's, begun with the header's
  *
  * The header has a checksum of its own, so that a damaged length is never taken for the end of the
- * log. `durable` tells a write that never finished from one that was once acknowledged and rotted:
- * whatever a later record calls durable must read back.
+ * log. `durable` distinguishes a torn write from an acknowledged record that was corrupted:
+ * every record that a later one calls durable must be readable.
  */
 export const recordHeaderBytes = 32
 export const recordTrailerBytes = 4
 export const recordOverheadBytes = recordHeaderBytes + recordTrailerBytes
 
-/** The numbers stand in files: never reuse one. */
+/** These numbers are stored on disk: never reuse one. */
 export const recordTypes = { state: 1, entry: 2, hardState: 3, snapshot: 4, sealed: 5 } as const
 export type RecordType = (typeof recordTypes)[keyof typeof recordTypes]
 const lastType = 5
@@ -44,10 +44,7 @@ export interface RecordHead {
   readonly start: number
 }
 
-/**
- * Writes a record around a payload that already stands at `at + recordHeaderBytes`.
- * Answers the closing checksum.
- */
+/** Adds header and trailer to the payload at `at + recordHeaderBytes`. Returns the closing checksum. */
 export function sealRecord(
   into: Buffer,
   at: number,
@@ -66,7 +63,7 @@ export function sealRecord(
   return closing
 }
 
-/** The header at an offset when it is whole in itself; null when it is not one. */
+/** Null if there is no valid header at this offset. */
 export function readHead(bytes: Buffer, at: number): RecordHead | null {
   if (bytes.length - at < recordHeaderBytes) return null
   const length = bytes.readUInt32LE(at)
@@ -87,7 +84,7 @@ export function readHead(bytes: Buffer, at: number): RecordHead | null {
 export function readPayload(bytes: Buffer, head: RecordHead): Uint8Array | null {
   const end = head.start + head.length
   if (bytes.length < end + recordTrailerBytes) return null
-  // A plain array: what is made of it goes to rooms that know of no Buffer.
+  // A plain Uint8Array: the data goes to modules that do not use Node's Buffer.
   const payload = new Uint8Array(bytes.buffer, bytes.byteOffset + head.start, head.length)
   const begun = bytes.readUInt32LE(head.start - 4)
   return crc32(payload, begun) === bytes.readUInt32LE(end) ? payload : null

@@ -17,9 +17,9 @@ export function recoveredFrom(survey: Survey): Recovered {
 }
 
 /**
- * A crash may fall between a snapshot or entries and the hard state that goes with them. Nothing was
- * promised in that term by then, or its vote would be here; so the term is raised and the vote is
- * free. What a snapshot covers was committed, and no more than the log holds can be.
+ * A crash can separate a snapshot or entries from their hard state. The member cannot have voted in the newer term, or the vote
+ * would be stored; so the term is raised and the vote cleared. The commit index is at least the snapshot's index and at most
+ * the last index.
  */
 function settledHardState({ log: { replay } }: Survey): HardState {
   const newest = replay.shelf[0]

@@ -1,20 +1,20 @@
 /**
- * Why a directory is not opened. The journal never guesses: what it cannot prove to be a torn tail
- * it leaves as it is and names.
+ * Why a directory is not opened. The journal never guesses: unless damage is a proven torn tail,
+ * it reports the damage and changes nothing.
  *
  * - damaged: bytes that were once acknowledged do not read back.
- * - behind-its-mark: the log ends, in good order, before what was once durable: it was cut or is
+ * - behind-its-mark: the log ends before the position that the mark records: it was cut or is
  *   an older copy. Its member may have promised what it no longer knows: it must neither vote nor
  *   lead and comes back under a new id; a group of one asks doctor.
  * - newer-format: written by a newer version of the app.
- * - disk: the machine failed while reading or mending; starting again may help.
+ * - disk: an I/O error while reading or repairing; starting again may help.
  */
 export interface JournalRefused {
   readonly kind: 'damaged' | 'behind-its-mark' | 'newer-format' | 'disk'
   readonly file: string
   /** Bytes from the start of the file; null when it is the whole file or a missing one. */
   readonly offset: number | null
-  /** The log entry that stands or stood there, as far as is known. */
+  /** Index of the affected log entry, if known. */
   readonly entryIndex: number | null
   /** What was found, in plain words. */
   readonly message: string
@@ -22,7 +22,7 @@ export interface JournalRefused {
   readonly advice: string
 }
 
-/** Something that was found and put right at start without losing anything that was acknowledged. */
+/** A problem that was repaired without losing acknowledged data. */
 export interface JournalNotice {
   readonly kind:
     | 'torn-tail' // a write that never finished was cut off; its bytes are set aside

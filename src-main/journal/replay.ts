@@ -8,8 +8,8 @@ import { decodeShelf, encodeShelf, type SnapshotPointers } from './shelf.ts'
 import { bufferOf, getU64, putU64 } from './u64.ts'
 
 /**
- * What the records of the log amount to, read one after the other. Entries and hard states stand in
- * them as raft puts them on the network; the other payloads are defined here.
+ * The state that results from replaying the log's records. Entries and hard states use raft's wire format; the other payloads
+ * are defined here.
  */
 export interface Replay {
   /** The index before the first of `entries`. */
@@ -35,7 +35,7 @@ export function lastTermOf(replay: Replay): number {
   return replay.entries.at(-1)?.term ?? replay.baseTerm
 }
 
-/** Takes in the payload of one whole record. Answers what is wrong with it, null when nothing is. */
+/** Applies one verified record. Returns an error description, or null. */
 export function replayRecord(replay: Replay, head: RecordHead, payload: Uint8Array): string | null {
   switch (head.type) {
     case recordTypes.entry:
@@ -56,14 +56,14 @@ export function replayRecord(replay: Replay, head: RecordHead, payload: Uint8Arr
 }
 
 function replayEntry(replay: Replay, payload: Uint8Array): string | null {
-  // In place: a copy for each entry would take longer than all the rest. What is kept of a segment's
-  // bytes goes when the log is compacted.
+  // No copy: copying each entry would take longer than the rest of the replay. The segment's buffer is freed when the log is
+  // compacted.
   const reader = new Reader(payload, { unknownTypes: 'refuse' })
   const entry = readEntry(reader) as Entry
   if (reader.refused !== null) return 'an entry that cannot be read'
   const last = lastIndexOf(replay)
   if (entry.index > last + 1) return `entry ${entry.index} follows entry ${last}`
-  // A suffix that was never committed gives way to the new leader's (paper §5.3).
+  // The new leader's entries replace an uncommitted suffix (paper §5.3).
   if (entry.index <= last) {
     replay.entries.length = Math.max(0, entry.index - 1 - replay.base)
     replay.base = Math.min(replay.base, entry.index - 1)
@@ -73,8 +73,8 @@ function replayEntry(replay: Replay, payload: Uint8Array): string | null {
 }
 
 /**
- * Every segment begins with what the segments before it said beside their entries, so that they may
- * go: u32 length of the hard state, the hard state, the shelf.
+ * The first record of every segment repeats the current state, so that older segments can be deleted: u32 length of the hard
+ * state, the hard state, the shelf.
  */
 export function encodeState(hardState: HardState, shelf: SnapshotPointers): Buffer {
   const state = encodeHardState(hardState)
@@ -111,7 +111,7 @@ function replaySnapshot(replay: Replay, payload: Buffer): string | null {
   return null
 }
 
-/** Closes a full segment: u64 last index. Nothing may stand behind it. */
+/** The last record of a full segment: u64 last index. */
 export function encodeSeal(lastIndex: number): Buffer {
   const payload = Buffer.alloc(8)
   putU64(payload, 0, lastIndex)

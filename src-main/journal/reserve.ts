@@ -5,13 +5,12 @@ import { checkPreamble, preambleBytes, putPreamble } from './preamble.ts'
 import { bufferOf } from './u64.ts'
 
 /**
- * wal/reserve: space that is given up when the disk is full and a torn tail has to be set aside
- * before it may be cut. Its preamble is QUIRERSV; the rest is noise, so that a file system that
- * compresses keeps it whole.
+ * wal/reserve: space that is freed when a torn tail must be set aside on a full disk. The preamble QUIRERSV is followed by
+ * pseudo-random bytes, so that a compressing file system allocates the full size.
  */
 export const reserveName = 'wal/reserve'
 
-/** A part of it is made where there is no room for all: half, a quarter, and so on. A start makes it whole when it can. */
+/** Halves the size until the reserve fits on the disk. A later start restores the full size if it can. */
 export async function createReserve(disk: Disk): Promise<void> {
   const whole = encodeReserve()
   for (let bytes = reserveBytes; ; bytes /= 2) {
@@ -28,8 +27,8 @@ export async function removeReserve(disk: Disk): Promise<void> {
 }
 
 /**
- * A start writes a little before it opens the log: with no byte free the log's reserve gives way to it. The journal makes the
- * reserve anew, for what was written took the place of files of the same size.
+ * For the small writes at startup, before the log is opened: on a full disk, frees the reserve and retries. The journal can
+ * then recreate the reserve, because those writes replace files of the same size.
  */
 export async function withRoom<T>(disk: Disk, write: () => Promise<T>): Promise<T> {
   try {

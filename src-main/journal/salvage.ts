@@ -7,16 +7,16 @@ import { readableLog } from './read-log.ts'
 import { parseSnapshotName } from './shelf.ts'
 import { segmentOf } from './survey.ts'
 
-/** What a directory that is refused still says: a snapshot that reads back, and the entries after it. */
+/** The readable data of a refused directory: an intact snapshot and the entries after it. */
 export interface Salvage {
-  /** Of the snapshot; 0 without one. */
+  /** The snapshot's index; 0 without a snapshot. */
   readonly index: number
   readonly records: AsyncIterable<StateRecord>
-  /** Without a gap; whether they were ever agreed to is not asked. */
+  /** Consecutive, and possibly uncommitted. */
   readonly entries: readonly Entry[]
 }
 
-/** Reads what can be read, changes nothing, and never takes the directory for whole. Rejects when the disk fails. */
+/** Reads as much of a damaged journal as possible, without writing. Rejects when the disk fails. */
 export async function salvage(disk: Disk): Promise<Salvage> {
   const segments = (await disk.list('wal')).flatMap(segmentOf)
   segments.sort((a, b) => a.number - b.number)
@@ -31,7 +31,7 @@ export async function salvage(disk: Disk): Promise<Salvage> {
   }
 }
 
-/** Whether the log names it is not asked: every snapshot that was ever written is of a state that was. */
+/** The log need not reference the snapshot: every snapshot ever written holds a valid past state. */
 async function newestWhole(disk: Disk): Promise<Chain> {
   const snap = (await disk.list('snap')).filter(({ name }) => parseSnapshotName(name) !== null)
   const sizes = new Map(snap.map(({ name, size }) => [`snap/${name}`, size]))
@@ -40,7 +40,7 @@ async function newestWhole(disk: Disk): Promise<Chain> {
       const file = await readSnapshotFile(disk, { name, size })
       return await readChain(disk, file.pointer, { sizes, files: new Map([[name, file]]) })
     } catch (cause) {
-      if (!(cause instanceof SnapshotDamaged)) throw cause // then the one before it
+      if (!(cause instanceof SnapshotDamaged)) throw cause // else try an older snapshot
     }
   }
   return []

@@ -22,7 +22,7 @@ export interface SegmentHeader {
   readonly journal: Buffer
   readonly number: number
   readonly firstIndex: number
-  /** What its first record continues. */
+  /** Sequence number and previous checksum for the segment's first record. */
   readonly link: RecordLink
 }
 

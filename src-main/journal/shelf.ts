@@ -1,6 +1,6 @@
 import { getU64, putU64 } from './u64.ts'
 
-/** Names one snapshot beyond doubt: what stands in the log so that its file can be recognised. */
+/** The log's reference to one snapshot file. */
 export interface Pointer {
   readonly index: number
   readonly term: number
@@ -8,7 +8,7 @@ export interface Pointer {
   readonly checksum: number
 }
 
-/** The snapshots that count, newest first: at most two. The second is there in case the first rots. */
+/** The shelf: at most two current snapshots, newest first. The second is a spare in case the first is corrupted. */
 export type SnapshotPointers = readonly Pointer[]
 
 export const shelfMax = 2

@@ -19,13 +19,13 @@ import { bufferOf, getU64, putU64 } from './u64.ts'
  *   20       body: key, then bytes
  *    …  u32  closing checksum: the body's, begun with the header's
  *
- * First a `head` (the metadata), then records and keys that are gone, then a `foot` (the part that
- * this one builds on, if any). What a newer part says of a key holds; the oldest part is whole.
+ * First a `head` (the metadata), then records and deleted keys, then a `foot` (the part that
+ * this one builds on, if any). Newer parts override older ones; the oldest part is a full snapshot.
  */
 export const frameHeaderBytes = 20
 export const frameTrailerBytes = 4
 
-/** The numbers stand in files and go to other members: never reuse one. */
+/** These numbers are stored on disk and sent to other members: never reuse one. */
 export const frameTypes = { head: 1, record: 2, gone: 3, foot: 4 } as const
 export type FrameType = (typeof frameTypes)[keyof typeof frameTypes]
 
@@ -69,7 +69,7 @@ export function encodeFrame(
 
 const frameBodyBytesMax = snapshotRecordBytesMax + snapshotKeyBytesMax
 
-/** Null when it is none. */
+/** Null if the header is invalid. */
 export function readFrameHead(bytes: Buffer): FrameHead | null {
   if (bytes.length < frameHeaderBytes) return null
   const length = bytes.readUInt32LE(0)
@@ -89,7 +89,7 @@ export function readFrameHead(bytes: Buffer): FrameHead | null {
   }
 }
 
-/** As raft writes it on the network. */
+/** Uses raft's wire format. */
 export function encodeMetadata(metadata: SnapshotMetadata): Uint8Array {
   return encodeSnapshotMetadata(metadata)
 }

@@ -4,8 +4,8 @@ import type { SnapshotReader, StateRecord } from '../replica/ports.ts'
 import { type Chain, chainRecords } from './chain.ts'
 
 /**
- * Serves one snapshot: its records, and the bytes of its files one after the other, which is what
- * another member receives: a file of several parts.
+ * Reads one snapshot as records, or as the concatenated bytes of its files. Another member stores those bytes as one file with
+ * several parts.
  */
 export class ChainReader implements SnapshotReader {
   readonly #disk: Disk
@@ -43,7 +43,7 @@ export class ChainReader implements SnapshotReader {
     return chainRecords(this.#disk, this.#chain)
   }
 
-  /** The files may go once nobody reads them. */
+  /** The files cannot be deleted until all their readers are closed. */
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true

@@ -7,12 +7,12 @@ import { type Chain, readSnapshotFile } from './chain.ts'
 import { snapshotName } from './shelf.ts'
 import { encodeMetadata } from './snapshot-format.ts'
 
-/** What went wrong with bytes that another member sent: ours are untouched. */
+/** A snapshot from another member cannot be used. The local data is not affected. */
 export class SnapshotUnusable extends Error {
   override readonly name = 'SnapshotRefused'
 }
 
-/** Takes in a snapshot beside everything that counts, under a name that any start cleans away. */
+/** Receives a snapshot into a temporary file, which the next start would remove. */
 export class FileReceiver implements SnapshotReceiver {
   readonly #disk: Disk
   readonly #metadata: SnapshotMetadata
@@ -50,7 +50,7 @@ export class FileReceiver implements SnapshotReceiver {
     try {
       await this.#guard(this.#writing)
     } catch (cause) {
-      // Of no more use, and the space it takes may be what is missing.
+      // The partial file is useless now, and may be what fills the disk.
       await this.discard()
       throw cause
     }
@@ -75,7 +75,7 @@ export class FileReceiver implements SnapshotReceiver {
   async discard(): Promise<void> {
     if (this.#state === 'gone') return
     this.#state = 'gone'
-    await this.#writing.catch(() => undefined) // its writer was told
+    await this.#writing.catch(() => undefined) // `write` reported the error
     await discardFile(this.#disk, this.#file)
   }
 
@@ -105,7 +105,7 @@ export class FileReceiver implements SnapshotReceiver {
   }
 }
 
-/** Whole and durable, but nothing counts on it. */
+/** A received snapshot that is verified and durable, but not installed yet. */
 export class StagedFile implements StagedSnapshot {
   readonly #disk: Disk
   readonly metadata: SnapshotMetadata
@@ -130,7 +130,7 @@ export class StagedFile implements StagedSnapshot {
     this.#unnamed = own.unnamed
   }
 
-  /** Calls `name` with where it lies, unless that was done before: an installation may be tried again. */
+  /** Calls `name` with the temporary path, unless an earlier attempt to install has already renamed the file. */
   async nameOnce(name: (file: string) => Promise<void>): Promise<void> {
     if (this.#state === 'named') return
     assert(this.#state === 'staged', 'a snapshot is installed once, and not after it was discarded')
@@ -138,7 +138,7 @@ export class StagedFile implements StagedSnapshot {
     this.#state = 'named'
   }
 
-  /** It is ours now, and `discard` leaves it alone. */
+  /** After this call `discard` does nothing. */
   installed(): void {
     this.#state = 'installed'
   }
@@ -147,13 +147,13 @@ export class StagedFile implements StagedSnapshot {
     const before = this.#state
     if (before === 'installed' || before === 'gone') return
     this.#state = 'gone'
-    // With its name it may be in the log already, whatever was said of that: not ours to remove.
+    // The log may reference a renamed file even if the append failed, so the journal decides when to remove it.
     if (before === 'named') await this.#unnamed(this.chain)
     else await discardFile(this.#disk, this.#file)
   }
 }
 
-/** A start cleans away what a full or read-only disk keeps. */
+/** On a full or read-only disk the file may stay; the next start removes it. */
 async function discardFile(disk: Disk, file: string): Promise<void> {
   try {
     await removeIfThere(disk, file)

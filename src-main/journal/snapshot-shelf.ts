@@ -7,14 +7,14 @@ import { type SnapshotPointers, shelfMax, snapshotName } from './shelf.ts'
 import { ChainReader } from './snapshot-reader.ts'
 import { writeSnapshot } from './snapshot-writer.ts'
 
-/** The snapshot files: which count, which are being read, which may go. */
+/** Tracks which snapshot files are current, which are being read, and which can be deleted. */
 export class SnapshotShelf {
   readonly #disk: Disk
   #chains: readonly Chain[]
-  /** Every snapshot file that is there; those that are being read, by the number of readers. */
+  /** All snapshot files on disk, and the reader count of each open one. */
   readonly #files = new Set<string>()
   readonly #readers = new Map<string, number>()
-  /** Files that are named and wait for the log to name them. */
+  /** Files that have their final name but no record in the log yet. */
   readonly #awaited = new Set<string>()
 
   constructor(disk: Disk, chains: readonly Chain[]) {
@@ -32,12 +32,12 @@ export class SnapshotShelf {
     return this.newest[0]?.pointer.index ?? 0
   }
 
-  /** Up to here the log may go: the snapshot before the newest must be able to stand in for it. */
+  /** The log may be compacted up to this index: the spare snapshot plus the log must be able to replace the newest. */
   get releasableUpTo(): number {
     return this.#chains[1]?.[0]?.pointer.index ?? 0
   }
 
-  /** Writes a snapshot that builds on `base`; its name is durable, but nothing counts on it yet. */
+  /** Durably writes a snapshot on top of `base`. The log does not reference it yet. */
   async write(metadata: SnapshotMetadata, state: FrozenState, base: Chain): Promise<Chain> {
     const name = snapshotName(metadata)
     const records = state.records(base[0]?.pointer.index ?? 0)
@@ -55,12 +55,12 @@ export class SnapshotShelf {
     this.#files.add(name)
   }
 
-  /** What the shelf will be with one more; `isAlone`: nothing older can stand in for it. */
+  /** The shelf after adding `chain`. `isAlone`: no older snapshot can serve as its spare. */
   with(chain: Chain, isAlone: boolean): readonly Chain[] {
     return (isAlone ? [chain] : [chain, ...this.#chains]).slice(0, shelfMax)
   }
 
-  /** The log knows them. */
+  /** Call once the log references these snapshots. */
   adopt(chains: readonly Chain[]): void {
     this.#chains = chains
     for (const { name } of chains.flat()) {
@@ -69,7 +69,7 @@ export class SnapshotShelf {
     }
   }
 
-  /** The log does not name it and will not. */
+  /** Call when the log will never reference this snapshot, so that `sweep` may delete it. */
   giveUp(chain: Chain): void {
     for (const file of chain) this.#awaited.delete(file.name)
   }
@@ -88,7 +88,7 @@ export class SnapshotShelf {
     })
   }
 
-  /** Removes the files that nothing needs any more. What a full or read-only disk keeps goes later. */
+  /** Removes unused files. After a full or read-only disk, the next sweep retries. */
   async sweep(): Promise<void> {
     const wanted = new Set(this.#chains.flat().map((file) => file.name))
     const isIdle = (name: string): boolean =>
@@ -114,7 +114,6 @@ export class SnapshotShelf {
   }
 }
 
-/** How the log names snapshots. */
 export function shelfOf(chains: readonly Chain[]): SnapshotPointers {
   return chains.flatMap((chain) => (chain[0] === undefined ? [] : [chain[0].pointer]))
 }

@@ -23,7 +23,7 @@ type FrozenRecords = ReturnType<FrozenState['records']>
 
 const nothing = new Uint8Array(0)
 
-/** Writes one part to a new file, a piece at a time, so that the loop is never held up. */
+/** Writes one part to a new file in small pieces, so that the event loop is not blocked. */
 class PartWriter {
   readonly #disk: Disk
   readonly #file: string
@@ -86,10 +86,9 @@ class PartWriter {
 }
 
 /**
- * Writes the snapshot file of our own state: what changed since `chain`'s newest, and folded into it
- * those older files that are not much larger than what it holds already. Like the carries of a binary
- * counter: each byte is rewritten a logarithmic number of times, so a snapshot costs what changed,
- * and the chain stays as short. The file is durable under its temporary name when this resolves.
+ * Writes an incremental snapshot: the changes since the newest file of `chain`, merged with the older files that are not much
+ * larger (size-tiered compaction). So each byte is rewritten a logarithmic number of times, and the chain has logarithmic
+ * length. The file is durable under its temporary name when this resolves.
  */
 export async function writeSnapshot(
   disk: Disk,
@@ -112,7 +111,7 @@ export async function writeSnapshot(
   return fileOf(content.metadata, writer, parent)
 }
 
-/** Answers the newest of those that stay as they are. */
+/** Merges older files into the new one. Returns the newest unmerged file, which becomes the parent. */
 async function fold(
   disk: Disk,
   writer: PartWriter,
@@ -123,7 +122,7 @@ async function fold(
     if (next.size > foldFactor * writer.size && rest.length < chainFilesMax) break
     rest.shift()
     for (const part of next.parts) {
-      // Nothing lies below the last: there a key that is gone needs no word.
+      // The oldest part has no parent, so its tombstones can be dropped.
       const isLast = rest.length === 0 && part === next.parts.at(-1)
       for await (const { key, bytes } of partRecords(disk, part)) {
         if (older.seen.has(key)) continue

@@ -8,7 +8,7 @@ import type { Replay } from './replay.ts'
 import { type SnapshotShelf, shelfOf } from './snapshot-shelf.ts'
 
 export interface SpareCheck {
-  /** As the log said at the start. */
+  /** The shelf and base index that the log had at startup. */
   readonly unread: Pick<Replay, 'shelf' | 'base'>
   readonly shelf: SnapshotShelf
   readonly log: JournalWriter
@@ -16,8 +16,8 @@ export interface SpareCheck {
 }
 
 /**
- * The snapshot behind the newest is there in case that one rots, so nobody has to wait for it at a start. It is read and
- * checked here, with whatever else lies in snap/, and put right as a start would. Nothing may have been written to snap/ since.
+ * The second-newest snapshot is only a fallback, so startup does not wait for it. This verifies it and the rest of snap/, and
+ * makes the same repairs as a start. It must run before any new snapshot is saved.
  */
 export async function checkSpare(disk: Disk, own: SpareCheck): Promise<void> {
   const { unread, shelf, log, notify } = own

@@ -12,12 +12,12 @@ import { readReserve, reserveName } from './reserve.ts'
 import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './shelf.ts'
 
-/** All that a stopped directory says, found by reading alone. */
+/** The result of reading a journal directory, before any repair. */
 export interface Survey {
   readonly log: JournalRead
   readonly segments: readonly SegmentFile[]
   readonly mark: MarkRead
-  /** What cannot be read behind the end of the log: a write that never finished. */
+  /** Length of the torn write after the last intact record. */
   readonly tornBytes: number
   /** The usable snapshots, newest first; the state begins with the first. */
   readonly chains: readonly Chain[]
@@ -41,8 +41,8 @@ export type Surveyed =
   | { readonly kind: 'log'; readonly survey: Survey }
 
 /**
- * Reads and checks everything in wal/ and snap/; writes nothing. Where somebody wants the state restored on the way, a start
- * waits for this: then the spare snapshot is left for later.
+ * Reads and verifies wal/ and snap/; writes nothing. If `restore` is given, startup is waiting, so the spare snapshot is left
+ * for later.
  */
 export async function surveyDirectory(
   disk: Disk,
@@ -107,7 +107,7 @@ export function segmentOf(entry: DiskEntry): SegmentFile[] {
   return parsed === null ? [] : [{ name: `wal/${entry.name}`, size: entry.size, ...parsed }]
 }
 
-/** No segment: fine before the first was ever made, else everything is lost. */
+/** A directory without segments is either new or has lost its log. */
 function judgeEmpty(
   mark: MarkRead | null,
   snap: readonly DiskEntry[],
@@ -133,7 +133,7 @@ function judgeMark(log: JournalRead, { mark }: MarkRead): JournalRefused | null 
   return refused('behind-its-mark', place, words)
 }
 
-/** What must hold between the log and the snapshot that the state begins with. */
+/** Checks that the log is consistent with the snapshot that is restored. */
 function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalRefused | null {
   const { replay } = log
   const last = lastIndexOf(replay)

@@ -1,6 +1,6 @@
 import type { Entry } from '../raft/entry.ts'
 
-/** The terms of the entries in the log: each run reaches to the next one, the last to the end. */
+/** The terms of the log's entries, run-length encoded. */
 export type TermRuns = readonly { readonly from: number; readonly term: number }[]
 
 export function runsOf(entries: readonly Entry[]): TermRuns {
@@ -14,7 +14,7 @@ export function termAt(runs: TermRuns, index: number): number | null {
   return runs.findLast((run) => run.from <= index)?.term ?? null
 }
 
-/** With one more entry, after which nothing follows. */
+/** Appends an entry, and drops the runs that it overwrites. */
 export function withEntry(runs: TermRuns, { index, term }: Entry): TermRuns {
   const last = runs.at(-1)
   if (last !== undefined && last.from <= index && last.term === term) return runs

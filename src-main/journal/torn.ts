@@ -2,13 +2,11 @@ import { tornPieceBytes } from './limits.ts'
 import { type RecordHead, recordHeaderBytes, recordTrailerBytes } from './record.ts'
 
 /**
- * Whether the bytes at `at`, which do not read back as a record, may come from a write that never
- * finished. Such a write lacks pieces: the file ends too early, or a sector never arrived and reads
- * as zeros, for the log is only ever written where there was nothing before, and what a failed write
- * left is cut durably before the next. If every piece of the record is there, it was written whole
- * and has changed since. (The same question as etcd's `isTornEntry`.)
+ * Whether the unreadable record at `at` may be a torn write: the file ends too early, or a lost sector reads as zeros. A lost
+ * sector cannot hold old data, because the log is append-only and failed writes are truncated durably. If no piece is missing,
+ * the record was written completely and corrupted later. (Compare etcd's `isTornEntry`.)
  *
- * `head` is the record's header when that much is whole and in its place.
+ * `head` is the record's header, if that is intact and in sequence.
  */
 export function isTorn(bytes: Buffer, at: number, head: RecordHead | null): boolean {
   return isCutShort(bytes, at, head) || lacksPiece(bytes, at, endOf(at, head))
@@ -19,12 +17,12 @@ export function isCutShort(bytes: Buffer, at: number, head: RecordHead | null): 
   return endOf(at, head) > bytes.length
 }
 
-/** As far as it is known. */
+/** The end of the record, or of its header if the length is unknown. */
 function endOf(at: number, head: RecordHead | null): number {
   return head === null ? at + recordHeaderBytes : head.start + head.length + recordTrailerBytes
 }
 
-/** One of the pieces that [at, end) lies in is all zeros. A piece is looked at to its own end: it came whole or not at all. */
+/** Whether a piece that overlaps [at, end) is all zeros. Pieces are written atomically, so each is checked to its own end. */
 function lacksPiece(bytes: Buffer, at: number, end: number): boolean {
   for (let from = at; from < end; ) {
     const to = (Math.floor(from / tornPieceBytes) + 1) * tornPieceBytes
