@@ -4,25 +4,25 @@ import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 /*
  * The bytes of a log file, version 1. All numbers are unsigned 32-bit, little-endian.
  *
- *   header   0 "quireout"   8 version   12 generation   16 what the files before it were   20 CRC of the first 20 bytes
+ *   header   0 "quireout"   8 version   12 generation   16 state of the previous file   20 CRC of the first 20 bytes
  *   frame    0 length of the payload   4 sequence   8 CRC of the payload   12 CRC of generation and the first 12 bytes
  *            16 payload: a JSON array of updates (update.ts), UTF-8
  *
  * A frame's length is trusted only under its own checksum, so that a flipped bit in it can neither end the log early
- * nor ask for memory. Sequences count 1, 2, 3 … in each file, so that a frame that was lost, repeated or moved is
- * noticed; the generation inside the checksum keeps a frame of another file from being taken for one of this.
- * JSON, because a cut may leave half a surrogate pair, which UTF-8 cannot carry and a JSON escape can.
+ * nor exhaust memory. Sequences count 1, 2, 3 … in each file, so that a frame that was lost, repeated or moved is
+ * noticed; the generation inside the checksum keeps a frame of another file from being taken for one of this file.
+ * JSON, because a splice may leave half a surrogate pair, which UTF-8 cannot carry and a JSON escape can.
  */
 
 export const formatVersion = 1
 export const headerBytes = 24
 export const frameHeaderBytes = 16
-/** Of one payload: a note at its limit, every unit of it escaped, its text beside its body, and room to spare. */
+/** Fits a note of maximum size with every unit escaped, both as base text and as body, plus a margin. */
 export const payloadBytesMax = 32 * bodyBytesMax
 
 const magic = new TextEncoder().encode('quireout')
 
-/** What a generation says of the files before it: they may go, or must be set aside under this ending. */
+/** The state of the previous file. A sound file is deleted; any other is set aside with its state as suffix. */
 export type Before = 'sound' | 'torn' | 'damaged'
 const befores: readonly Before[] = ['sound', 'torn', 'damaged']
 
@@ -43,7 +43,7 @@ export function encodeHeader(generation: number, before: Before): Uint8Array {
   return bytes
 }
 
-/** Null: these are not the first bytes of a log, or not any more. A version of the future is told only under a sound checksum. */
+/** Null if the header is invalid. The version is trusted only if the checksum matches. */
 export function decodeHeader(bytes: Uint8Array): Header | null {
   if (bytes.length < headerBytes || magic.some((byte, at) => bytes[at] !== byte)) return null
   const view = viewOf(bytes)
@@ -58,7 +58,7 @@ export interface FrameHeader {
   readonly payloadCrc: number
 }
 
-/** One frame around the updates' JSON, each already in bytes. */
+/** Each update is already encoded as JSON. */
 export function encodeFrame(
   generation: number,
   sequence: number,

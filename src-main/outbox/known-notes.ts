@@ -3,30 +3,30 @@ import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
 
-/** Notes without anything pending whose text stays known: while one types online each burst begins with one of them. */
+/** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
 export const idleNotesMax = 4
-/** A note that is no longer is written whole, so that no lost frame can cost it more than that frame. UTF-16 units. */
+/** A note up to this size, in UTF-16 units, is written in full, so that it does not depend on earlier frames. */
 export const wholeUnitsMax = 1024
-/** And a long one after so many updates: a start may have to make them one after the other, each with a copy of its text. */
+/** A longer note is written in full after this many deltas, because replay copies its text once per delta. */
 export const updatesMax = 1000
 
 interface Known {
   readonly pending: PendingNote
-  /** Of the frame with its last update. */
+  /** Sequence number of the frame with the note's last update. */
   readonly sequence: number
-  /** Since it was written whole. */
+  /** Deltas since the note was last written in full. */
   readonly updates: number
   readonly units: number
 }
 
-/** What the log says of every note that matters: those with something pending, and a few that had. */
+/** The logged state of all notes with pending commands, and of a few that recently had some. */
 export class KnownNotes {
   /** In the order in which they became pending. */
   readonly #pending = new Map<NoteId, Known>()
   readonly #idle = new Map<NoteId, Known>()
   #units = 0
 
-  /** Null: that is what the log says already. */
+  /** Null if the log needs no update. */
   updateTo(pending: PendingNote, agreed: LogPlace): OutboxChange | null {
     const { noteId, commands } = pending
     if (commands.length === 0 && !this.#pending.has(noteId)) return null
@@ -37,7 +37,7 @@ export class KnownNotes {
     return { after: isWhole ? 0 : known.sequence, agreed, ...update }
   }
 
-  /** Nothing that the log has of the note is on this device alone. */
+  /** Whether all logged commands of the note have been sent. */
   hasLeft(noteId: NoteId): boolean {
     const { commands, sentCount } = this.#pending.get(noteId)?.pending ?? noneOf(noteId)
     return sentCount === commands.length

@@ -9,14 +9,14 @@ import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
 
-/** Of a file whose pending notes are few. */
+/** Garbage allowed before compaction, in a file with few pending notes. */
 export const garbageBytesMax = 4 * 1024 * 1024
-/** Of a batch, roughly: what is more waits for the next. */
+/** Approximate size limit of a batch. Further notes wait for the next batch. */
 export const batchUnitsMax = 4 * 1024 * 1024
-/** A file may be so many times its pending notes' units: above six, which is what escapes can make of one. */
+/** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */
 const bytesPerUnitMax = 8
 
-/** Of what is durable: queued puts are not counted. */
+/** Counts durable data only, not queued puts. */
 export interface OutboxSizes {
   readonly notes: number
   readonly commands: number
@@ -29,15 +29,15 @@ export class LoggedOutbox {
   readonly #writer: OutboxWriter
   #known = new KnownNotes()
   #agreed: LogPlace
-  /** One state a note at most, which its document holds anyway. */
+  /** At most one state per note. The note's document holds the same state, so this costs little memory. */
   #queue = new Map<NoteId, Waiting>()
-  /** Agreed to, and still in the log: what turns up again is known by its number. It goes with the next write. */
+  /** Removals of agreed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
   #owed = new Map<NoteId, Waiting>()
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
   #draining: Promise<void> | null = null
   #isClosed = false
-  /** A full disk put a switch off until the file has this size. */
+  /** After a full disk, compaction is postponed until the file has this size. */
   #switchAtBytes = 0
 
   readonly #garbageBytesMax: number
@@ -61,7 +61,7 @@ export class LoggedOutbox {
       if (this.#failed !== null) return reject(this.#failed.cause)
       const callers = this.#queue.get(noteId)?.callers ?? []
       callers.push({ resolve, reject })
-      // At the end: what was put before it must not be lost while this is kept.
+      // Move the note to the end of the queue, so that this put cannot become durable before earlier puts.
       this.#queue.delete(noteId)
       this.#queue.set(noteId, { pending, callers })
       this.#draining ??= this.#drain()
@@ -88,9 +88,9 @@ export class LoggedOutbox {
     await this.#draining
   }
 
-  /** One batch at a time: what is put while the disk works becomes the next. */
+  /** Group commit: puts that arrive during a write form the next batch. */
   async #drain(): Promise<void> {
-    await null // What is put in the same turn goes together.
+    await null // Puts of the same turn share one batch.
     do {
       const batch = this.#takeBatch()
       try {
@@ -106,7 +106,7 @@ export class LoggedOutbox {
   }
 
   #takeBatch(): Map<NoteId, Waiting> {
-    // With the others in one write: words that moved into another note must not be in both after a crash.
+    // Deferred removals join this write: text that moved to another note must not be in both notes after a crash.
     const batch = this.#owed
     this.#owed = new Map()
     let units = 0
@@ -146,7 +146,7 @@ export class LoggedOutbox {
     return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.units
   }
 
-  /** False: there is no room for a new file, but the old one can still be written to. */
+  /** Compacts into a new file. False if there is no space for it but the old file is still appendable. */
   async #switch(batch: readonly PendingNote[]): Promise<boolean> {
     const next = new KnownNotes()
     for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0, true)
@@ -175,7 +175,7 @@ interface Waiting {
   readonly callers: { resolve(): void; reject(cause: unknown): void }[]
 }
 
-/** Each is made when its turn comes. */
+/** Encodes lazily, to limit memory use. */
 function* wholes(notes: readonly PendingNote[], agreed: LogPlace) {
   for (const pending of notes) {
     const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed }

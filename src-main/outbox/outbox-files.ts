@@ -4,9 +4,9 @@ import type { LogFile } from './outbox-reader.ts'
 /*
  * Names in the outbox's directory:
  *
- *   0000000007.log            the log; of several the highest generation counts, the others wait to be tidied away
- *   0000000007.log.tmp        a generation being written, worth nothing until it is renamed
- *   0000000007.log.torn       set aside: its last write did not arrive whole; the newest `tornKeptMax` are kept
+ *   0000000007.log            the log; the highest generation is current, older ones await cleanup
+ *   0000000007.log.tmp        a generation being written, ignored until it is renamed
+ *   0000000007.log.torn       set aside: its last write was incomplete; the newest `tornKeptMax` are kept
  *   0000000007.log.damaged    set aside: acknowledged bytes of it are unreadable; kept until a person removes it
  */
 export const tornKeptMax = 4
@@ -23,7 +23,7 @@ export interface LogFiles {
   readonly logs: readonly LogFile[]
   /** Half-written generations, and torn files beyond the number that is kept: full names. */
   readonly litter: readonly string[]
-  /** Of any file, so that a name that was set aside is never given again. */
+  /** Includes files that were set aside, so that their names are never reused. */
   readonly highestGeneration: number
 }
 

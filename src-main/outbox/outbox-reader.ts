@@ -20,17 +20,16 @@ export interface LogFile {
   readonly generation: number
 }
 
-/** What one file says. */
 export interface OutboxRead {
   readonly pending: readonly PendingNote[]
-  /** Up to here the group is known to have agreed to its log. */
+  /** The raft log is known to be committed up to this entry. */
   readonly agreed: LogPlace
   readonly state: Before
-  /** Of the first unreadable byte; the file's size when it is sound. */
+  /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
-  /** Notes of which an update was there that could not be applied: it was made from one that is lost. */
+  /** Notes with a delta that could not be applied, because its base update is lost. */
   readonly behind: readonly NoteId[]
-  /** What this file's header says of the files before it. */
+  /** The state of the previous file, from this file's header. */
   readonly before: Before
 }
 
@@ -40,10 +39,9 @@ export interface NewerLog {
 }
 
 /**
- * Reads a log to its end. A write is acknowledged only when the one before it was, and each is one frame: so a crash
- * can spoil the last frame only. Unreadable bytes with nothing readable behind them are taken for that (the reader
- * cannot tell a torn write from rot in the last frame, which is why the file is kept either way); anything readable
- * behind them proves damage, and everything that can still be read is.
+ * Reads a whole log. Each write is one frame and starts after the previous one is durable, so a crash can tear only the last
+ * frame. Unreadable bytes at the end count as torn; they could also be corruption, so the file is kept. A readable frame after
+ * unreadable bytes proves damage. All readable frames are still used.
  */
 export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | NewerLog> {
   const bytes = new Window(disk, file)
@@ -88,10 +86,10 @@ interface Said {
   readonly behind: Set<NoteId>
 }
 
-/** Since a note was written whole. It is worked out at the end, and for most not at all: a text may have megabytes. */
+/** A note's updates since its last full write. Applied at the end, and only if it is pending: a text may have megabytes. */
 interface History {
   readonly updates: OutboxChange[]
-  /** Of the frame with the last one. */
+  /** Sequence number of the frame with the last update. */
   readonly sequence: number
 }
 
@@ -103,7 +101,7 @@ function take({ notes, behind }: Said, update: OutboxChange, sequence: number): 
     return
   }
   const updates = after === 0 || before === undefined ? [] : before.updates
-  // What becomes pending anew goes to the end, and what stays pending keeps its place.
+  // A note that becomes pending again moves to the end; a note that stays pending keeps its position.
   if (before !== undefined && !isPending(before)) notes.delete(noteId)
   updates.push(update)
   notes.set(noteId, { updates, sequence })
@@ -125,7 +123,7 @@ interface End {
   isDamaged: boolean
   /** Where the first unreadable byte is. */
   bad: number | null
-  /** Of the last frame that was taken. */
+  /** Sequence number of the last accepted frame. */
   sequence: number
 }
 
@@ -139,7 +137,7 @@ async function readFrame(bytes: Window, generation: number, at: number): Promise
   if (header === null || at + frameHeaderBytes + header.length > bytes.size) return null
   const payload = await bytes.at(at + frameHeaderBytes, header.length)
   if (payload.length < header.length || crc32(payload) !== header.payloadCrc) return null
-  // Sound bytes of a version that we know: what they say is what we once wrote.
+  // No validation needed: the checksum and the version show that we wrote this JSON.
   return { ...header, updates: JSON.parse(new TextDecoder().decode(payload)) as OutboxChange[] }
 }
 
@@ -149,7 +147,7 @@ async function nextFrameHeader(bytes: Window, generation: number, from: number):
     const piece = await bytes.at(at, windowBytes + frameHeaderBytes - 1)
     const view = new DataView(piece.buffer, piece.byteOffset, piece.byteLength)
     for (let offset = 0; offset + frameHeaderBytes <= piece.length; offset++) {
-      // Most bytes are not the length of anything that fits: that is cheaper to see than a checksum.
+      // An impossible length rules out most offsets more cheaply than a checksum.
       if (view.getUint32(offset, true) > bytes.size) continue
       const found = decodeFrameHeader(generation, piece.subarray(offset, offset + frameHeaderBytes))
       if (found !== null) return at + offset

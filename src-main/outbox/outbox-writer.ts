@@ -11,7 +11,7 @@ import {
 import { type Before, encodeFrame, encodeHeader, headerBytes } from './frame.ts'
 import { logNameOf } from './outbox-files.ts'
 
-/** Frames of a new file are about so long: what is written is held in memory once. */
+/** Approximate frame size in a new file. A whole frame is held in memory while it is written. */
 export const frameBytesTarget = 4 * 1024 * 1024
 
 /** An earlier log that the current one has replaced. */
@@ -29,18 +29,17 @@ export interface FoundLogs {
 }
 
 /**
- * The file of the log: appends frames to it and replaces it by a fresh one. What it found at the start is never
- * written to, whatever its state: the first write of a run makes a new file, so that reading changes nothing and a
- * start needs no space on the disk.
+ * Appends frames to the log file and replaces the file with a new one. The file found at startup is never written to: the first
+ * write of a run creates a new file. So opening changes nothing and needs no disk space.
  *
- * Rejects with `DiskFailed`; `full` and `read-only` may be tried again.
+ * Rejects with `DiskFailed`; `full` and `read-only` may be retried.
  */
 export class OutboxWriter {
   readonly #disk: Disk
   readonly #dir: string
   #current: Leftover | null
   #leftovers: readonly Leftover[]
-  /** The highest that was ever begun, and that of the current file: a switch that failed leaves them apart. */
+  /** The highest generation ever started. After a failed switch it is above that of the current file. */
   #highestGeneration: number
   #generation = 0
   /** False: the next write must make a new file. */
@@ -71,7 +70,7 @@ export class OutboxWriter {
     return this.#sizeAtSwitch
   }
 
-  /** One durable frame; answers its sequence. After a rejection the log is as it was before. */
+  /** Appends one frame durably and returns its sequence number. After a rejection the log is unchanged. */
   async append(updates: readonly Uint8Array[]): Promise<number> {
     const { name } = this.#current as Leftover
     const frame = encodeFrame(this.#generation, this.#sequence + 1, updates)
@@ -88,15 +87,15 @@ export class OutboxWriter {
   }
 
   /**
-   * Makes a new file of these updates and lets it take the old one's place; `placed` hears each one's sequence. The
-   * old file counts until the new one is durable under its name.
+   * Replaces the log with a new file of these updates; `placed` receives each update's sequence number. The old file stays
+   * current until the rename is durable.
    */
   async switchTo<T extends { readonly bytes: Uint8Array }>(
     updates: Iterable<T>,
     placed: (update: T, sequence: number) => void,
   ): Promise<void> {
     await this.#makeDir()
-    // First: the new header will speak of the current file, and of none before it.
+    // Clean up first: the new header records the state of the current file only, not of older files.
     await this.#tidy()
     this.#highestGeneration += 1
     const generation = this.#highestGeneration
@@ -128,7 +127,7 @@ export class OutboxWriter {
       await syncForGood(this.#disk, half)
       return { size, sequence }
     } catch (failure) {
-      // The space that it took may be all there is. What cannot be removed is listed as litter at the next start.
+      // The partial file may hold the last free space. If removal fails, the next start lists it as litter.
       await this.#disk.remove(half).catch(() => undefined)
       throw failure
     }
@@ -155,7 +154,7 @@ export class OutboxWriter {
     try {
       await this.#disk.rename(half, name)
     } catch (failure) {
-      // Whether the name exists is unknown now. If it does it counts, so nothing may be added to the old file any more.
+      // The rename may have happened. The new file would then be current, so the old one must not be appended to.
       this.#isAppendable = false
       this.#leftovers = [...this.#leftovers, { name, state: 'sound' }]
       throw failure
@@ -180,7 +179,7 @@ export class OutboxWriter {
     this.#hasDir = true
   }
 
-  /** A part of a frame may be there. Where it cannot be cut off, nothing may follow it. */
+  /** Removes a partly written frame. If that fails, the file must not be appended to. */
   async #rollBack(name: string): Promise<void> {
     try {
       await this.#disk.truncate(name, this.#size)

@@ -8,21 +8,21 @@ import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
 import type { Leftover } from './outbox-writer.ts'
 
-/** What this device took and the group has not agreed to yet; survives a restart. One per data directory. */
+/** This device's edits that the group has not agreed to yet. Survives a restart. One per data directory. */
 export interface Outbox {
   /**
-   * Replaces what is pending of that note, as a whole. Resolves when durable; where nothing is pending any more, and all
-   * that was has left this device, that may be at the next `settle`. Calls made while the disk works share its next fsync,
-   * and of several for one note the last is written. Rejects with `DiskFailed`: after `full` and `read-only` the note is as
-   * it was before and the call may be made again; anything else is final, for every later call too.
+   * Replaces the note's whole pending state and resolves when it is durable. Exception: a put that only clears sent commands
+   * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
+   * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
+   * other failure is final, also for later calls.
    */
   put(pending: PendingNote): Promise<void>
-  /** 100 ms have passed: lets go of what was agreed to, where no other write did so. */
+  /** Call every 100 ms: removes agreed commands from the log, unless another write has done so. */
   settle(): void
-  /** An entry was applied here. What is put from now on may rely on it, so it says as well that the group agreed so far. */
+  /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
   applied(at: LogPlace): void
   sizes(): OutboxSizes
-  /** Waits for what was put before. A put after it is a bug. */
+  /** Waits for earlier puts. A put after closing is a bug. */
   close(): Promise<void>
 }
 
@@ -37,9 +37,9 @@ export interface OutboxOpened {
   readonly outbox: Outbox
   /** In the order in which the notes became pending. */
   readonly pending: readonly PendingNote[]
-  /** The group has agreed to its log up to here: the log itself learns that a moment later than the outbox. */
+  /** The raft log is committed up to this entry. The journal stores the commit index slightly later than the outbox. */
   readonly agreed: LogPlace
-  /** What a person should hear of; empty after a clean stop and after most crashes. */
+  /** Problems to show to the user; empty after a clean stop and after most crashes. */
   readonly notices: readonly OutboxNotice[]
 }
 
@@ -47,11 +47,11 @@ export interface OutboxOpened {
 export interface OutboxNotice {
   readonly kind: 'torn' | 'damaged'
   readonly file: string
-  /** Of the first unreadable byte. */
+  /** Offset of the first unreadable byte. */
   readonly offset: number
-  /** Its name from the first write of this run on; a damaged one is never deleted. */
+  /** The file's name after the first write of this run. A damaged file is never deleted. */
   readonly asideAs: string
-  /** Notes of which something newer was written than could be read. */
+  /** Notes whose newest state could not be recovered. */
   readonly behind: readonly NoteId[]
   readonly message: string
 }

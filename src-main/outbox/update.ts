@@ -5,22 +5,22 @@ import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
-/** What a frame says of one note: what became of the state that the log gave it last, or of nothing. */
+/** One note's update: a delta from its last logged state, or from the empty state. */
 export interface OutboxChange {
   readonly noteId: NoteId
-  /** Sequence of the frame with that state; 0: this one needs none. */
+  /** Sequence number of the frame with the base state; 0 for the empty state. */
   readonly after: number
-  /** Up to here the group has agreed to its log. */
+  /** The raft log is known to be committed up to this entry. */
   readonly agreed: LogPlace
   readonly base: number
   readonly sentCount: number
   readonly text: Splice
-  /** Of the commands so many stay, from one on; the new ones follow. */
+  /** The range of old commands that stay. `commands` follow them. */
   readonly kept: readonly [from: number, count: number]
   readonly commands: readonly NoteCommand[]
 }
 
-/** At a position, so many UTF-16 units go and a string comes. */
+/** Position and count are in UTF-16 units. */
 type Splice = readonly [at: number, deleted: number, inserted: string]
 
 export function noneOf(noteId: NoteId): PendingNote {
@@ -28,8 +28,8 @@ export function noneOf(noteId: NoteId): PendingNote {
 }
 
 /**
- * A command never changes: what is the same object stays, and any other is written as it is now. So a start reads what
- * mapping and merging made of it, and makes nothing again.
+ * Commands are immutable, so object identity finds the unchanged ones; all others are written in full. A start therefore reads
+ * the results of mapping and merging and never recomputes them.
  */
 export function updateFrom(
   before: PendingNote,
@@ -55,7 +55,7 @@ export function updated(before: PendingNote, update: OutboxChange): PendingNote 
   }
 }
 
-/** What lies between their common beginning and their common end. */
+/** Replaces the text between the common prefix and the common suffix. */
 function spliceBetween(before: string, after: string): Splice {
   if (before === after) return [0, 0, '']
   const from = commonStart(before, after)
@@ -68,7 +68,7 @@ export function pendingUnits({ baseText, commands }: PendingNote): number {
   return commands.reduce((sum, each) => sum + commandUnits(each), baseText.length)
 }
 
-/** Of a command's fields beside its text. */
+/** Estimated size of a command without its text. */
 const fieldsUnits = 200
 
 function commandUnits(command: NoteCommand): number {
