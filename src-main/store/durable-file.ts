@@ -6,14 +6,14 @@ import { decodeRecord, encodeRecord, type RecordFault, type RecordKind } from '.
 export interface FilePlace {
   readonly disk: Disk
   readonly name: string
-  /** Bytes of the file, when it is there to be read. */
+  /** File size in bytes; needed only for reading. */
   readonly size?: number
 }
 
 /**
- * lowdb's way to the disk, ours: its own adapter renames without any fsync, so that a power cut leaves empty files.
- * Here the bytes are durable before the name leads to them, and a reader finds the old file or the new one, whole. The
- * name itself is durable after a `syncDir` of the directory, which the caller makes once for many files.
+ * Our lowdb adapter. lowdb's own renames without fsync, so a power cut leaves empty files. This one syncs before the rename, so
+ * a reader finds the complete old or new file. The rename is durable after `syncDir`, which the caller runs once for many
+ * files.
  */
 export class DurableFile<T> implements Adapter<T> {
   readonly #place: FilePlace
@@ -26,7 +26,7 @@ export class DurableFile<T> implements Adapter<T> {
     this.#place = place
   }
 
-  /** Rejects with `RecordUnreadable` when the bytes are not what was written, with `DiskFailed` when there are none. */
+  /** Rejects with `RecordUnreadable` if the content is damaged or newer, with `DiskFailed` if the read fails. */
   async read(): Promise<T> {
     const { disk, name, size = 0 } = this.#place
     const record = decodeRecord(this.#kind, await disk.read(name, 0, size))

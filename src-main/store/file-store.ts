@@ -9,18 +9,18 @@ import { scan } from './scan.ts'
 import { StoreDirectory } from './store-directory.ts'
 import { settleMs, type WaitingNote, WaitingNotes } from './waiting-notes.ts'
 
-/*
- * The writing behind. A note that was reflected waits a while for more (waiting-notes.ts). Then those whose time has
- * come are written in rounds: each to a temporary file, that fsynced and renamed, several at a time; and one fsync of
- * the directory for the round. Whatever is killed in between leaves each note's file old or new, and whole.
+/**
+ * Write-behind of note files. A changed note waits for further changes (waiting-notes.ts). Due notes are written in rounds,
+ * several at a time: temporary file, fsync, rename; then one directory fsync per round. A crash leaves each note's file
+ * complete, either old or new.
  */
 
 /** Notes of one round: one fsync of the directory. */
 export const roundNotesMax = 256
-/** After a disk that was full or read-only, in ms. */
+/** Retry delay after a full or read-only disk, in ms. */
 export const retryMs = 5_000
 
-/** While notes go on changing, writing is put off for so long at most, in ms: the log has them, and an import is sooner done. */
+/** Longest postponement of writes while notes keep changing, in ms. It speeds up imports, and the log has the notes. */
 export const putOffMsMax = 30_000
 
 export interface StoreOptions {
@@ -47,18 +47,18 @@ export class NoteFileStore {
   #scanning: Promise<StoreDirectory> | null = null
   /** Null before the scan. */
   #directory: StoreDirectory | null = null
-  /** All notes there are, from a `reconcile` before the scan. */
+  /** The ids of all notes, from a `reconcile` before the scan. */
   #present: Set<NoteId> | null = null
-  /** Of anything reflected. */
+  /** The highest log index reported to the store. */
   #index = 0
   #timer: { readonly at: number; cancel(): void } | null = null
-  /** After a disk that was full, by the clock. */
+  /** Clock time of the earliest retry after a full disk. */
   #notBefore = 0
   #running: Promise<DiskFailed | null> | null = null
   #failure: DiskFailed | null = null
   #durableAtFailure = 0
   #isClosed = false
-  /** It is being closed, and has had its time. */
+  /** The deadline of `close` has passed. */
   #isHurried = false
 
   constructor(disk: Disk, { clock, dir, failed, putOffMs = putOffMsMax }: StoreOptions) {
@@ -122,7 +122,7 @@ export class NoteFileStore {
     if (this.#isClosed) return
     this.#isClosed = true
     const stopClock = this.#hurryAfter(withinMs)
-    // What the disk does not take now is rebuilt at the next start; that it failed was told.
+    // Notes that cannot be written now are rebuilt at the next start. A final failure was already reported.
     await this.flush().catch((failure: unknown) => {
       if (!(failure instanceof DiskFailed)) throw failure
     })
@@ -144,7 +144,7 @@ export class NoteFileStore {
     if (this.#failure === null) this.#index = Math.max(this.#index, index)
   }
 
-  /** `since`: of the first command that its file may lack. */
+  /** `since`: index of the first command that the note's file may lack. */
   #put(noteId: NoteId, note: Note | null, since: number): void {
     if (this.#failure !== null) return
     const isNews = this.#waiting.has(noteId) || this.#underWay.has(noteId)
@@ -152,7 +152,7 @@ export class NoteFileStore {
     this.#arm(this.#waiting.put(noteId, note, { since, now: this.#clock.now() }))
   }
 
-  /** What is in the directory, or on its way there, and not among the notes that there are. */
+  /** Schedules the removal of stored or queued notes that no longer exist. */
   #removeSurplus(directory: StoreDirectory): void {
     const present = this.#present
     this.#present = null
@@ -176,7 +176,7 @@ export class NoteFileStore {
     return directory
   }
 
-  /** True: there is nothing to write, or nothing can be. */
+  /** True if there is nothing to write, or the store has failed. */
   #isIdle(): boolean {
     if (this.#failure !== null) return true
     if (this.waiting() > 0) return false
@@ -184,7 +184,7 @@ export class NoteFileStore {
     return this.#directory.isTidy
   }
 
-  /** Sees to it that a run begins at that time, or earlier. */
+  /** Schedules a run for `due`, unless an earlier one is scheduled. */
   #arm(due: number): void {
     if (this.#running !== null || this.#isClosed) return
     const at = Math.max(due, this.#notBefore)
@@ -200,12 +200,12 @@ export class NoteFileStore {
 
   #armForRest(): void {
     if (this.#isIdle()) return
-    // Without a note that waits there is something to look for, or to set aside.
+    // If no note is waiting, the run is for the scan or the cleanup.
     const isWaiting = this.#waiting.size > 0
     this.#arm(isWaiting ? this.#waiting.nextDue() : this.#clock.now() + settleMs)
   }
 
-  /** One run at a time. Answers the failure that ended it. */
+  /** One run at a time. Returns the failure that ended the run, or null. */
   async #start(isAll: boolean): Promise<DiskFailed | null> {
     this.#timer?.cancel()
     this.#timer = null

@@ -6,8 +6,8 @@ import { DurableFile, RecordUnreadable } from './durable-file.ts'
 const listName = 'list.json'
 
 /**
- * What the top of the list showed last, for the next start to show before the log is read. It lies with the notes and goes
- * with them. Nothing is ever built on it: where it is missing, damaged or of a later version the answer is null.
+ * Reads the cached first rows of the note list, which a start shows before the log is read. The file is stored and removed with
+ * the notes. It is only a cache: returns null if it is missing, damaged or of a later version.
  */
 export async function readListFile<Row>(disk: Disk, dir: string): Promise<readonly Row[] | null> {
   try {
@@ -21,7 +21,7 @@ export async function readListFile<Row>(disk: Disk, dir: string): Promise<readon
   }
 }
 
-/** Old or new after any crash, never half. */
+/** Atomic: a crash leaves the old file or the new one. */
 export async function writeListFile<Row>(
   disk: Disk,
   dir: string,

@@ -3,10 +3,10 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 
 /*
- * Names in the store's directory. It is one flat directory: then a round of many notes is one fsync of names.
+ * Names in the store's directory. It is one flat directory, so a round of many notes needs one directory fsync.
  *
  *   ID.json             a note
- *   *.json.tmp          half written, worth nothing
+ *   *.json.tmp          half written, ignored
  *   aside/ID-N.json     set aside: unreadable, or of a later version; kept until a person removes it
  */
 export const asideDir = 'aside'
@@ -22,14 +22,13 @@ export function noteIdOf(name: string): NoteId | null {
   return id !== undefined && isNoteId(id) ? id : null
 }
 
-/** What a note's file says. */
 export interface StoredNote {
   readonly note: Note
   /** The log index that the file reflects. */
   readonly index: number
 }
 
-/** Which state of a note a file holds: its chain runs over every command that made it, so two with the same are one. */
+/** Identifies the note state in a file. The chain hashes all commands of the note, so equal chains mean equal states. */
 export interface Imprint {
   readonly index: number
   readonly chain: string

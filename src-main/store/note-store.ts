@@ -4,22 +4,21 @@ import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { StoredNote } from './note-file.ts'
 
 /**
- * The applied notes as files, one each: a projection of the log, written behind, never on the way to an
- * acknowledgement, and always rebuildable from what the machine holds.
+ * The applied notes as files, one each. A write-behind projection of the log: no acknowledgement waits for it, and it can
+ * always be rebuilt.
  */
 export interface NoteStore {
-  /** One note as its file says it, or null when there is no sound file of it. One that is not sound is written anew by the next `reflect`. */
+  /** Null if the note has no intact file. The next `reflect` rewrites a damaged file. */
   read(noteId: NoteId): Promise<StoredNote | null>
-  /** The file of this very note is durable, and none that is newer is on its way. */
+  /** Whether exactly this state of the note is durable and no newer state is queued. */
   holds(note: HeldNote): boolean
-  /** This is the note now. Returns at once; of several calls for one note the last is written. */
+  /** Queues the note's current state and returns at once. The last call per note wins. */
   reflect(note: Note): void
   /** The note was purged by the command at this index. Returns at once. */
   gone(noteId: NoteId, index: number): void
   /**
-   * These are all notes there are as of `index`: at every start, and when the whole state
-   * was replaced. Returns at once; what is missing, damaged, behind or too much on the disk is put right behind it, and
-   * the rest left alone. Until then the durable index is 0.
+   * Passes all notes as of `index`: call at every start and after the whole state was replaced. Returns at once. Missing,
+   * damaged, outdated and surplus files are repaired in the background; until then the durable index is 0.
    */
   reconcile(notes: Iterable<Note>, index: number): void
   /** Everything that was reflected with an index up to this one is durable here. 0 while nothing is known. */
@@ -28,9 +27,6 @@ export interface NoteStore {
   waiting(): number
   /** Resolves when everything reflected before is durable; rejects with `DiskFailed` when the disk refuses it. */
   flush(): Promise<void>
-  /**
-   * Flushes what the disk takes, and stops; after `withinMs` it stops with the round that is under way. What was not
-   * written is rebuilt at the next start.
-   */
+  /** Flushes and stops; after `withinMs` only the current round is finished. The next start rebuilds unwritten notes. */
   close(withinMs?: number): Promise<void>
 }

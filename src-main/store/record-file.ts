@@ -13,7 +13,7 @@ export const formatVersion = 1
 
 export type RecordKind = 'note' | 'list'
 
-/** newer: sound, and written by a later version. */
+/** newer: intact, but written by a later version. */
 export type RecordFault =
   | { readonly kind: 'damaged' }
   | { readonly kind: 'newer'; readonly version: number }
@@ -24,7 +24,7 @@ export function encodeRecord(kind: RecordKind, data: unknown): Uint8Array {
   return Buffer.concat([Buffer.from(`${start} ${checksum(start, json)}\n`), json])
 }
 
-/** What was given to `encodeRecord`: sound bytes of a version that we know say what we wrote. */
+/** Returns the data given to `encodeRecord`. With a valid checksum and a known version it needs no validation. */
 export function decodeRecord(kind: RecordKind, bytes: Uint8Array): Outcome<unknown, RecordFault> {
   const end = bytes.indexOf(newline)
   const first = fromUtf8(bytes.subarray(0, Math.max(0, end))) ?? ''
@@ -33,7 +33,7 @@ export function decodeRecord(kind: RecordKind, bytes: Uint8Array): Outcome<unkno
   if (start === undefined || found !== kind || sum !== checksum(start, json)) {
     return fail({ kind: 'damaged' })
   }
-  // Another version's number is believed only under a sound checksum.
+  // The version is trusted only after the checksum has matched.
   if (Number(version) > formatVersion) return fail({ kind: 'newer', version: Number(version) })
   return ok(readJson(json))
 }

@@ -7,7 +7,7 @@ import { asideDir, type Imprint, noteIdOf, type StoredNote } from './note-file.t
 export interface DamagedFile {
   readonly noteId: NoteId
   readonly file: string
-  /** For a person: what is wrong with it. */
+  /** Shown to the user. */
   readonly reason: string
   /** Where the next write sets it aside. */
   readonly asideAs: string
@@ -16,7 +16,7 @@ export interface DamagedFile {
 export interface Scan {
   readonly files: Map<NoteId, Imprint>
   readonly damaged: readonly DamagedFile[]
-  /** Half-written files, in full. */
+  /** Paths of half-written files. */
   readonly litter: readonly string[]
 }
 
@@ -43,7 +43,7 @@ export async function scan(disk: Disk, dir: string): Promise<Scan> {
   }
 }
 
-/** A sentence: why it cannot be read. */
+/** A string result explains why the file is unreadable. */
 export async function readNote(
   disk: Disk,
   { noteId, file, size }: { noteId: NoteId; file: string; size: number },
@@ -83,7 +83,7 @@ async function withPlaces(
   })
 }
 
-/** The first failure is the answer, once all that was begun has ended. */
+/** Rejects with the first failure, after all started work has ended. */
 export async function inParallel<T>(
   items: Iterable<T>,
   workers: number,

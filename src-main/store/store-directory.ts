@@ -10,7 +10,7 @@ import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
 export const writersMax = 4
-/** In UTF-16 units. A longer text goes alone: to make a file of it takes the processor for so long that others would notice. */
+/** In UTF-16 units. Longer notes are written one at a time, because encoding them blocks the event loop noticeably. */
 const longUnitsMin = 256 * 1024
 
 /** The directory after its scan: what is in it, and how it is changed durably. */
@@ -30,7 +30,7 @@ export class StoreDirectory {
     this.#litter = found.litter
   }
 
-  /** True: nothing damaged or half-written is in the way. */
+  /** True if no damaged or half-written files remain. */
   get isTidy(): boolean {
     return this.#damaged.length === 0 && this.#litter.length === 0
   }
@@ -39,7 +39,7 @@ export class StoreDirectory {
     return [...this.#files.keys()]
   }
 
-  /** `note` null: there is no file of it. */
+  /** With `note` null: whether the note has no file. */
   holds(id: NoteId, note: HeldNote | null): boolean {
     const imprint = this.#files.get(id)
     if (imprint === undefined || note === null) return imprint === undefined && note === null
@@ -53,12 +53,12 @@ export class StoreDirectory {
     const read = await readNote(this.#disk, { noteId, file: this.#fileOf(noteId), size })
     const stored = typeof read === 'string' ? null : read
     if (stored?.note.chain === chain) return stored
-    // Unless it was written while it was read, it is not what was written: no note's, until it is written anew.
+    // Unless a write ran during the read, the file is damaged. An empty chain matches no note, so the file gets rewritten.
     if (this.#files.get(noteId) === imprint) this.#files.set(noteId, { ...imprint, chain: '' })
     return stored
   }
 
-  /** Before anything is written: what is damaged is set aside. */
+  /** Call before writing: removes temporary files and sets damaged files aside. */
   async tidy(): Promise<void> {
     if (!this.#hasDir) {
       await makeDurableDir(this.#disk, this.#dir)
@@ -71,7 +71,7 @@ export class StoreDirectory {
 
   /** Durable when it resolves. When it rejects each note's file is old or new: write all of them again. */
   async write(notes: ReadonlyMap<NoteId, { readonly note: Note | null }>): Promise<void> {
-    // Until all of it is durable nobody knows what their files are: if this fails, they are no note's, and there all the same.
+    // If the round fails, the files may exist with unknown content. An empty chain records that: it matches no note.
     for (const id of notes.keys())
       this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
     const written = new Map<NoteId, Imprint | null>()

@@ -1,14 +1,14 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 
-/** How long a note waits for more before it is written, in ms: a text of 64 Ki units twice as long, up to the maximum. */
+/** Delay before a changed note is written, in ms. It is added again per 64 Ki units of text, up to the maximum. */
 export const settleMs = 1_000
 export const settleMsMax = 30_000
 const settleUnits = 64 * 1024
-/** Above so many UTF-16 units in all nothing waits for more. */
+/** Above this total of UTF-16 units, all waiting notes are due at once. */
 export const waitingUnitsMax = 32 * 1024 * 1024
 
-/** `note` null: it is to be removed. */
+/** `note` null: the file is to be removed. */
 export interface WaitingNote {
   readonly note: Note | null
   /** Index of the first command that is not in the file yet. */
@@ -17,7 +17,7 @@ export interface WaitingNote {
   readonly due: number
 }
 
-/** The latest state of each note that is not in its file. Holds what the machine holds anyway, and one state of a note at most. */
+/** The latest unwritten state of each note. These objects are shared with the state machine, so they cost little memory. */
 export class WaitingNotes {
   readonly #notes = new Map<NoteId, WaitingNote>()
   readonly #putOffMs: number
@@ -36,14 +36,14 @@ export class WaitingNotes {
     return this.#notes.has(id)
   }
 
-  /** A note that waits already is replaced, and does not wait longer for it. Answers when something is due. */
+  /** Replaces a waiting state of the note without extending its deadline. Returns the due time. */
   put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
     return this.#units > waitingUnitsMax ? now : due
   }
 
-  /** What could not be written waits again, unless something newer does. */
+  /** Requeues a note after a failed write. A newer waiting state wins. */
   restore(id: NoteId, failed: WaitingNote): void {
     this.#merge(id, this.#notes.get(id) ?? failed, failed)
   }
@@ -56,7 +56,7 @@ export class WaitingNotes {
     return waiting
   }
 
-  /** Those whose time has come, the longest waiting first. */
+  /** The longest-waiting note comes first. */
   due(now: number): NoteId[] {
     if (this.#units > waitingUnitsMax) return [...this.#notes.keys()]
     return [...this.#notes].filter(([, { due }]) => due <= now).map(([id]) => id)
