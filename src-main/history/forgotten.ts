@@ -1,4 +1,4 @@
-/** What is left of a note's file when its older versions are forgotten by command. */
+/** Trims a note's history file when a command forgets its older versions. */
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Kept, Note } from '../../src-shared/notes/replicated/note.ts'
 import {
@@ -12,10 +12,10 @@ import {
 import { pastOf, textAt } from './past.ts'
 import { after, beginning, raisesRev, type Walk } from './walk.ts'
 
-/** So much of a file has its first frame, if that is a mark. */
+/** Enough bytes to hold a file's first frame, if that is a `kept` or `gap` frame. */
 export const firstFrameBytes = 512
 
-/** The beginning of a file: nothing older than what is kept can follow. What cannot be read at all holds nothing. */
+/** Whether a file that starts with `bytes` holds no version before `kept`. An unreadable file holds none. */
 export function beginsAt(bytes: Uint8Array, kept: Kept): boolean {
   if (versionIn(bytes) === null) return true
   const read = readFrame(bytes, headerBytes)
@@ -26,7 +26,7 @@ export function beginsAt(bytes: Uint8Array, kept: Kept): boolean {
     : frame.kind === 'gap' && frame.rev >= kept.rev
 }
 
-/** How a file goes on from the change that made the first kept version, of which its text is known to be the right one. */
+/** The first frames of a trimmed file. `step` made the first kept version, and `text` is that version's verified text. */
 export function beginningWith(
   before: HistoryMark,
   step: Step,
@@ -35,15 +35,15 @@ export function beginningWith(
   const { rev, index, chain } = before
   return [
     { kind: 'kept', rev, index, chain },
-    // What it took out is the version before.
+    // The removed text would reveal the forgotten version.
     { ...step, removed: '' },
     { kind: 'text', rev: rev + 1, body: text },
   ]
 }
 
 /**
- * The frames without the versions before the kept one. Where the kept one is missing, or is not what the group forgot up to,
- * the file begins with a gap, and another device has the rest. Empty: all of it was older.
+ * Drops the versions before `kept`. If the kept version is missing or has the wrong hash, the result starts with a gap, to be
+ * filled from another device. Empty if all frames are older.
  */
 export function without(
   frames: readonly HistoryFrame[],
@@ -62,7 +62,7 @@ export function without(
 }
 
 interface Rest {
-  /** The first leads to the kept version, or over it. */
+  /** The first frame reaches or passes the kept version. */
   readonly frames: readonly HistoryFrame[]
   readonly note: Note
   readonly kept: Kept

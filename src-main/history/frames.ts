@@ -1,15 +1,15 @@
 /**
  * The bytes of a note's history, version 1: `history/NOTEID.hist` when it is complete, `.part` while something is missing.
- * Written at the end only, so that whatever a crash leaves is a sound beginning.
+ * Append-only, so a crash leaves a valid prefix.
  *
  *   header   0 "quirehist" and a line end   10 version, 1 byte
  *   frame    0 length of the payload   4 CRC-32 of the payload (both unsigned 32-bit, little-endian)   8 payload, JSON in UTF-8:
  *
  *   {i, t, c, r?}    a command that changed the note: its place in the log (index, term), its tuple, and the text it took out
  *   {x, b}           a checkpoint: the text at revision x, so that reading an old one does not have to undo everything since
- *   {k: [rev, index, chain]}   the first frame, where older versions were forgotten: so the note stood where what is kept begins. The change after it
- *                              has no text that it took out, and the text that it made follows in full.
- *   {g: [rev, index, chain]}   what came between is missing here: so the note stood before the next command
+ *   {k: [rev, index, chain]}   the first frame, where older versions were forgotten: the note's state before the first kept change.
+ *                              That change is stored without its removed text, and the resulting text follows in full.
+ *   {g: [rev, index, chain]}   a gap, where commands are missing: the note's state before the next command
  */
 import { crc32 } from 'node:zlib'
 import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
@@ -21,15 +21,14 @@ import {
 } from '../../src-shared/notes/replicated/command-tuple.ts'
 import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 
-/** What this app reads and writes. */
 export const formatVersion = 1
 export const headerBytes = 11
 const frameHeaderBytes = 8
-/** A creation at its limit, every unit of it escaped, and room to spare. */
+/** Fits a `note.create` of maximum size with every unit escaped, plus a margin. */
 export const frameBytesMax = 8 * bodyBytesMax
 const magic = new TextEncoder().encode('quirehist\n')
 
-/** How a note stood after some command. */
+/** Identifies a note's state after some command. */
 export interface HistoryMark {
   readonly rev: number
   readonly index: number
@@ -42,7 +41,7 @@ export type HistoryFrame =
       readonly index: number
       readonly term: number
       readonly command: NoteCommand
-      /** Empty but for a change of the text. */
+      /** The text that the command deleted. Empty unless it is a text change. */
       readonly removed: string
     }
   | { readonly kind: 'text'; readonly rev: number; readonly body: string }
@@ -55,7 +54,7 @@ export function encodeHeader(): Uint8Array {
   return Uint8Array.of(...magic, formatVersion)
 }
 
-/** Null: not the beginning of such a file. */
+/** Null if the bytes do not start with a history header. */
 export function versionIn(bytes: Uint8Array): number | null {
   if (bytes.length < headerBytes || magic.some((byte, at) => bytes[at] !== byte)) return null
   return bytes[magic.length] as number
@@ -79,7 +78,7 @@ function fieldsOf(frame: HistoryFrame): unknown {
   return { i, t, c: commandToTuple(command), ...(r === '' ? {} : { r }) }
 }
 
-/** more: so many bytes are needed from here on to say. torn: nothing that was written whole begins here. */
+/** more: the caller must supply `length` bytes from this offset. torn: no valid frame starts here. */
 export type FrameRead =
   | { readonly kind: 'frame'; readonly frame: HistoryFrame; readonly length: number }
   | { readonly kind: 'more'; readonly length: number }

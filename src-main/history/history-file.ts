@@ -13,14 +13,13 @@ import {
 } from './frames.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
-/** Read at a time; between two pieces others get their turn. */
+/** Size of one read. Other tasks run between reads. */
 export const pieceBytes = 128 * 1024
 
-/** What is in a note's file. */
 export interface FileState {
-  /** As a name; null: there is none. */
+  /** Null if the note has no file. */
   readonly name: string | null
-  /** Of its sound part: what is behind it goes with the next write. */
+  /** Length of the valid prefix. The next write truncates the rest. */
   readonly size: number
   readonly isTorn: boolean
   readonly walk: Walk
@@ -28,7 +27,7 @@ export interface FileState {
 
 export const noFile: FileState = { name: null, size: 0, isTorn: false, walk: beginning }
 
-/** Its version is one that this app does not know: it is left alone. */
+/** The file has a newer format version and is left unchanged. */
 export class NewerHistory extends Error {
   override readonly name = 'NewerHistory'
 }
@@ -80,7 +79,7 @@ async function readFile(
   return { name, size, isTorn: false, walk }
 }
 
-/** Every frame of the file; null where what follows is not one. */
+/** Yields the file's frames, and a final null frame if unreadable bytes follow. */
 async function* framesOf(
   disk: Disk,
   name: string,
@@ -107,7 +106,6 @@ async function* framesOf(
   }
 }
 
-/** The bytes of a whole file. */
 export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {
   return joined([encodeHeader(), ...frames.map(encodeFrame)])
 }

@@ -26,7 +26,7 @@ import {
 import { readMark, writeMark } from './mark.ts'
 import type { Walk } from './walk.ts'
 
-/** The directory of all histories: what is known of its files, and how they are changed. One caller at a time. */
+/** Reads and writes the history directory, and caches the state of its files. One caller at a time. */
 export class HistoryFiles {
   readonly #disk: Disk
   readonly #dir: string
@@ -49,7 +49,7 @@ export class HistoryFiles {
   async state(id: NoteId): Promise<FileState> {
     const known = this.#files.get(id)
     if (known !== undefined) return known
-    // One look at the directory spares each new note of an import two searches for its file.
+    // One directory listing saves two failed opens for each new note of an import.
     this.#listed ??= new Set((await this.#disk.names(this.#dir)).map(noteIdIn))
     return this.#listed.has(id) ? this.scan(id, () => undefined) : noFile
   }
@@ -61,7 +61,7 @@ export class HistoryFiles {
     return state
   }
 
-  /** Nothing older than what is kept is in the note's files, as their beginnings tell. */
+  /** Whether the note's files hold no version before `kept`. Reads only their first frames. */
   async isWithoutOlder(id: NoteId, kept: Kept): Promise<boolean> {
     for (const name of this.#namesOf(id)) {
       const bytes = await readIfThere(this.#disk, name, 0, firstFrameBytes)
@@ -95,7 +95,7 @@ export class HistoryFiles {
     if (state.isTorn && state.name !== null) await this.#cut(id, state.name, state.size)
     if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
     const head = isNew ? encodeHeader() : new Uint8Array(0)
-    this.#files.delete(id) // until it is written whole, only the file itself knows what is in it
+    this.#files.delete(id) // if the write fails, the file must be scanned again
     await writeAll(this.#disk, name, state.size, joined([head, bytes]))
     const size = state.size + head.length + bytes.length
     this.#files.set(id, { name, size, isTorn: false, walk: more.walk })
@@ -103,7 +103,7 @@ export class HistoryFiles {
     if (state.name !== null && state.name !== name) this.#dirty.delete(state.name)
   }
 
-  /** The whole file anew, beside the old one and then in its place. */
+  /** Replaces the whole file atomically. */
   async replace(id: NoteId, frames: readonly HistoryFrame[]): Promise<void> {
     await this.#makeDir()
     this.#listed?.add(id)
@@ -133,7 +133,7 @@ export class HistoryFiles {
     await syncDirForGood(this.#disk, this.#dir)
   }
 
-  /** The log index up to which everything was written, as it was said last. */
+  /** The last recorded log index up to which all commands were written. */
   mark(): Promise<number> {
     return readMark(this.#disk, this.#dir)
   }
@@ -143,7 +143,7 @@ export class HistoryFiles {
     await writeMark(this.#disk, this.#dir, index)
   }
 
-  /** What is behind the sound part is of no use here; a person may still want to look at it. */
+  /** Truncates the file to its valid prefix. The rest is copied to aside/ for the user to inspect. */
   async #cut(id: NoteId, name: string, size: number): Promise<void> {
     const behind = await this.#disk.read(name, size, size + frameBytesMax)
     if (behind.length > 0) {

@@ -1,7 +1,4 @@
-/**
- * Over 300 lines: what waits, what is written and what is let go go through one turn after the other, and each looks at what
- * the others left.
- */
+/** Over 300 lines, because queueing, writing and forgetting share their state and run through one serial queue. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
@@ -18,22 +15,22 @@ import { verified } from './verified.ts'
 import { following, unitsOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
-/** What was applied waits so long for more before it is written, in ms. */
+/** Delay before applied commands are written, in ms, so that they are batched. */
 export const flushMs = 1_000
-/** And so long before it is made durable. Until then the log has it, or another device. */
+/** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
-/** After a disk that was full or read-only. */
+/** Retry delay after a full or read-only disk, in ms. */
 export const retryMs = 5_000
-/** Above so many UTF-16 units of changes that the disk does not take, the oldest are left to be fetched from other devices. */
+/** Above this many unwritten UTF-16 units, all queued steps are dropped, to be fetched from other devices. */
 export const waitingUnitsMax = 32 * 1024 * 1024
-/** A note's file as it goes to another device, in bytes. */
+/** Largest history file that is sent to another device. */
 export const fetchedBytesMax = 64 * 1024 * 1024
 
 export interface HistoryOptions {
   readonly clock: Clock
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
-  /** Nothing more is written in this run. */
+  /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
 }
 
@@ -46,38 +43,38 @@ export interface AppliedStep {
 
 interface Waiting {
   readonly steps: WaitingStep[]
-  /** After the last of them. */
+  /** The note after the last step. */
   note: Note
 }
 
 /**
- * Every command that ever changed a note, in a file for each: written behind, never on the way to an acknowledgement, and
- * outside what the members compare. What is missing after a crash or a snapshot is said to be missing, and fetched from
- * another device; the chain in the note's record says whether what is given is what was.
+ * Stores every command that changed a note, in one file per note. Write-behind: no acknowledgement waits for it, and it is not
+ * part of the replicated state. Commands missing after a crash or a snapshot are recorded as a gap, fetched from another
+ * device, and verified against the chain in the note's record.
  */
 export class History {
   readonly #files: HistoryFiles
   readonly #options: HistoryOptions
-  /** How each note stands, as of the last step that was told. */
+  /** Each note's state after its last reported command. */
   readonly #known = new Map<NoteId, HistoryMark>()
   #waiting = new Map<NoteId, Waiting>()
   #waitingUnits = 0
   readonly #purged = new Set<NoteId>()
-  /** From where on the past of notes is kept whose older versions were forgotten. */
+  /** The first kept version of each note whose older versions were forgotten. */
   readonly #kept = new Map<NoteId, Kept>()
-  /** Of these the files may hold older ones still. */
+  /** Notes whose files may still hold forgotten versions. */
   readonly #forgetting = new Map<NoteId, Note>()
-  /** Notes that went on without us. */
+  /** Notes that a snapshot has changed, so their files lack commands. */
   readonly #behind = new Set<NoteId>()
   #syncedAt: number
-  /** Of the last command that was told. */
+  /** Log index of the last reported command. */
   #index = 0
   /** Everything up to this index was written in an earlier run; null: not read yet. */
   #writtenBefore: number | null = null
   #stopTimer: (() => void) | null = null
   #turn: Promise<unknown> = Promise.resolve()
   #isStopped = false
-  /** It is being closed, and has had its time. */
+  /** The deadline of `close` has passed. */
   #isHurried = false
 
   constructor(disk: Disk, options: HistoryOptions) {
@@ -86,12 +83,12 @@ export class History {
     this.#syncedAt = options.clock.now()
   }
 
-  /** These are all notes there are, and their files know them as far as they were told. */
+  /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
   begin(notes: Iterable<Note>): void {
     for (const note of notes) this.#standsAt(note)
   }
 
-  /** The whole state was replaced: these are all notes now. What led from the old ones to them was never told here. */
+  /** Call with all notes after the whole state was replaced. The commands in between were never reported here. */
   replaced(notes: Iterable<Note>): void {
     const before = new Map(this.#known)
     this.#known.clear()
@@ -106,7 +103,7 @@ export class History {
   /** A command was applied. Returns at once. */
   applied({ command, note, change }: AppliedStep, { index, term }: LogPlace): void {
     const before = this.#known.get(note.id) ?? beginning
-    if (before.chain === note.chain) return // counted, and nothing came of it
+    if (before.chain === note.chain) return // the command had no effect
     const mark = { rev: note.rev, index, chain: note.chain }
     this.#known.set(note.id, mark)
     this.#index = index
@@ -133,7 +130,7 @@ export class History {
     this.#arm(flushMs)
   }
 
-  /** All that is known here of the note's past. */
+  /** The note's history, as far as this device has it. */
   async read(note: Note): Promise<NotePast> {
     await this.flush()
     const frames: HistoryFrame[] = []
@@ -141,7 +138,7 @@ export class History {
       await this.#inTurn(() => this.#files.scan(note.id, (frame) => frames.push(frame)))
     } catch (error) {
       if (!(error instanceof DiskFailed) && !(error instanceof NewerHistory)) throw error
-      frames.length = 0 // what the note itself remembers is known all the same
+      frames.length = 0 // the note's record still has the recent versions
     }
     return pastOf(note, frames)
   }
@@ -155,14 +152,14 @@ export class History {
     await this.flush()
     return this.#inTurn(async () => {
       const { name, size, walk } = await this.#files.state(id)
-      if (this.#forgetting.has(id)) return null // the disk did not let go of what is older
+      if (this.#forgetting.has(id)) return null // the file still holds forgotten versions
       if (name === null || !walk.isComplete || size > fetchedBytesMax) return null
       const bytes = await this.#files.read(name, from, Math.min(size, from + bytesMax))
       return { bytes, size }
     })
   }
 
-  /** Takes in another device's file. False, changing nothing, when it does not lead to what the note's chain says. */
+  /** Imports another device's file. Returns false and changes nothing if the file does not match the note's chain. */
   async adopt(id: NoteId, bytes: Uint8Array): Promise<boolean> {
     await this.flush()
     return this.#inTurn(async () => {
@@ -172,7 +169,7 @@ export class History {
       if (known === undefined) return false
       const isBehind = state.walk.chain !== known.chain
       if (!isBehind && state.walk.isComplete) return this.#isWhole(id)
-      // What is here since the last gap is sound, if it goes on to where the note stands: then only what was before is needed.
+      // If our frames after the last gap reach the note's current state, only the part before the gap is needed.
       const kept = this.#kept.get(id) ?? null
       const gap = isBehind ? -1 : own.findLastIndex((frame) => isGapAfter(frame, kept))
       const mark = gap < 0 ? known : (own[gap] as HistoryMark & HistoryFrame)
@@ -184,12 +181,12 @@ export class History {
     })
   }
 
-  /** Nothing was written here yet: all that the notes came with is missing. */
+  /** True if no history was written yet, so all existing notes lack theirs. */
   async isFresh(): Promise<boolean> {
     return (await this.#files.mark()) === 0
   }
 
-  /** Notes of whose past something is missing here; at most so many. */
+  /** Notes whose history is incomplete on this device. */
   async lacking(countMax: number): Promise<readonly NoteId[]> {
     await this.flush()
     const complete = await this.#files.complete()
@@ -201,14 +198,14 @@ export class History {
     return lacking
   }
 
-  /** Resolves when the system has all that was applied before. */
+  /** Writes all queued commands. They are not necessarily synced. */
   async flush(): Promise<void> {
     this.#stopTimer?.()
     this.#stopTimer = null
     if (!this.#isStopped) await this.#inTurn(() => this.#writeAll())
   }
 
-  /** After `withinMs` it stops; what was not written the log gives once more, or another device. */
+  /** Stops writing after `withinMs`. Unwritten commands are recovered from the log or from another device. */
   async close(withinMs: number): Promise<void> {
     const stopClock = this.#options.clock.after(withinMs, () => {
       this.#isHurried = true
@@ -228,10 +225,10 @@ export class History {
     })
   }
 
-  /** One after the other: each finds the files as the one before left them. */
+  /** Serializes access to the files. */
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const mine = this.#turn.then(work)
-    this.#turn = mine.catch(() => undefined) // whoever asked is told
+    this.#turn = mine.catch(() => undefined) // the caller gets the error
     return mine
   }
 
@@ -252,7 +249,7 @@ export class History {
     }
   }
 
-  /** A start learns from the log what the files have already: those need not even be looked at. */
+  /** A start replays commands that are already written. Dropping them here avoids reading their files. */
   async #skipWritten(): Promise<void> {
     if (this.#writtenBefore !== null) return
     const written = await this.#files.mark()
@@ -265,7 +262,7 @@ export class History {
     }
   }
 
-  /** If it says more than the files hold after all, the chain tells, and the rest is fetched. */
+  /** If the mark turns out to be ahead of the files, the chain reveals it and the missing commands are fetched. */
   async #mark(): Promise<void> {
     if (this.#waiting.size > 0 || this.#purged.size > 0 || this.#index === 0) return
     await this.#files.setMark(this.#index)
@@ -279,12 +276,12 @@ export class History {
     const state = await this.#files.state(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
     await this.#files.append(id, state, { frames, walk })
-    if (this.#waiting.get(id) !== waiting) return // it was let go meanwhile
+    if (this.#waiting.get(id) !== waiting) return // dropped during the write
     for (const { step } of steps.splice(0, count)) this.#waitingUnits -= unitsOf(step)
     if (steps.length === 0) this.#waiting.delete(id)
   }
 
-  /** Rewrites the file of a note without what was forgotten. Not before all that was applied is in it. */
+  /** Rewrites a note's file without the forgotten versions, but only once its queued steps are written. */
   async #cut(note: Note): Promise<void> {
     const { id, kept } = note
     if (this.#waiting.has(id)) return
@@ -307,7 +304,7 @@ export class History {
     this.#syncedAt = clock.now()
   }
 
-  /** The disk has taken nothing for long: what waits is let go, and shows as a gap that others can fill. */
+  /** Bounds memory while the disk accepts no writes. The dropped steps become a gap that other devices can fill. */
   #forgetWaiting(): void {
     this.#waiting = new Map()
     this.#waitingUnits = 0
@@ -332,7 +329,7 @@ export class History {
   }
 }
 
-/** Only what came before is missing. Not where that is the first version that is kept: then its text is asked for as well. */
+/** A gap at the first kept version does not count, because that version's text must be fetched as well. */
 function isGapAfter(frame: HistoryFrame, kept: Kept | null): boolean {
   return frame.kind === 'gap' && (kept === null || frame.rev > kept.rev)
 }

@@ -2,9 +2,9 @@ import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/js
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere, removeIfThere, writeAll } from '../disk/durable.ts'
 
-/*
- * `mark.json`, version 1: {version, index}. Only a hint, written without care for a power cut: what it says of a note is
- * believed until the note's next command does not follow on what is in its file.
+/**
+ * `mark.json`, version 1: {version, index}. Only a hint, written without fsync. It is trusted until a note's next command does
+ * not continue the chain in that note's file.
  */
 const formatVersion = 1
 const markBytesMax = 128

@@ -1,4 +1,4 @@
-/** What a history says of its note: who made each revision, and the text at any of them. */
+/** Queries on a note's history: the author and the text of each revision. */
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { keptFrom } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -19,11 +19,11 @@ export interface PastVersion {
   readonly deviceId: DeviceId
   /** Its author's wall clock. */
   readonly at: string
-  /** How much shorter it made the text, in UTF-16 units; 0 when it did not. */
+  /** How much shorter this revision made the text, in UTF-16 units; otherwise 0. */
   readonly shrank: number
 }
 
-/** A change that made a revision; the creation made the first, of a text that was not there. */
+/** The change that made a revision. `changes` is null for the note's creation. */
 interface Known {
   readonly version: PastVersion
   readonly changes: Changes | null
@@ -34,13 +34,13 @@ interface Known {
 export interface NotePast {
   readonly note: Note
   readonly known: ReadonlyMap<number, Known>
-  /** Texts that stand in full, by revision. */
+  /** Full texts, by revision. */
   readonly texts: ReadonlyMap<number, string>
   /** Every revision that is kept is known. */
   readonly isComplete: boolean
 }
 
-/** `frames` as they stand in the file; what is newer than the note is left out. */
+/** `frames` are in file order. Revisions newer than `note` are left out. */
 export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
@@ -58,7 +58,7 @@ export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
   return pastWith({ note, known, texts, isComplete: false }, note)
 }
 
-/** The same past with what the note itself remembers; it may have gone on meanwhile. */
+/** Adds the recent changes from the note's record, which may be newer than `past`. */
 export function pastWith(past: NotePast, note: Note): NotePast {
   const known = new Map(past.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
@@ -129,7 +129,7 @@ export function changesBetween(
     const step = past.known.get(rev)
     if (step === undefined) return null
     const first = past.texts.get(1)
-    // To a review the creation is a change like any other: it put everything in.
+    // A review treats the creation as a change that inserts the whole text.
     if (step.changes === null && first === undefined) return null
     found.push(step.changes ?? creationOf(first as string))
   }

@@ -13,16 +13,16 @@ import {
 } from './frames.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
-/** Steps between two turns of others: a long history is checked on the side. */
+/** Verification yields to the event loop after this many steps. */
 export const stepsPerTurn = 64
 
-/** What a history must lead to, and what is kept of it. */
+/** The state that a history must reach, and its first kept version. */
 export interface HistoryGoal {
   readonly mark: HistoryMark
   readonly kept: Kept | null
 }
 
-/** As far as a file was read. */
+/** The reader's state after the opening frames of a file. */
 interface Start {
   readonly walk: Walk
   readonly text: string
@@ -31,10 +31,10 @@ interface Start {
 }
 
 /**
- * Another device's file, checked: command by command, the chain must come out as the note's own record has it. It may begin
- * in the middle, with the link that it says was there: from another link, or over other commands, no way leads to the same
- * end. What the chain does not cover (texts, what was taken out) is made anew and not believed; the text that what is kept
- * begins with must have the hash of the note's record. Null: it is not this note's past, or lacks some of it.
+ * Verifies another device's file: hashing its commands must give the chain in the note's record. The file may start in the
+ * middle with a claimed chain value, because no other value or commands give the same final hash. Full texts and removed texts
+ * are not in the chain, so they are recomputed; the first kept text must match the hash in the note's record. Null if the file
+ * is incomplete or is not this note's history.
  */
 export async function verified(
   bytes: Uint8Array,
@@ -73,7 +73,7 @@ export async function verified(
   return walk.chain === mark.chain && walk.rev === mark.rev ? frames : null
 }
 
-/** Where the reading begins: before everything, or with the first version that its holder keeps. */
+/** A file starts before the note's creation, or at the first version that its sender keeps. */
 function startOf(bytes: Uint8Array, kept: Kept | null): Start | null {
   const first = readFrame(bytes, headerBytes)
   if (first.kind !== 'frame' || first.frame.kind !== 'kept') {
@@ -87,7 +87,7 @@ function startOf(bytes: Uint8Array, kept: Kept | null): Start | null {
   const third = readFrame(bytes, headerBytes + first.length + second.length)
   if (walk === null || third.kind !== 'frame' || third.frame.kind !== 'text') return null
   const { rev, body: text } = third.frame
-  // Its holder may keep more than we do, and not less.
+  // The sender may keep more versions than we do, but not fewer.
   if (kept === null || walk.rev > kept.rev || rev !== walk.rev || rev !== before.rev + 1)
     return null
   const frames = isFirstKept(before, walk, kept)

@@ -2,7 +2,7 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
 import { after, type Walk } from './walk.ts'
 
-/** A text stands in full after so many changes. */
+/** The full text is stored after this many changes. */
 export const checkpointChanges = 256
 
 /** A command that was applied and is not in its file yet. */
@@ -12,7 +12,7 @@ export interface WaitingStep {
   readonly after: HistoryMark
 }
 
-/** What the file lacks of the steps, and where it stands with them. */
+/** Returns the frames to append for the steps that the file lacks, and the file's state after them. */
 export function following(
   start: Walk,
   steps: readonly WaitingStep[],
@@ -28,7 +28,7 @@ export function following(
     return true
   }
   for (const each of steps) {
-    if (each.after.index <= walk.index) continue // learned from the log once more
+    if (each.after.index <= walk.index) continue // replayed, and already written
     if (walk.chain !== each.before.chain) add({ kind: 'gap', ...each.before })
     add(each.step)
     if (walk.chain !== each.after.chain) add({ kind: 'gap', ...each.after })
@@ -39,7 +39,7 @@ export function following(
   return { frames, walk }
 }
 
-/** What it costs to keep it, in UTF-16 units. */
+/** Approximate memory size of a step, in UTF-16 units. */
 export function unitsOf({ command, removed }: Step): number {
   if (command.kind === 'note.create') return command.body.length
   return (

@@ -3,11 +3,11 @@ import { chainAfter, chainStart } from '../../src-shared/notes/replicated/chain.
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
 
-/** Where a reader stands. */
+/** A reader's state after some frames. */
 export interface Walk extends HistoryMark {
-  /** Nothing is missing before this place, of what is kept. */
+  /** No kept version is missing up to this point. */
   readonly isComplete: boolean
-  /** Changes, and their bytes, since the last text that stands in full. */
+  /** Number of changes since the last full text. */
   readonly changesSinceText: number
 }
 
@@ -19,7 +19,7 @@ export const beginning: Walk = {
   changesSinceText: 0,
 }
 
-/** After one more frame; null when it cannot follow. */
+/** The state after `frame`; null if the frame is out of order. */
 export function after(walk: Walk, frame: HistoryFrame): Walk | null {
   switch (frame.kind) {
     case 'gap': {
