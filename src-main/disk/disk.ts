@@ -1,17 +1,17 @@
 /**
- * The one door to the disk. Names are relative to the data directory, with `/`; parents are made by `makeDir`.
- * Nothing is durable before `sync`; a new, renamed or removed name is durable only after `syncDir` of its directory.
- * The lying disk of the tests breaks every other hope.
+ * The interface for all disk access. Names are relative to the data directory, with `/`; `makeDir` creates parents. Data is
+ * durable only after `sync`; a new, renamed or removed name only after `syncDir` of its directory. The simulated disk of the
+ * tests guarantees nothing more.
  *
- * A verb that fails rejects with a `DiskFailed`; what happened on the platter is then unknown.
+ * A failed call rejects with a `DiskFailed`; its effect on the disk is then unknown.
  */
 export interface Disk {
   /**
-   * The bytes in [from, to), fewer at the end of the file. Rejects with `missing` when there is no such file. They may lie in
-   * `into`, which has room for them, rather than in a buffer of their own.
+   * The bytes in [from, to), fewer at the end of the file. Rejects with `missing` when there is no such file. The result may be
+   * a view of `into`, which must be large enough.
    */
   read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array>
-  /** Writes at an offset, creating the file (mode 0600) when it is missing; answers how many bytes the disk took: a short write is reported, not hidden. */
+  /** Writes at an offset, creating a missing file (mode 0600). Returns the number of bytes written, which may be short. */
   write(name: string, at: number, bytes: Uint8Array): Promise<number>
   /** Makes the bytes of the file durable (fdatasync semantics; includes its size). */
   sync(name: string): Promise<void>
@@ -20,7 +20,7 @@ export interface Disk {
   remove(name: string): Promise<void>
   /** Names in a directory, sorted; directories end in `/`. Empty when the directory is missing. */
   names(dir: string): Promise<readonly string[]>
-  /** The same with sizes, 0 for a directory. Each file is looked at for that, which takes a while where there are thousands. */
+  /** Like `names`, with sizes (0 for a directory). Needs one stat per file, so it is slow for thousands of files. */
   list(dir: string): Promise<readonly DiskEntry[]>
   /** Makes a directory and its parents (mode 0700); fine when it exists. */
   makeDir(dir: string): Promise<void>
@@ -33,7 +33,7 @@ export interface DiskEntry {
   readonly size: number
 }
 
-/** missing: no such file. full: ENOSPC, EDQUOT. read-only: EROFS. broken: EIO and all the rest, final for whoever wrote. */
+/** missing: no such file. full: ENOSPC, EDQUOT. read-only: EROFS. broken: EIO and all others, fatal for a writer. */
 export type DiskFailure = 'missing' | 'full' | 'read-only' | 'broken'
 
 export class DiskFailed extends Error {

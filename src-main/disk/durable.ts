@@ -1,13 +1,13 @@
 import { type Disk, DiskFailed } from './disk.ts'
 
-/** Writes all of it. A disk that takes only some of the bytes is asked again; one that takes none is full. */
+/** Continues after short writes. A disk that accepts no bytes counts as full. */
 export async function writeAll(
   disk: Disk,
   name: string,
   at: number,
   bytes: Uint8Array,
 ): Promise<void> {
-  if (bytes.length === 0) await disk.write(name, at, bytes) // The file is there all the same.
+  if (bytes.length === 0) await disk.write(name, at, bytes) // Creates the empty file.
   for (let written = 0; written < bytes.length; ) {
     const rest = written === 0 ? bytes : bytes.subarray(written)
     const taken = await disk.write(name, at + written, rest)
@@ -37,7 +37,7 @@ async function finalIfFailed(syncing: Promise<void>): Promise<void> {
   }
 }
 
-/** Full or read-only: nothing is lost and it may pass. */
+/** Whether the failure is transient (full or read-only): no data is lost, and a retry may succeed. */
 export function isPassing(cause: unknown): cause is DiskFailed {
   return cause instanceof DiskFailed && (cause.failure === 'full' || cause.failure === 'read-only')
 }
@@ -67,7 +67,7 @@ export async function removeIfThere(disk: Disk, name: string): Promise<void> {
   await ifThere(disk.remove(name))
 }
 
-/** Resolves also when the file of this verb is missing. */
+/** Ignores a `missing` failure of the operation. */
 export async function ifThere(verb: Promise<void>): Promise<void> {
   try {
     await verb
@@ -76,13 +76,13 @@ export async function ifThere(verb: Promise<void>): Promise<void> {
   }
 }
 
-/** Old or new after any crash, never half; durable when it resolves. */
+/** Atomic: a crash leaves the old file or the new one. Durable when it resolves. */
 export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   await placeFile(disk, name, bytes)
   await syncDirForGood(disk, directoryOf(name))
 }
 
-/** The same for one of many files: which of the two it is after a crash is open until the directory is synced. */
+/** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
 export async function placeFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   const fresh = `${name}${temporarySuffix}`
   await removeIfThere(disk, fresh) // a longer one of an earlier attempt
@@ -101,7 +101,7 @@ function directoryOf(name: string): string {
   return name.slice(0, Math.max(0, name.lastIndexOf('/')))
 }
 
-/** A file that is read and replaced as a whole. */
+/** Limit for files that are read and replaced as a whole. */
 export const smallFileBytesMax = 1024 * 1024
 
 /** Null when there is none. */
@@ -109,12 +109,12 @@ export function readSmallFile(disk: Disk, name: string): Promise<Uint8Array | nu
   return readIfThere(disk, name, 0, smallFileBytesMax)
 }
 
-/** It is gone for good when this resolves; nothing is done where there is none, nor its directory. */
+/** Removes a file durably. Does nothing if the file or its directory is missing. */
 export async function removeForGood(disk: Disk, name: string): Promise<void> {
   if ((await readIfThere(disk, name, 0, 0)) === null) return
   await removeIfThere(disk, name)
   await syncDirForGood(disk, directoryOf(name))
 }
 
-/** What bears it was never finished and may go at any start. */
+/** A file with this suffix is unfinished, and any start may delete it. */
 export const temporarySuffix = '.tmp'
