@@ -15,7 +15,7 @@ import {
 import { privateDirectory } from './private-directory.ts'
 import { processMark } from './process-mark.ts'
 
-/** Makes the directory if it is missing. Rejects when it cannot be made or read. `lost`: somebody else has taken it over. */
+/** Creates a missing directory; rejects if it cannot be made or read. `lost` is called if another process takes over. */
 export async function lockDirectory(
   path: string,
   lost: (pid: number) => void = endAtOnce,
@@ -24,7 +24,7 @@ export async function lockDirectory(
   return takeOwnership(placeAt(path), lost)
 }
 
-/** The file `lock` names the owner, and `lock.ask` asks for a sign of it. */
+/** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */
 function placeAt(path: string): SharedPlace {
   const note = join(path, 'lock')
   const ask = join(path, 'lock.ask')
@@ -67,7 +67,7 @@ async function renewFiles(path: string): Promise<void> {
   await renewBelow(path)
 }
 
-/** No orderly end: that would write. */
+/** No clean shutdown, because that would write to the directory. */
 function endAtOnce(pid: number): never {
   process.stderr.write(
     `Quire was stopped for a while, and process ${pid} has taken its notes over. This one ends.\n`,

@@ -8,7 +8,7 @@ const known: Readonly<Record<string, DiskFailure>> = {
   EROFS: 'read-only',
 }
 
-/** What the operating system said, in the four words the journal knows; whatever it does not know is `broken`. */
+/** Maps an operating system error to a DiskFailed. Unknown codes become `broken`. */
 export function diskFailure(name: string, cause: unknown): DiskFailed {
   const code = (cause as NodeJS.ErrnoException).code ?? 'unknown'
   const syscall = (cause as NodeJS.ErrnoException).syscall ?? 'call'

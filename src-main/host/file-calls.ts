@@ -8,8 +8,7 @@ import {
   writeSync,
 } from 'node:fs'
 
-// The callback interface: a FileHandle costs a second promise and a lock per call, which a small
-// write followed by a datasync feels.
+// Uses the callback API: a FileHandle adds a promise and a lock per call, which slows a small write plus datasync.
 
 export function open(path: string, flags: number, mode: number): Promise<number> {
   return new Promise((resolve, reject) => {
@@ -32,7 +31,7 @@ export function read(fd: number, into: Uint8Array, offset: number, from: number)
   })
 }
 
-/** So much is only copied into the kernel's cache, which takes a tenth of what the way through the thread pool costs. */
+/** Writes up to this size are synchronous: a copy into the page cache costs a tenth of a trip through the thread pool. */
 export const directBytesMax = 16 * 1024
 
 export async function write(fd: number, bytes: Uint8Array, at: number): Promise<number> {

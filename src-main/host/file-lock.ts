@@ -7,7 +7,7 @@ export interface FileLock {
   release(): Promise<void>
 }
 
-/** taken: somebody else holds it. none: this file system, or this machine, has no such locks. */
+/** taken: another process holds the lock. none: this file system or machine has no such locks. */
 export type LockAttempt = FileLock | 'taken' | 'none'
 
 /** The system's own lock on a data directory, seen by every process on this machine, whatever its container. */
@@ -16,8 +16,8 @@ export function lockByFile(directory: string): Promise<LockAttempt> {
 }
 
 /**
- * flock(2) on the directory itself, which no clearing up takes away. Node has no call for it; the command locks what it
- * inherits, and the lock stays with the open file, which is ours.
+ * flock(2) on the directory itself, which unlike a lock file survives any cleanup. Node has no flock, so the `flock` command
+ * locks an inherited descriptor. The lock belongs to the open file and lasts until we close it.
  */
 async function lockOnLinux(directory: string): Promise<LockAttempt> {
   const fd = await calls.open(directory, constants.O_RDONLY, 0)

@@ -2,20 +2,20 @@ import { appendFile, mkdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Log } from '../replica/ports.ts'
 
-/** A log file is set aside at this size; `keptLogs` older ones are kept, the oldest goes. */
+/** The log file is rotated at this size; `keptLogs` older files are kept. */
 export const logBytesMax = 5 * 1024 * 1024
 export const keptLogs = 2
-/** Lines that wait for a slow disk; more are dropped and counted, for the log must never hold up what it tells of. */
+/** Lines queued for a slow disk. Further lines are dropped and counted, because logging must never block the app. */
 export const linesWaitingMax = 10_000
 
 export interface FileLog extends Log {
-  /** Writes what waits. */
+  /** Writes the queued lines. */
   close(): Promise<void>
 }
 
 type Level = 'debug' | 'info' | 'warn' | 'error'
 
-/** DIR/quire.log, DIR/quire.1.log, …; a line is time, level, text. A disk that refuses a line loses the line, never the member. */
+/** DIR/quire.log, DIR/quire.1.log, …; a line is time, level, text. A write error loses lines but never stops the member. */
 export async function openFileLog(dir: string): Promise<FileLog> {
   await mkdir(dir, { recursive: true, mode: 0o700 }).catch(() => undefined) // then every line is refused
   const name = (age: number): string => join(dir, age === 0 ? 'quire.log' : `quire.${age}.log`)
@@ -52,7 +52,7 @@ export async function openFileLog(dir: string): Promise<FileLog> {
     dropped = 0
     waiting.push(`${new Date().toISOString()} ${level} ${line.replaceAll('\n', ' | ')}`)
     writing ??= write()
-      .catch(() => undefined) // a full disk: the journal says so where it counts
+      .catch(() => undefined) // the journal reports a full disk
       .finally(() => {
         writing = null
       })

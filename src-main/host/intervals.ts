@@ -1,6 +1,6 @@
 /**
- * All intervals of the process share one timer, and those of whole seconds are due in the same moments. At rest it is
- * waking up that costs, not what is done then.
+ * All intervals of the process share one timer, and intervals of whole seconds are aligned to fire together. In an idle process
+ * the wake-ups cost more than the work.
  */
 interface Interval {
   readonly ms: number
@@ -10,7 +10,7 @@ interface Interval {
 }
 
 const gridMsMax = 1_000
-/** Node's timers count whole milliseconds, and may fire so much before their time. */
+/** Node's timers count whole milliseconds and may fire this much too early. */
 const earlyMs = 2
 
 const intervals = new Set<Interval>()
@@ -18,7 +18,7 @@ let timer: NodeJS.Timeout | undefined
 
 /**
  * Calls every `ms` milliseconds, the first time up to a second sooner. Calls that were missed while the machine slept are
- * dropped. `keepsAlive` false: the process may end meanwhile. The answer stops it.
+ * dropped. `keepsAlive` false: the process may end meanwhile. Returns a function that stops the interval.
  */
 export function every(ms: number, call: () => void, keepsAlive = true): () => void {
   const interval = { ms, call, keepsAlive, dueAt: dueAfter(performance.now(), ms) }
@@ -48,6 +48,6 @@ function fire(): void {
   const now = performance.now()
   const due = [...intervals].filter(({ dueAt }) => dueAt <= now + earlyMs)
   for (const interval of due) interval.dueAt = dueAfter(now, interval.ms)
-  arm() // First: one that throws must not stop the others for good.
+  arm() // First, so that a callback that throws cannot stop the timer.
   for (const interval of due) if (intervals.has(interval)) interval.call()
 }

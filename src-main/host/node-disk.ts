@@ -6,7 +6,7 @@ import * as calls from './file-calls.ts'
 import { OpenFiles } from './open-files.ts'
 
 const privateDirectory = 0o700
-/** All that is written waits for a sync: from so long on, in ms, somebody will ask why. */
+/** A sync of this many ms is reported, because every save waits for a sync and the user will notice. */
 export const slowSyncMs = 500
 
 /** The real disk below one directory. Nothing outside it can be named. */
@@ -14,10 +14,10 @@ export class NodeDisk implements Disk {
   readonly #root: string
   readonly #files = new OpenFiles()
 
-  /** Hears of syncs that took `slowMs` or more. */
+  /** Called for syncs that took `slowMs` or more. */
   readonly #slow: (name: string, ms: number) => void
   readonly #slowMs: number
-  /** Called before anything is changed; what it throws, or ends, is not done. */
+  /** Called before every change. It prevents the change by throwing or by ending the process. */
   readonly #mayChange: () => void
 
   constructor(
@@ -135,7 +135,7 @@ export class NodeDisk implements Disk {
   }
 
   async syncDir(dir: string): Promise<void> {
-    // Windows opens no directory for this; there the file system's own journal keeps the names.
+    // Windows cannot fsync a directory; there the file system's own journal protects the names.
     if (process.platform === 'win32') return
     await this.#guard(dir, async (path) => {
       const handle = await promises.open(path, constants.O_RDONLY)
@@ -147,7 +147,7 @@ export class NodeDisk implements Disk {
     })
   }
 
-  /** Lets go of every file. The disk may be used again; it opens what it needs. */
+  /** Closes all cached descriptors. The disk stays usable and reopens files on demand. */
   async close(): Promise<void> {
     await this.#files.forgetAll()
   }

@@ -2,7 +2,7 @@ import { closeSync, constants } from 'node:fs'
 import * as calls from './file-calls.ts'
 
 const privateFile = 0o600
-/** More files than this are not kept open; the one that was used least recently goes. */
+/** Above this number the least recently used file is closed. */
 export const openFilesMax = 32
 
 export type Purpose = 'read' | 'write' | 'create'
@@ -87,6 +87,6 @@ function closeQuietly({ fd }: OpenFile): void {
   try {
     closeSync(fd)
   } catch {
-    // What was written counts from its sync on, so this error says nothing that matters.
+    // Durability depends on the sync, not on the close, so this error does not matter.
   }
 }

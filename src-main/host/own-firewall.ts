@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 
-/** A firewall that this machine has, as far as a plain program can see. What it lets in cannot be seen. */
+/** A firewall that an unprivileged process can detect on this machine. Its rules cannot be read. */
 export type OwnFirewall = 'ufw' | 'firewalld' | 'windows' | 'macos'
 
 const ufwSettings = '/etc/ufw/ufw.conf'
-/** Of which one is there while firewalld runs, with systemd and without. */
+/** One of these files exists while firewalld runs, with or without systemd. */
 const firewalldSigns = ['/run/systemd/units/invocation:firewalld.service', '/run/firewalld.pid']
 
 /** Null: none that we know. Windows and macOS always have theirs. */
@@ -22,6 +22,6 @@ function textOf(path: string): string | null {
   try {
     return existsSync(path) ? readFileSync(path, 'utf8') : null
   } catch {
-    return '' // it is there, and not for us to read
+    return '' // the file exists but is not readable
   }
 }

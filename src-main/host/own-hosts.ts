@@ -1,8 +1,8 @@
 import { networkInterfaces } from 'node:os'
 
-/** Offered to others; more would only make them try longer. */
+/** Addresses advertised to peers. More would only make dialling slower. */
 export const hostsMax = 8
-/** Interfaces on which others are looked for; each takes two sockets. */
+/** Interfaces used for discovery; each takes two sockets. */
 export const placesMax = 8
 
 export type Interfaces = ReturnType<typeof networkInterfaces>
@@ -17,7 +17,7 @@ export interface OwnNetwork {
   readonly zone: string
 }
 
-/** tunnel: a VPN, whose other end is no neighbour. inner: between this machine and what runs in it. */
+/** tunnel: a VPN. inner: a bridge to this machine's containers or virtual machines. */
 export type NetworkKind = 'lan' | 'inner' | 'tunnel'
 
 /** One interface, and its addresses. */
@@ -27,7 +27,7 @@ export interface OwnPlace {
   readonly addresses: readonly string[]
 }
 
-/** Every network that this machine is in, but the one inside it. */
+/** All networks of this machine except loopback. */
 export function ownNetworks(interfaces: Interfaces = networkInterfaces()): readonly OwnNetwork[] {
   return Object.entries(interfaces).flatMap(([name, addresses]) =>
     (addresses ?? [])
@@ -43,9 +43,8 @@ export function ownNetworks(interfaces: Interfaces = networkInterfaces()): reado
 }
 
 /**
- * Where this machine may be reached from others, the likeliest first: from its own network, then from inside it, then
- * through a tunnel; IPv4 before IPv6. Its loopback when that is all there is. Addresses that mean nothing without the
- * other side's interface (link-local IPv6) are offered only where there are no others.
+ * This machine's addresses, the likeliest to work first: LAN, then container bridges, then tunnels; IPv4 before IPv6.
+ * Link-local IPv6 addresses need the peer's zone, so they are used only if there are no others. Loopback is the last resort.
  */
 export function ownHosts(interfaces: Interfaces = networkInterfaces()): readonly string[] {
   const networks = ownNetworks(interfaces)
@@ -57,15 +56,15 @@ export function ownHosts(interfaces: Interfaces = networkInterfaces()): readonly
   return local.map(({ address, zone }) => `${address}%${zone}`).slice(0, hostsMax)
 }
 
-/** Those of `ownHosts` that a neighbour can use. */
+/** This machine's LAN addresses. */
 export function nearHosts(interfaces: Interfaces = networkInterfaces()): readonly string[] {
   const near = ownNetworks(interfaces).filter(({ kind }) => kind === 'lan')
   return near.map(({ address }) => address)
 }
 
 /**
- * The interfaces on which neighbours may be. Tunnels are left out: who is at their other end is no neighbour, and need not
- * hear what this device is called. Without any the loopback: other devices on this machine are there.
+ * The interfaces for discovery. Tunnels are left out, so that the device's name is not announced over a VPN. Falls back to
+ * loopback, which reaches other devices on this machine.
  */
 export function ownPlaces(interfaces: Interfaces = networkInterfaces()): readonly OwnPlace[] {
   const near = ownNetworks(interfaces).filter(({ kind }) => kind !== 'tunnel')
@@ -88,9 +87,9 @@ function isLinkLocal(address: string): boolean {
   return /^fe[89ab]/i.test(address)
 }
 
-/** As VPNs name theirs where it has a hardware address all the same. */
+/** Names of VPN interfaces, for those that have a MAC address. */
 const tunnels = /^(tun|tap|utun|wg|ppp|ipsec|zt|tailscale)[0-9a-z]*$/i
-/** As containers and virtual machines name theirs. */
+/** Names of the interfaces of containers and virtual machines. */
 const inners =
   /^(docker|br-[0-9a-f]{12}$|virbr|lxcbr|lxdbr|incusbr|podman|cni|vboxnet|vmnet|bridge1[0-9]{2}$|vEthernet|VirtualBox|VMware)/i
 

@@ -1,16 +1,16 @@
 import { promises, readFileSync } from 'node:fs'
 import { processMark } from './process-mark.ts'
 
-/** What the file `lock` says: `PID MARK OWNER LOCK BEAT`, words with a space between them. */
+/** The content of the file `lock`: `PID MARK OWNER LOCK BEAT`, separated by spaces. */
 export interface OwnerRecord {
   readonly pid: number
-  /** Tells the process from a later one of the same number; "-" where that cannot be told. */
+  /** Distinguishes the process from a later one with the same pid; "-" if unavailable. */
   readonly mark: string
   /** Random, new at each start; "" in a record of an older version. */
   readonly owner: string
   /** Whether the owner also holds the system's lock. */
   readonly isLocked: boolean
-  /** One more each time that somebody asked whether the owner lives. */
+  /** Heartbeat counter, incremented each time another process asks whether the owner is alive. */
   readonly beat: number
 }
 
@@ -19,13 +19,13 @@ export async function ownRecord(owner: string, isLocked: boolean): Promise<Owner
   return { pid: process.pid, mark, owner, isLocked, beat: 0 }
 }
 
-/** Null: there is none, or none that can be read. */
+/** Null if the record is missing or unreadable. */
 export function readOwnerRecord(file: string): OwnerRecord | null {
   let text: string
   try {
     text = readFileSync(file, 'utf8')
   } catch {
-    return null // missing, or the share is away: who asks again will see
+    return null // missing, or the network share is offline
   }
   const [pidText = '', mark = '-', owner = '', lock = 'file', beat = '0'] = text.trim().split(' ')
   const pid = Number(pidText)
@@ -33,7 +33,7 @@ export function readOwnerRecord(file: string): OwnerRecord | null {
   return { pid, mark, owner, isLocked: lock === 'file', beat: Number(beat) }
 }
 
-/** False: the disk takes nothing, which keeps nobody from starting. */
+/** False if the write failed. That does not prevent a start. */
 export async function writeOwnerRecord(file: string, record: OwnerRecord): Promise<boolean> {
   const { pid, mark, owner, isLocked, beat } = record
   const fresh = `${file}.tmp`

@@ -2,22 +2,22 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { LockAttempt } from './file-lock.ts'
 import type { OwnerRecord } from './owner-record.ts'
 
-/** Where the system has no lock: so long a second start waits for a sign of the owner, in ms. */
+/** Without a system lock: how long a second process waits for the owner's heartbeat, in ms. */
 export const signMsMax = 10_000
-/** So often an owner looks whether somebody asks for a sign. */
+/** Interval at which the owner checks for heartbeat requests. */
 const lookMs = 1_000
-/** An owner that was stopped for longer may have been taken for dead. */
+/** An owner that was suspended for longer may have been presumed dead. */
 export const pausedMsMax = 2_000
-/** Two that start at the same moment have both written their record by then; the later one counts. */
+/** Two processes that start together have both written their record after this time; the later write wins. */
 const settleMs = 500
 
 /**
- * Keeps a second process off a data directory. Where it can, by a lock that the system itself takes back when a process
- * dies, however it dies, and not before.
+ * Keeps a second process out of a data directory. Where possible it uses a system lock, which the operating system releases
+ * exactly when the process ends.
  *
- * Some network shares have no such locks. So a record names the owner, who gives a sign when somebody asks for one. Who gives
- * none is taken for dead. Should it only have been stopped, it finds another name in the record before it does anything else,
- * and ends; and what it was just writing goes to files that nobody reads any more.
+ * Some network shares have no such locks. There a record names the owner, which writes a heartbeat on request or is presumed
+ * dead. An owner that was only suspended finds the new record before it does anything else, and exits. Its writes in progress
+ * go to files that have been replaced.
  */
 export interface DirectoryLock {
   /** To be called before anything is written, sent or answered. */
@@ -27,32 +27,32 @@ export interface DirectoryLock {
 
 export interface DirectoryInUse {
   readonly kind: 'in-use'
-  /** Who holds it; null when that cannot be told. */
+  /** The owner's process id; null if unknown. */
   readonly pid: number | null
 }
 
-/** A data directory, the system's lock on it, and time: the simulator has one of its own. */
+/** Access to the data directory, its system lock and the time. The simulator has its own implementation. */
 export interface SharedPlace {
   guard(): Promise<LockAttempt>
-  /** Null: nobody has written one, or it cannot be read. */
+  /** Null if the record is missing or unreadable. */
   record(): OwnerRecord | null
   write(record: OwnerRecord): Promise<unknown>
   remove(): Promise<void>
-  /** Somebody waits for a sign of the owner. */
+  /** Whether another process is waiting for the owner's heartbeat. */
   isAsked(): boolean
   ask(isAsked: boolean): Promise<void>
-  /** Of this process, new at each start. */
+  /** Creates this process's record, which is new at each start. */
   own(isLocked: boolean): Promise<OwnerRecord>
-  /** Certain where both see the same processes. */
+  /** Reliable only if both processes share a pid namespace. */
   isRunning(record: OwnerRecord): Promise<boolean>
-  /** Every file becomes a copy under the same name: whoever still has the old one open writes to nothing. */
+  /** Fencing: replaces each file with a copy, so that writes through the old owner's descriptors have no effect. */
   renewFiles(): Promise<void>
   now(): number
   wait(ms: number): Promise<unknown>
   every(ms: number, call: () => void): () => void
 }
 
-/** `lost`: somebody else has taken it over. */
+/** `lost` is called if another process takes the directory over. */
 export async function takeOwnership(
   place: SharedPlace,
   lost: (pid: number) => void,
@@ -112,13 +112,13 @@ function held(
   }
 }
 
-/** Whether the owner before us lives. If it gives no sign, it has lost its files afterwards. */
+/** Whether the previous owner is alive. If it sends no heartbeat, it is fenced off with `renewFiles`. */
 async function mayWrite(
   place: SharedPlace,
   before: OwnerRecord,
   isLocked: boolean,
 ): Promise<boolean> {
-  // Of two that the system gives its lock to, the one before has ended.
+  // We hold the system lock that the previous owner held, so that process has ended.
   if (isLocked && before.isLocked) return false
   if (await givesSign(place, before)) return true
   await place.renewFiles()
@@ -131,7 +131,7 @@ async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boole
   while (place.now() < until) {
     await place.wait(lookMs / 4)
     const now = place.record()
-    if (now === null) break // it has ended, and tidied up
+    if (now === null) break // the owner has exited cleanly
     if (now.owner !== before.owner || now.beat !== before.beat) return true
   }
   await place.ask(false)

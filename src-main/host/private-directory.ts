@@ -3,12 +3,12 @@ import { dirname } from 'node:path'
 
 /** For the owner alone. */
 const mode = 0o700
-/** One of these stands in every data directory that was used. */
+/** Every used data directory contains one of these. */
 const signs = ['identity', 'wal']
 
 /**
- * Makes the directory, or closes the one that is there to everybody else: a person may have made it with `mkdir`, or a
- * backup have brought it back open. One that holds other things and none of ours stays as it is: it may be a home or /tmp.
+ * Creates the directory, or restricts an existing one to its owner: `mkdir` or a restored backup may have left it open. A
+ * directory with only unrelated content keeps its mode, because it may be a home directory or /tmp.
  */
 export async function privateDirectory(path: string): Promise<void> {
   await makeDirectory(path)

@@ -1,9 +1,6 @@
 import { promises } from 'node:fs'
 
-/**
- * Tells a process from a later one that was given the same number: on Linux the boot and the moment
- * of its start; null where that cannot be told.
- */
+/** Distinguishes a process from a later one with the same pid: boot id and start time on Linux; null if unavailable. */
 export async function processMark(pid: number): Promise<string | null> {
   try {
     const boot = await promises.readFile('/proc/sys/kernel/random/boot_id', 'utf8')
@@ -16,13 +13,12 @@ export async function processMark(pid: number): Promise<string | null> {
   }
 }
 
-/** Whether a process of this number lives. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
     return true
   } catch (cause) {
-    // EPERM: it is there, it is only not ours.
+    // EPERM: the process exists but belongs to another user.
     return (cause as NodeJS.ErrnoException).code === 'EPERM'
   }
 }

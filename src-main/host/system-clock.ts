@@ -1,7 +1,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { every } from './intervals.ts'
 
-/** The real time. Timers live here and nowhere else. */
+/** The real clock. Other modules get their timers only through it. */
 export const systemClock: Clock = {
   now: () => performance.now(),
 
