@@ -150,7 +150,8 @@ export class Writes {
   async #submit(open: OpenNote, document: Document, wait: Wait): Promise<Result> {
     const { documents } = this.#ports
     const isSame = document.pending === open.document.pending && document.note !== null
-    if (isSame) {
+    // A write that repeats a pending one waits for it: the group does not have it yet.
+    if (isSame && document.pending.commands.length === 0) {
       documents.letGo(open)
       return ok(standing(document))
     }

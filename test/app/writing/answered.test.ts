@@ -105,3 +105,12 @@ test('each step of a burst is durable before the burst is over, and leaves with 
     expect(again.documents.get(id)?.text).toBe(desk.documents.get(id)?.text)
   }
 })
+
+test('a write that is repeated while it still waits for the group is saved, not applied', async () => {
+  const [laptop, desktop] = (await house.group('Laptop', 'Desktop')) as [Device, Device]
+  const { id } = applied(await laptop.notes.create({ body: 'old' }, wait))
+  await house.stop(desktop)
+  const put = async () =>
+    value(await laptop.notes.putText(id, { body: 'new', baseRev: null }, { ms: 0 }))
+  expect([(await put()).state, (await put()).state]).toEqual(['saved', 'saved'])
+})
