@@ -123,6 +123,7 @@ export class History {
   gone(id: NoteId): void {
     this.#known.delete(id)
     this.#behind.delete(id)
+    for (const { step } of this.#waiting.get(id)?.steps ?? []) this.#waitingUnits -= unitsOf(step)
     this.#waiting.delete(id)
     this.#kept.delete(id)
     this.#forgetting.delete(id)

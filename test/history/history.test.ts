@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest'
-import { fetchedBytesMax, flushMs, type History, syncMs } from '../../src-main/history/history.ts'
+import {
+  fetchedBytesMax,
+  flushMs,
+  type History,
+  syncMs,
+  waitingUnitsMax,
+} from '../../src-main/history/history.ts'
 import { textAt, versionsOf } from '../../src-main/history/past.ts'
 import { checkpointChanges } from '../../src-main/history/waiting-steps.ts'
-import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
+import { bodyBytesMax, recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../sim/editing/dice.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { Author, noteId, openHistory, readHistory } from './support.ts'
@@ -293,4 +299,16 @@ test('a note that was deleted for ever while this device was away leaves no past
   history.replaced([])
   await history.flush()
   expect(await disk.list('history')).toEqual([])
+})
+
+test('what waited of a note that was deleted for ever takes no room from other versions', async () => {
+  const { history } = openHistory(new LyingDisk())
+  for (let units = 0; units < waitingUnitsMax; units += bodyBytesMax) {
+    new Author().begin('x'.repeat(bodyBytesMax), history)
+    history.gone(noteId)
+  }
+  const author = new Author().begin('one', history)
+  await history.flush()
+  expect(await history.lacking(1)).toEqual([])
+  expect(await textsOf(history, author)).toEqual(['', 'one'])
 })
