@@ -251,7 +251,9 @@ function recounted(lines: Lines, first: number, begins: number | null): readonly
     }
     if (number !== list.next) {
       const from = doc.line(at).from + item.before
-      changes.push({ from, to: from + String(number).length, insert: String(list.next) })
+      const written = parted(doc, at).number ?? ''
+      const insert = String(list.next).padStart(written.startsWith('0') ? written.length : 0, '0')
+      changes.push({ from, to: from + written.length, insert })
     }
     list.next++
   }

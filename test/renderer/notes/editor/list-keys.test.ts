@@ -106,6 +106,8 @@ test.each(['|', 'plain|', '  plain|', '- one|', '> quote|'])(
 test('what moves or goes leaves the numbers counting, and lists of equal numbers as they are', () => {
   expect(after(moveLineUp, '1. one\n2. two|\n3. three')).toBe('1. two|\n2. one\n3. three')
   expect(after(moveLineUp, '1. one\n1. two|\n1. three')).toBe('1. two|\n1. one\n1. three')
+  expect(after(moveLineUp, '01. one\n02. two|\n03. three')).toBe('01. two|\n02. one\n03. three')
+  expect(after(moveLineUp, '9. one\n10. two|')).toBe('9. two|\n10. one')
   const cut: StateCommand = ({ state, dispatch }) => {
     dispatch(state.update(state.replaceSelection(''), { userEvent: 'delete.selection' }))
     return true
