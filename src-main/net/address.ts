@@ -59,7 +59,7 @@ export function onOurLinks(text: string, zones: readonly string[]): readonly str
 
 /** fe80::/10. */
 export function isLinkLocal(host: string): boolean {
-  return /^fe[89ab]/i.test(host)
+  return /^fe[89ab][0-9a-f]:/i.test(host)
 }
 
 /** 127.0.0.0/8, ::1, and `localhost`. */

@@ -5,6 +5,7 @@ import {
   isLiteralHost,
   isLoopback,
   masked,
+  onOurLinks,
   parseAddress,
 } from '../../src-main/net/address.ts'
 import { addressLengthMax } from '../../src-shared/members/member.ts'
@@ -100,4 +101,9 @@ test('the log is told no full address', () => {
   expect(masked('192.168.178.23:4711')).toBe('…23:4711')
   expect(masked('[fe80::1:2%eth0]:4711')).toBe('…2%eth0:4711')
   expect(masked('nonsense')).toBe('…')
+})
+
+test('a link-local address is tried on each link, and a name that begins like one stays as it is', () => {
+  expect(onOurLinks('[fe80::1]:7000', ['eth0'])).toEqual(['[fe80::1%eth0]:7000'])
+  expect(onOurLinks('feather.local:7000', ['eth0'])).toEqual(['feather.local:7000'])
 })
