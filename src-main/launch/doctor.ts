@@ -6,4 +6,4 @@
 import { consult } from './look-through.ts'
 import { speaker } from './say.ts'
 
-process.exitCode = await consult(process.argv.slice(2), speaker())
+process.exitCode = await consult(process.argv.slice(2), speaker(), process.env.INIT_CWD)

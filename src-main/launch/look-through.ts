@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs'
 import { open, rm } from 'node:fs/promises'
+import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { checkUp, whyUnread } from '../app/directory/checkup.ts'
 import { salvaged } from '../app/directory/salvage.ts'
@@ -95,7 +96,7 @@ interface Wanted {
 }
 
 /** Null if the arguments are invalid. */
-function wantedBy(args: readonly string[]): Wanted | null {
+function wantedBy(args: readonly string[], from: string): Wanted | null {
   try {
     const { values } = parseArgs({
       args: [...args],
@@ -106,17 +107,18 @@ function wantedBy(args: readonly string[]): Wanted | null {
       },
     })
     const path = values['data-dir']
-    if (path === undefined) return null
-    return { path, isRepair: values.repair, exportTo: values.export ?? null }
+    if (!path) return null
+    const exportTo = values.export === undefined ? null : resolve(from, values.export)
+    return { path: resolve(from, path), isRepair: values.repair, exportTo }
   } catch (cause) {
     if (!(cause instanceof TypeError)) throw cause
     return null
   }
 }
 
-/** Runs the doctor command and returns its exit code. */
-export async function consult(args: readonly string[], say: Say): Promise<number> {
-  const wanted = wantedBy(args)
+/** Runs the doctor command and returns its exit code. Relative paths start at `from`. */
+export async function consult(args: readonly string[], say: Say, from = '.'): Promise<number> {
+  const wanted = wantedBy(args, from)
   if (wanted === null) {
     say('Usage: npm run doctor -- --data-dir DIR [--repair] [--export FILE]')
     return notExamined

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { lockDirectory } from '../../src-main/host/directory-lock.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
@@ -174,4 +174,9 @@ test('doctor examines nothing that is in use or not there: 3', async () => {
     expect(asked.said).toContain('Usage')
     expect(asked.status).toBe(3)
   }
+})
+
+test('a relative path is meant from where npm was called', async () => {
+  const name = basename(await closed())
+  expect(await consult(['--data-dir', name], () => undefined, root)).toBe(0)
 })
