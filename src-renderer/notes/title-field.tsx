@@ -1,11 +1,10 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { inWords } from '../bridge.ts'
 import { useStore } from '../ui/store.ts'
 import { useNotes } from './notes.ts'
 import type { NoteSession } from './session/session.ts'
-
-export const titleUnitsMax = 1_000
 
 interface TitleFieldProps {
   readonly session: NoteSession
@@ -73,7 +72,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       }
       placeholder={derived === '' ? untitled(session, note) : derived}
       value={typed ?? given}
-      maxLength={titleUnitsMax}
+      maxLength={titleLengthMax}
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}
       onBlur={() => void keep()}
