@@ -92,8 +92,8 @@ function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
         </span>
       </label>
     )
-  const purge = async (): Promise<void> => {
-    for (const file of isChosen ? files : []) await notes.files.mark(file, 'purged')
+  const purge = async (areNotesGone: boolean): Promise<void> => {
+    for (const file of isChosen && areNotesGone ? files : []) await notes.files.mark(file, 'purged')
   }
   return { offer, purge }
 }

@@ -82,7 +82,8 @@ export interface Notes {
   /** Trashes the notes with a single Undo. */
   trashAll(ids: readonly NoteId[]): Promise<void>
   restore(ids: readonly NoteId[]): Promise<void>
-  purge(ids: readonly NoteId[]): Promise<void>
+  /** False: it was refused, and the user was told why. */
+  purge(ids: readonly NoteId[]): Promise<boolean>
 }
 
 interface NotesPorts {
@@ -204,7 +205,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       if (!say(await store.restore(ids))) return
       notices.say(ids.length === 1 ? 'Restored.' : `Restored ${count(ids.length, 'note')}.`)
     },
-    purge: async (ids) => void (await takeAway(ids, store.purge)),
+    purge: (ids) => takeAway(ids, store.purge),
   }
   // Opening another note clears the selection. Notes that leave the list are deselected, so commands affect no hidden note.
   let looked = browse.get().current

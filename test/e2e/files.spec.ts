@@ -182,7 +182,7 @@ test('all files are listed, and one that is deleted comes back', async () => {
   expect(complaints).toEqual([])
 })
 
-test('with a note that goes for ever its files may go as well', async () => {
+test('with a note that goes for ever its files may go as well, and they stay if it does', async () => {
   const choose = async (command: string): Promise<void> => {
     await here.keyboard.press('Control+k')
     await here.keyboard.type(command)
@@ -191,11 +191,18 @@ test('with a note that goes for ever its files may go as well', async () => {
   await choose('Move to trash')
   await choose('Show the trash')
   await here.getByRole('option', { name: /Soup for Sunday/ }).click()
-  await here.getByRole('button', { name: 'Delete for ever' }).click()
-  const dialog = here.getByRole('dialog', { name: 'Delete this note for ever?' })
-  await dialog.getByRole('checkbox', { name: /no other note shows: .*tomato soup\.png/ }).check()
-  await shoot('purge')
-  await dialog.getByRole('button', { name: 'Delete for ever' }).click()
+  const purge = async (): Promise<void> => {
+    await here.getByRole('button', { name: 'Delete for ever' }).click()
+    const dialog = here.getByRole('dialog', { name: 'Delete this note for ever?' })
+    await dialog.getByRole('checkbox', { name: /no other note shows: .*tomato soup\.png/ }).check()
+    await shoot('purge')
+    await dialog.getByRole('button', { name: 'Delete for ever' }).click()
+  }
+  const calls = await here.evaluateHandle(refuseFirstPurge)
+  await purge()
+  await expect(here.getByText('Not just now.').first()).toBeVisible()
+  expect(await calls.jsonValue()).not.toContain('files/mark')
+  await purge()
   await expect
     .poll(async () => {
       const { files } = (await asked(desktop, 'GET', '/v1/files')) as { files: { path: string }[] }
@@ -203,6 +210,22 @@ test('with a note that goes for ever its files may go as well', async () => {
     })
     .toEqual(['bread.svg'])
 })
+
+/** Runs in the page. The list that it returns fills with the names of all calls. */
+function refuseFirstPurge(): string[] {
+  const calls: string[] = []
+  const { send } = WebSocket.prototype
+  WebSocket.prototype.send = function (frame) {
+    const { id, call } = JSON.parse(String(frame))
+    const isRefused = call === 'notes/purge' && !calls.includes(call)
+    calls.push(call)
+    if (!isRefused) return send.call(this, frame)
+    const answer = { ok: false, error: { kind: 'not-now', message: 'Not just now.' } }
+    const data = JSON.stringify({ id, answer })
+    setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data })))
+  }
+  return calls
+}
 
 /** For whoever wants to look at it. */
 async function shoot(name: string): Promise<void> {
