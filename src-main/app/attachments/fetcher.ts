@@ -133,16 +133,14 @@ export class Fetcher {
     for (const { hash, size, state } of records()) {
       if (state !== 'purged' && !here.has(hash)) lacking.set(hash, size)
     }
-    const tried = new Set<string>()
-    for (;;) {
-      const next =
-        this.#wanted.find((hash) => lacking.has(hash) && !tried.has(hash)) ??
-        [...lacking.keys()].find((hash) => !tried.has(hash))
-      if (next === undefined || this.#isClosed || peers.online().length === 0) break
-      tried.add(next)
-      if (await this.#fetch(next, lacking.get(next) ?? 0)) lacking.delete(next)
+    let missing = lacking.size
+    while (!this.#isClosed && peers.online().length > 0) {
+      const next = this.#wanted.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
+      if (next === undefined) break
+      if (await this.#fetch(next, lacking.get(next) ?? 0)) missing--
+      lacking.delete(next)
     }
-    return lacking.size === 0
+    return missing === 0
   }
 
   async #fetch(hash: string, size: number): Promise<boolean> {
