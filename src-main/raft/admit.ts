@@ -5,10 +5,7 @@ import { isLocal, isResponse, isStorageThread, type Message } from './message.ts
 import { isMember, type Raft } from './raft.ts'
 import type { StepRefused } from './refused.ts'
 
-/**
- * Whether a message may come in at all: from here on it is what a member or a storage thread would
- * send. Null: it may.
- */
+/** Why a message must be refused, or null. Code after this check can assume a well-formed message. */
 export function objectionTo(raft: Raft, message: Message): StepRefused | null {
   const { type, from } = message
   if (!isStorageThread(from)) {
@@ -40,7 +37,7 @@ function brokenClaim(raft: Raft, message: Message): string | null {
   }
 }
 
-/** Entries follow on what they are said to follow on, in index and in term (paper §5.3). */
+/** The entries must continue from the previous entry's index and term (paper §5.3). */
 function brokenRun({ index, logTerm, term, entries }: Message): string | null {
   let next = index + 1
   let least = logTerm
@@ -53,7 +50,7 @@ function brokenRun({ index, logTerm, term, entries }: Message): string | null {
   return least > term ? 'no entry is of a later term than its leader' : null
 }
 
-/** Only a snapshot that would be taken is looked at. */
+/** Validates only a snapshot that could be restored. */
 function brokenSnapshot(raft: Raft, { snapshot }: Message): string | null {
   if (snapshot === null || snapshot.metadata.index <= raft.log.committed) return null
   const { confState } = snapshot.metadata

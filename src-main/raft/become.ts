@@ -9,7 +9,7 @@ import type { InflightsLimit } from './tracker/inflights.ts'
 import { becomeReplicate, newProgress, type Progress } from './tracker/progress.ts'
 import { ProgressTracker } from './tracker/progress-tracker.ts'
 
-/** The changes of role (paper figure 4). Whatever the old role knew ends with it. */
+/** Role transitions (paper figure 4). The old role's state is discarded. */
 
 export function becomeFollower(raft: Raft, term: number, leader: NodeId): void {
   startOver(raft, term)
@@ -17,7 +17,7 @@ export function becomeFollower(raft: Raft, term: number, leader: NodeId): void {
   raft.logger.info(`${hex(raft.id)} became follower at term ${raft.term}`)
 }
 
-/** It only asks: neither its term nor its vote moves, nor its clock (thesis §9.6). */
+/** Term, vote and election timer stay unchanged (thesis §9.6). */
 export function becomePreCandidate(raft: Raft): void {
   assert(raft.role.kind !== 'leader', 'a leader becomes a follower before it campaigns')
   raft.role = { kind: 'candidate', isPre: true, votes: new Map() }
@@ -54,7 +54,7 @@ export function becomeLeader(raft: Raft): Leader {
     reads: new ReadOnly(raft.id),
     heartbeatElapsed: 0,
     transferee: nobody,
-    // There may be a change among the entries it found; looking for it could mean reading them all.
+    // Assume that the log holds an unapplied configuration change: checking could mean reading all entries.
     pendingConfIndex: raft.log.lastIndex(),
     uncommittedSize: 0,
   }
@@ -63,8 +63,8 @@ export function becomeLeader(raft: Raft): Leader {
 }
 
 /**
- * What a leader knows of the others at first, and any other member always: nothing. Each would be
- * probed behind the end of our log (nextIndex, paper figure 2), and counts as heard once it was.
+ * Initial progress for every member: inactive, and probed from the end of our log (nextIndex, paper figure 2). Also used by
+ * non-leaders, which track no progress.
  */
 export function freshProgress(
   raft: Raft,
@@ -92,12 +92,12 @@ function startOver(raft: Raft, term: number): void {
     raft.vote = nobody
   }
   raft.electionElapsed = 0
-  // Drawn anew, so that two members that met in a split vote part again (paper §5.2).
+  // A new random timeout makes a repeated split vote unlikely (paper §5.2).
   raft.electionDraw = raft.settings.random.below(raft.settings.electionTick)
   stretchElection(raft, raft.electionTick)
 }
 
-/** What was drawn keeps its place, so that members whose ticks change together stay apart. */
+/** Scales the random part too, so that members that change `electionTick` together keep different timeouts. */
 export function stretchElection(raft: Raft, electionTick: number): void {
   const { electionTick: usual } = raft.settings
   raft.electionTick = electionTick

@@ -43,7 +43,7 @@ export function stepCandidate(raft: Raft, role: Candidate, message: Message): St
       )
       return taken
     default:
-      return taken // meant for another role, or for one we had before
+      return taken // meant for another role
   }
 }
 
@@ -70,7 +70,7 @@ function win(raft: Raft, role: Candidate): void {
     return
   }
   const leader = becomeLeader(raft)
-  // What earlier leaders left behind commits only with an entry of this term (paper §5.4.2, §8).
+  // Entries of earlier terms commit only together with an entry of this term (paper §5.4.2, §8).
   appendEntries(raft, leader, [{ type: 'EntryNormal', term: 0, index: 0, data: null }])
   raft.logger.info(`${hex(raft.id)} became leader at term ${raft.term}`)
   broadcastAppends(raft, leader)

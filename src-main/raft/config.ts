@@ -11,9 +11,9 @@ import { isStorageThread } from './message.ts'
  */
 export type ReadOnlyOption = 'safe' | 'lease-based'
 
-/** What a member is made with. Sizes and counts may be Infinity: no limit. */
+/** Sizes and counts may be Infinity: no limit. */
 export interface Config {
-  /** Neither 0 nor that of a storage thread. */
+  /** Must not be 0 or the id of a storage thread. */
   readonly id: NodeId
   /**
    * Ticks without a leader until an election: drawn anew from [electionTick, 2·electionTick − 1].
@@ -30,17 +30,15 @@ export interface Config {
   readonly asyncStorageWrites?: boolean
   /** Bytes of entries on the wire in one append. 0: one entry in each. */
   readonly maxSizePerMsg: number
-  /** Bytes of entries on the wire that may be handed out and not yet applied. Default: as above. */
+  /** Limit on the encoded bytes of entries handed out but not yet applied. Default: `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady?: number
-  /**
-   * Bytes of data in a leader's log that is not applied yet; above, it refuses. Default: no limit.
-   */
+  /** Limit on a leader's unapplied payload bytes; further proposals are dropped. Default: no limit. */
   readonly maxUncommittedEntriesSize?: number
-  /** Appends under way to one peer: at least 1. */
+  /** Limit on appends in flight to one peer; at least 1. */
   readonly maxInflightMsgs: number
-  /** Bytes of data under way to one peer, at least `maxSizePerMsg`. Default: no limit. */
+  /** Limit on payload bytes in flight to one peer; at least `maxSizePerMsg`. Default: no limit. */
   readonly maxInflightBytes?: number
-  /** A leader that hears no quorum for an election's length steps down (thesis §6.2). */
+  /** A leader that hears from no quorum for an election timeout steps down (thesis §6.2). */
   readonly checkQuorum?: boolean
   /** A candidate asks first whether it could win, so that it disturbs nobody (thesis §9.6). */
   readonly preVote?: boolean
@@ -48,18 +46,18 @@ export interface Config {
   readonly readOnlyOption?: ReadOnlyOption
   /** Only the leader itself takes proposals. */
   readonly disableProposalForwarding?: boolean
-  /** Takes any change of the configuration, for a driver that checks them when they are applied. */
+  /** Accepts every proposed configuration change, for a driver that validates them when it applies them. */
   readonly disableConfChangeValidation?: boolean
   /** A leader that a change removed or made a learner becomes a follower once it is applied. */
   readonly stepDownOnRemoval?: boolean
 }
 
-/** The configuration with every default in place, and no contradiction in it. */
+/** A validated config with all defaults filled in. */
 export type FullConfig = Required<Config>
 
 export interface ConfigRefused {
   readonly field: keyof Config
-  /** What must hold and does not. */
+  /** The violated requirement. */
   readonly claim: string
 }
 
@@ -72,7 +70,7 @@ export function settingsOf(config: Config): Outcome<FullConfig, ConfigRefused> {
     ...config,
     applied: config.applied ?? 0,
     asyncStorageWrites: config.asyncStorageWrites ?? false,
-    // With no room at all nothing would ever be applied; one byte lets one entry through at a time.
+    // A limit of 0 would block all applies; one byte lets one entry through at a time.
     maxCommittedSizePerReady: Math.max(1, maxCommitted),
     maxUncommittedEntriesSize: config.maxUncommittedEntriesSize || noLimit,
     maxInflightBytes: config.maxInflightBytes || noLimit,

@@ -16,7 +16,7 @@ const escapes: ReadonlyMap<number, string> = new Map([
   [0x5c, '\\\\'],
 ])
 
-/** Bytes in quotes: UTF-8 as it is, what controls or is no UTF-8 as an escape. */
+/** Quotes bytes as UTF-8, escaping control characters and invalid bytes. */
 function quote(bytes: Uint8Array): string {
   let text = ''
   for (let at = 0; at < bytes.length; ) {
@@ -35,7 +35,7 @@ function quote(bytes: Uint8Array): string {
   return `"${text}"`
 }
 
-/** The UTF-8 letter that starts here; null when none does. */
+/** Decodes the UTF-8 sequence at `at`; null if it is invalid. */
 function letterAt(bytes: Uint8Array, at: number): { code: number; length: number } | null {
   const lead = bytes[at] ?? 0
   if (lead < 0x80) return { code: lead, length: 1 }

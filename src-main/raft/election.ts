@@ -4,7 +4,7 @@ import { nobody } from './entry.ts'
 import type { Message, MessageOf } from './message.ts'
 import { describeLog, hex, isPromotable, leaderOf, type Raft, send, votersOf } from './raft.ts'
 
-/** What a candidate that was told to take over sends along: its election is not to be put off. */
+/** Marks the vote requests of a leadership transfer, so that voters answer despite the leader's lease. */
 export const transferContext: Uint8Array = Uint8Array.from('CampaignTransfer', (letter) =>
   letter.charCodeAt(0),
 )
@@ -20,7 +20,7 @@ export function startElection(raft: Raft, campaign: Campaign): void {
   } else if (!isPromotable(raft)) {
     logger.warn(`${self} is unpromotable and can not campaign`)
   } else if (hasUnappliedConfChange(raft)) {
-    // The change may have made it no voter any more, or given others the right to vote on it.
+    // The change may remove this member as a voter, or add other voters.
     logger.warn(
       `${self} cannot campaign at term ${raft.term} since there are still pending ` +
         'configuration changes to apply',
@@ -32,9 +32,7 @@ export function startElection(raft: Raft, campaign: Campaign): void {
   }
 }
 
-/**
- * The election that a timeout or a driver starts; a transfer is sure to be wanted and asks nobody.
- */
+/** The kind of election that a timeout or the driver starts. A transfer always skips the pre-vote. */
 export function usualCampaign({ settings }: Raft): Campaign {
   return settings.preVote ? 'pre-election' : 'election'
 }
@@ -63,9 +61,7 @@ export function askForVotes(raft: Raft, campaign: Campaign): void {
 
 type VoteRequest = MessageOf<'MsgVote'> | MessageOf<'MsgPreVote'>
 
-/**
- * Answers a candidate; every role does, a learner too: it may be a voter by now without knowing.
- */
+/** Every role answers, even a learner: it may have been promoted by an entry that it does not have yet. */
 export function answerVote(raft: Raft, message: VoteRequest): void {
   const { type, from, index, logTerm } = message
   const response = type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp'
@@ -75,7 +71,7 @@ export function answerVote(raft: Raft, message: VoteRequest): void {
     (type === 'MsgPreVote' && message.term > raft.term)
   if (mayVote && raft.log.isUpToDate({ term: logTerm, index })) {
     raft.logger.info(`${describeVote(raft, 'cast', message)} at term ${raft.term}`)
-    // A pre-vote is about a term of its own; the answer must name it to count for it.
+    // A pre-vote is for a future term, and the response counts only if it carries that term.
     send(raft, response, { to: from, term: message.term })
     if (type === 'MsgPreVote') return
     assert(raft.vote === nobody || raft.vote === from, '[T2] a member votes once in a term')
@@ -88,15 +84,15 @@ export function answerVote(raft: Raft, message: VoteRequest): void {
 
 export function refuseVote(raft: Raft, message: VoteRequest): void {
   raft.logger.info(`${describeVote(raft, 'rejected', message)} at term ${raft.term}`)
-  // A member without a term, asked by one that has even less log: silence is a refusal too.
+  // A response needs a non-zero term [M1], so a member at term 0 refuses by not answering.
   if (raft.term === 0) return
   const type = message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp'
   send(raft, type, { to: message.from, term: raft.term, reject: true })
 }
 
 /**
- * Whether a candidate is to be left without any answer: our leader is alive, and this candidate may
- * be someone who was cut off or removed and does not know it (thesis §4.2.3, §6.4.1).
+ * Whether to ignore a vote request because our leader is alive. The candidate may have been partitioned or removed without
+ * knowing it (thesis §4.2.3, §6.4.1).
  */
 export function isUnderLease(raft: Raft, message: Message): message is VoteRequest {
   if (message.type !== 'MsgVote' && message.type !== 'MsgPreVote') return false
@@ -133,7 +129,7 @@ function isTransfer(context: Uint8Array | null): boolean {
   )
 }
 
-/** Looks through what is committed and not applied, a page at a time. */
+/** Scans the committed but unapplied entries in pages. */
 function hasUnappliedConfChange(raft: Raft): boolean {
   const { log } = raft
   let found = false

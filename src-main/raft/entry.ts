@@ -41,7 +41,7 @@ export interface SnapshotMetadata {
   readonly confState: ConfState
 }
 
-/** The log's prefix, replaced by what it amounts to (paper §7). Index 0: empty. */
+/** The state that replaces a prefix of the log (paper §7). Index 0: empty. */
 export interface Snapshot {
   readonly data: Uint8Array | null
   readonly metadata: SnapshotMetadata
@@ -60,7 +60,7 @@ export type ConfChangeTransition =
 
 export interface ConfChange {
   readonly kind: 'v1'
-  /** The proposer's own mark, unsigned 64-bit; raft does not look at it. */
+  /** Chosen by the proposer, unsigned 64-bit; raft ignores it. */
   readonly id: bigint
   readonly type: ConfChangeType
   readonly nodeId: NodeId

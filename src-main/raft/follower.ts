@@ -6,7 +6,7 @@ import { receiveAppend, receiveHeartbeat, receiveSnapshot } from './receive.ts'
 import { dropped, type Stepped, taken } from './refused.ts'
 import type { Follower } from './role.ts'
 
-/** A follower takes what its leader sends, and passes on what only a leader can do (paper §5.1). */
+/** A follower handles the leader's messages, and forwards requests that need the leader (paper §5.1). */
 export function stepFollower(raft: Raft, role: Follower, message: Message): Stepped {
   switch (message.type) {
     case 'MsgApp':
@@ -87,12 +87,10 @@ function receiveReadState(raft: Raft, { from, index, entries }: Message): void {
   raft.readStates.push({ index, requestContext: entry.data ?? new Uint8Array(0) })
 }
 
-/**
- * Lets it vote at once for another, when the driver knows better than the lease (thesis §4.2.3).
- */
+/** Ends the lease early, so that the member can vote at once when the driver knows that the leader is gone (thesis §4.2.3). */
 function forgetLeader(raft: Raft, role: Follower): void {
   if (raft.settings.readOnlyOption === 'lease-based') {
-    // A lease-based leader answers reads because we promised to stay with it.
+    // Lease-based reads rely on followers not voting during the lease.
     raft.logger.error('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')
     return
   }

@@ -25,7 +25,7 @@ import {
 } from './tracker/progress.ts'
 import { continueTransfer, transferTo } from './transfer.ts'
 
-/** A leader takes proposals and reads, and learns from answers who has how much (paper §5.3). */
+/** A leader handles proposals and reads, and tracks each peer's progress from its responses (paper §5.3). */
 export function stepLeader(raft: Raft, role: Leader, message: Message): Stepped {
   switch (message.type) {
     case 'MsgBeat':
@@ -41,14 +41,14 @@ export function stepLeader(raft: Raft, role: Leader, message: Message): Stepped 
       readAtLeader(raft, role, message)
       return taken
     case 'MsgForgetLeader':
-      return taken // it leads: there is no other to forget
+      return taken // a no-op on the leader
     default:
       stepPeer(raft, role, message)
       return taken
   }
 }
 
-/** What concerns one member, as the sender or as the one spoken of. */
+/** Handles a message from or about one peer. */
 function stepPeer(raft: Raft, role: Leader, message: Message): void {
   const { from } = message
   const progress = role.tracker.progressOf(from)
@@ -69,7 +69,7 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
       hearSnapshotStatus(raft, progress, message)
       return
     case 'MsgUnreachable':
-      // What was sent ahead is likely lost: back to asking first.
+      // The appends in flight are probably lost, so probe again.
       if (progress.state === 'replicate') becomeProbe(progress)
       raft.logger.debug(
         `${hex(raft.id)} failed to send message to ${hex(from)} because it is unreachable ` +
@@ -84,7 +84,7 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
   }
 }
 
-/** The peer's log does not hold the entry before ours: go back (paper §5.3), over whole terms. */
+/** The peer lacks the entry before the appended ones. Lowers `next`, skipping whole terms (paper §5.3). */
 function hearRefusal(raft: Raft, progress: Progress, message: MessageOf<'MsgAppResp'>): void {
   const { from, index, rejectHint, logTerm } = message
   const { logger } = raft
@@ -108,7 +108,7 @@ function hearAcknowledgement(
   progress: Progress,
   { from, index }: MessageOf<'MsgAppResp'>,
 ): void {
-  // A probed peer may tell what we knew, and by that show that it is there again.
+  // A repeated acknowledgement from a probed peer still shows that replication can resume.
   const isNews = acknowledged(progress, index)
   if (!isNews && !(progress.match === index && progress.state === 'probe')) return
   advanceState(raft, progress, index, from)
@@ -120,7 +120,7 @@ function hearAcknowledgement(
     sendAppend(raft, from, progress)
   }
   if (isSelf) return
-  // The answer may have made room for several messages.
+  // The acknowledgement may have freed several slots of the in-flight window.
   while (maybeSendAppend(raft, from, progress, 'only entries'));
   continueTransfer(raft, role, from, progress)
 }
@@ -134,7 +134,7 @@ function advanceState(raft: Raft, progress: Progress, index: number, from: bigin
       progress.inflights.freeUpTo(index)
       return
     case 'snapshot':
-      // Wherever it got its state from: if our log goes on from there, the snapshot is not needed.
+      // If our log continues from the peer's match index, the pending snapshot is no longer needed.
       if (progress.match + 1 < raft.log.firstIndex()) return
       raft.logger.debug(
         `${hex(raft.id)} recovered from needing snapshot, resumed sending replication messages ` +
@@ -154,7 +154,7 @@ function hearHeartbeatAnswer(
 ): void {
   progress.recentActive = true
   progress.appendsPaused = false
-  // Repeats what may have been lost; a probed peer that has everything needs a word to go on.
+  // Resend entries that may be lost. A probed peer that is up to date needs an empty append to leave the probe state.
   if (progress.match < raft.log.lastIndex() || progress.state === 'probe') {
     sendAppend(raft, from, progress)
   }
@@ -169,18 +169,18 @@ function hearSnapshotStatus(
   { from, reject }: MessageOf<'MsgSnapStatus'>,
 ): void {
   if (progress.state !== 'snapshot') return
-  // It never arrived: probing starts from what the peer is known to have.
+  // The snapshot did not arrive, so probing starts from `match`.
   if (reject) progress.pendingSnapshot = 0
   becomeProbe(progress)
   raft.logger.debug(
     `${hex(raft.id)} snapshot ${reject ? 'failed' : 'succeeded'}, resumed sending replication ` +
       `messages to ${hex(from)} [${describeProgress(progress)}]`,
   )
-  // After a success its own word comes first; after a failure, a heartbeat's time.
+  // Wait for the peer's acknowledgement after a success, or for the next heartbeat response after a failure.
   progress.appendsPaused = true
 }
 
-/** A leader that no quorum hears must not go on believing that it leads (thesis §6.2). */
+/** A leader that has not heard from a quorum steps down (thesis §6.2). */
 function checkQuorum(raft: Raft, role: Leader): void {
   if (!role.tracker.isQuorumActive()) {
     raft.logger.warn(`${hex(raft.id)} stepped down to follower since quorum is not active`)

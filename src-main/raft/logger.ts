@@ -1,7 +1,4 @@
-/**
- * Where the core says what it does, in lines of ids and numbers. Whoever drives it decides which
- * levels are kept.
- */
+/** Log lines contain ids and numbers. The driver decides which levels to keep. */
 export interface Logger {
   debug(line: string): void
   info(line: string): void

@@ -15,15 +15,14 @@ import type { Configuration, Membership } from './tracker/configuration.ts'
 import { describeConfiguration } from './tracker/describe.ts'
 
 /**
- * A committed change of the configuration takes effect where it is applied (thesis §4.1 has it take
- * effect where it is appended; see README). One that cannot be applied stops the member: what is
- * committed is applied by everybody alike or not at all.
+ * A configuration change takes effect when it is applied (in thesis §4.1, when it is appended; see README.md). An invalid change
+ * stops the member, because all members must apply committed entries identically.
  */
 export function applyConfChange(raft: Raft, change: ConfChangeV2): ConfState {
   return switchTo(raft, changedBy(raft, change, raft.configuration))
 }
 
-/** One that the last snapshot holds already: it is only told what the configuration was at its place in the log. */
+/** For a change that the last snapshot includes: returns the configuration at its index, and keeps the active one. */
 export function applyReplacedConfChange(raft: Raft, change: ConfChangeV2): ConfState {
   const { index, replaced } = raft.restored
   const { configuration } = changedBy(raft, change, replaced)
@@ -39,7 +38,7 @@ function changedBy(raft: Raft, change: ConfChangeV2, configuration: Configuratio
   return changed.value
 }
 
-/** The configuration that a snapshot or an earlier life recorded. */
+/** Activates the configuration from a snapshot or from storage. */
 export function restoreConfState(raft: Raft, confState: ConfState): void {
   const basis = { lastIndex: raft.log.lastIndex(), limit: inflightsLimit(raft) }
   const restored = restore(basis, confState)
@@ -50,7 +49,7 @@ export function restoreConfState(raft: Raft, confState: ConfState): void {
   assert(isSameConfState(confState, now), 'a restored configuration is the recorded one')
 }
 
-/** What the change makes of a configuration, of the one in force unless another is given; it stays as it is. */
+/** Computes the result of a change without activating it. */
 export function changeOf(
   raft: Raft,
   change: ConfChangeV2,
@@ -88,13 +87,12 @@ function switchTo(raft: Raft, membership: Membership): ConfState {
 
 function adoptAsLeader(raft: Raft, leader: Leader): void {
   if (!isMember(raft, raft.id) || isLearner(raft)) {
-    // Otherwise it goes on leading a group that it does not count in, until it hears of another
-    // leader (thesis §4.2.2).
+    // Without the option it keeps leading, outside the quorum, until it learns of another leader (thesis §4.2.2).
     if (raft.settings.stepDownOnRemoval) becomeFollower(raft, raft.term, nobody)
     return
   }
   if (commitByQuorum(raft, leader)) {
-    // A smaller quorum may have had more than the larger one.
+    // The new quorum may hold more entries than the old one.
     afterCommit(raft, leader)
     broadcastAppends(raft, leader)
   } else {
@@ -103,7 +101,7 @@ function adoptAsLeader(raft: Raft, leader: Leader): void {
       if (id !== raft.id) maybeSendAppend(raft, id, progress, 'only entries')
     }
   }
-  // Nor may a smaller quorum be waited for any longer than it takes.
+  // The new quorum may also have confirmed pending reads already.
   releaseReads(raft, leader)
   if (!isVoter(raft.configuration.voters, leader.transferee)) leader.transferee = nobody
 }

@@ -38,9 +38,8 @@ export const messageTypes = [
 export type MessageType = (typeof messageTypes)[number]
 
 /**
- * What a message may carry besides its type. Every message has every field: the wire lets any type
- * carry any of them, a member of another make may use one that we leave empty, and one object shape
- * keeps the hot path fast. Zero, null, false and empty mean "not carried".
+ * Every message has every field: the wire format allows that, other implementations may use fields that we leave empty, and one
+ * object shape keeps the hot path fast. Zero, null, false and empty mean "not set".
  */
 export interface MessageFields {
   readonly to: NodeId
@@ -62,19 +61,13 @@ export interface MessageFields {
 
 export type MessageOf<T extends MessageType> = { readonly type: T } & MessageFields
 
-/**
- * One step of the algorithm, on its way between members or within one. A received message is never
- * changed.
- */
+/** Sent between members or within one. A received message is never mutated. */
 export type Message = { [T in MessageType]: MessageOf<T> }[MessageType]
 
 const noEntries: readonly Entry[] = []
 const noResponses: readonly Message[] = []
 
-/**
- * A message with what is not named left empty. The only place that builds one, so that all share
- * one shape.
- */
+/** Omitted fields are empty. All messages are built here, so that they share one object shape. */
 export function newMessage<T extends MessageType>(
   type: T,
   fields: Partial<MessageFields>,
@@ -115,7 +108,7 @@ export function isLocal(type: MessageType): boolean {
   }
 }
 
-/** Answers something we sent, so it makes sense from a member that we know only. */
+/** Responses are accepted only from known members. */
 export function isResponse(type: MessageType): boolean {
   switch (type) {
     case 'MsgAppResp':
@@ -132,12 +125,12 @@ export function isResponse(type: MessageType): boolean {
   }
 }
 
-/** The two storage threads speak with us as members do, but live in this process. */
+/** The two storage threads exchange messages with raft like peers, but are local. */
 export function isStorageThread(id: NodeId): boolean {
   return id === appendThread || id === applyThread
 }
 
-/** A heartbeat or its answer that confirms no read: all that members say while there is no work. */
+/** A heartbeat or heartbeat response without a read context: the only traffic of an idle group. */
 export function isPlainHeartbeat({ type, context }: Message): boolean {
   return (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && !context?.length
 }

@@ -14,9 +14,9 @@ import { describeConfiguration } from './tracker/describe.ts'
 import { decodeConfChange, decodeConfChangeV2 } from './wire/conf-change.ts'
 import { describeWireRefused } from './wire/refused.ts'
 
-/** Puts what was proposed into the leader's log and sends it on, or takes none of it. */
+/** Appends the entries to the leader's log and replicates them: all or none. */
 export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): Stepped {
-  // A leader that a change has removed still leads for a while, but takes nothing new.
+  // A removed leader may still lead for a while, but accepts no proposals.
   if (!isMember(raft, raft.id)) return dropped
   if (leader.transferee !== nobody) {
     raft.logger.debug(
@@ -43,9 +43,7 @@ export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): 
   return taken
 }
 
-/**
- * The way out of a joint configuration that leaves by itself: a change of nothing (thesis §4.3).
- */
+/** Proposes the empty change that ends an auto-leave joint configuration (thesis §4.3). */
 export function proposeLeaveJoint(raft: Raft, leader: Leader): Stepped {
   return propose(raft, leader, [{ type: 'EntryConfChangeV2', term: 0, index: 0, data: null }])
 }
@@ -56,7 +54,7 @@ interface Candidacy {
   readonly place: number
 }
 
-/** An entry as it is, or an empty one in the place of a change that may not be made now. */
+/** Replaces a configuration change that is not allowed now by an empty entry. */
 function admit(raft: Raft, leader: Leader, { entry, change, place }: Candidacy): Entry {
   if (change === null) return entry
   const objection = objectionTo(raft, leader, change)
@@ -86,7 +84,7 @@ function objectionTo(raft: Raft, leader: Leader, change: ConfChangeV2): string |
   }
   if (joint && !leaves) return 'must transition out of joint config first'
   if (!joint && leaves) return 'not in joint state; refusing empty conf change'
-  // Everything before it is applied, so this is what it would come to: once committed it could stop everybody.
+  // All earlier changes are applied, so this dry run is exact. An invalid change would stop every member once committed.
   const changed = changeOf(raft, change)
   return changed.ok ? null : describeRefused(changed.error)
 }

@@ -9,9 +9,7 @@ import type { ReadRequest, ReadState } from './read-only.ts'
 import type { Role } from './role.ts'
 import type { Configuration } from './tracker/configuration.ts'
 
-/**
- * One member, whatever its role. All that changes in it is changed by a tick, a step or an apply.
- */
+/** The state of one member, in any role. Only a tick, a step or an apply changes it. */
 export interface Raft {
   readonly id: NodeId
   readonly settings: FullConfig
@@ -23,23 +21,21 @@ export interface Raft {
   role: Role
   /** The configuration in force: that of the last change applied here. */
   configuration: Configuration
-  /** The last snapshot taken in: the configuration in force holds every change up to its index. */
+  /** The last restored snapshot. The active configuration includes every change up to its index. */
   restored: Restored
   /** Ticks since it last heard its leader, voted, campaigned or, leading, checked its quorum. */
   electionElapsed: number
-  /** Ticks that an election takes here and now: that of the settings, until the driver says more. */
+  /** The base election timeout, in ticks. It comes from the settings until the driver calls `setElectionTick`. */
   electionTick: number
-  /** From 0 up to that of the settings, drawn anew at every change of role or term (paper §5.2). */
+  /** Random in [0, settings.electionTick); drawn again when role or term changes (paper §5.2). */
   electionDraw: number
-  /** Ticks of silence after which it campaigns: what was drawn, stretched to `electionTick`. */
+  /** Ticks of silence until the member campaigns: `electionTick` plus the scaled `electionDraw`. */
   electionTimeout: number
-  /** Elections that it has begun, ever. */
+  /** Elections started since startup. */
   campaigns: number
-  /** What may leave at once. */
+  /** Messages that may be sent at once. */
   messages: Message[]
-  /**
-   * Votes and acknowledgements, some to ourselves: they leave once what they promise is durable.
-   */
+  /** Votes and acknowledgements, including those to this member. They are sent once the state that they report is durable. */
   promises: Message[]
   readStates: ReadState[]
   /** Reads that came before the first commit of our term; they outlast a change of role [B86]. */
@@ -48,15 +44,15 @@ export interface Raft {
 
 export interface Restored {
   readonly index: number
-  /** The state machine may still be on its way to that index: the configuration at the place where it is. */
+  /** The configuration at the state machine's position, which may still be before `index`. */
   readonly replaced: Configuration
 }
 
 type Fields = { -readonly [F in keyof MessageFields]?: MessageFields[F] }
 
 /**
- * Sends a message in our name, unless it names another sender. Votes say their term, which may not
- * be ours (thesis §9.6); forwarded proposals and reads have none; all else has ours [B7].
+ * Queues a message; `from` defaults to this member. Vote messages carry an explicit term, which may differ from ours (thesis
+ * §9.6). Forwarded proposals and reads carry none, and all others carry our term [B7].
  */
 export function send(raft: Raft, type: MessageType, fields: Fields): void {
   fields.from ??= raft.id
@@ -74,7 +70,7 @@ export function send(raft: Raft, type: MessageType, fields: Fields): void {
   }
 }
 
-/** Passes on what only a leader can do, in the name of whoever asked. */
+/** Forwards a request to the leader, keeping its original sender. */
 export function forward(raft: Raft, message: Message, leader: NodeId): void {
   const { from, entries, context } = message
   send(raft, message.type, { to: leader, from: from === nobody ? raft.id : from, entries, context })
@@ -104,7 +100,7 @@ export function isLearner(raft: Raft): boolean {
   return raft.configuration.learners.includes(raft.id)
 }
 
-/** Whether it may lead: a voter, of a state that a snapshot is not just about to replace. */
+/** Whether this member may become leader: it is a voter and has no pending snapshot. */
 export function isPromotable(raft: Raft): boolean {
   if (raft.log.snapshotPending) return false
   const { incoming, outgoing } = raft.configuration.voters
@@ -115,15 +111,12 @@ export function votersOf(raft: Raft): readonly NodeId[] {
   return allVoters(raft.configuration.voters)
 }
 
-/** How ids are written in the log. */
+/** Formats an id for log lines. */
 export function hex(id: NodeId): string {
   return id.toString(16)
 }
 
-/**
- * `1 [logterm: 1, index: 2`: how a member introduces its log; the bracket is for the caller to
- * close.
- */
+/** The log line prefix `1 [logterm: 1, index: 2`. The caller closes the bracket. */
 export function describeLog(raft: Raft): string {
   const { term, index } = raft.log.lastEntryId()
   return `${hex(raft.id)} [logterm: ${term}, index: ${index}`

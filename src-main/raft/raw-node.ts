@@ -37,17 +37,16 @@ export interface Peer {
 export type BootstrapRefused = 'no-peers' | 'log-not-empty'
 
 /**
- * One member as a state machine. Ticks, proposals and messages go in, a Ready comes out: what to
- * write, to send and to apply. The driver does that and says so. Nothing here waits or looks at a
- * clock, and nothing is done twice.
+ * One member as a synchronous state machine. Ticks, proposals and messages go in; a Ready comes out, listing the writes, messages
+ * and applies. The driver performs them and reports back. Nothing here waits or reads a clock.
  */
 export class RawNode {
   readonly #raft: Raft
   #told: Told
-  /** What the storage will have answered once the Ready that is out is worked off. */
+  /** Storage responses for the outstanding Ready. `advance` steps them. */
   #answers: readonly Message[] = []
 
-  /** Throws for a config that contradicts itself; `settingsOf` tells the reason beforehand. */
+  /** Throws if the config is invalid. `settingsOf` checks it without throwing. */
   constructor(config: Config) {
     const settings = settingsOf(config)
     if (!settings.ok) assert(false, settings.error.claim)
@@ -61,8 +60,8 @@ export class RawNode {
   }
 
   /**
-   * How many ticks an election takes from now on, instead of those of the settings: longer where messages are long on their
-   * way. Each member may think differently: only leases need that ticks mean the same to all (thesis §6.4.1).
+   * Overrides the configured election timeout, e.g. for slow links. Members may use different values; only lease-based reads need
+   * the same value everywhere (thesis §6.4.1).
    */
   setElectionTick(ticks: number): void {
     const { heartbeatTick, readOnlyOption } = this.#raft.settings
@@ -76,7 +75,7 @@ export class RawNode {
     return step(this.#raft, newMessage('MsgHup', { from: this.#raft.id }))
   }
 
-  /** Success means that it is in a leader's log or on its way there: it may still be lost. */
+  /** Success means that the entry was appended or forwarded to the leader. It may still be lost. */
   propose(data: Uint8Array): Outcome<void, StepRefused> {
     return this.#propose({ type: 'EntryNormal', term: 0, index: 0, data })
   }
@@ -91,12 +90,11 @@ export class RawNode {
   }
 
   /**
-   * Puts a committed change into force and answers the new configuration. To be called for every
-   * entry with one, in the order of the log. Throws for a change that cannot be applied.
+   * Activates a committed change and returns the new configuration. Call it for every such entry, in log order. Throws if the
+   * change is invalid.
    *
-   * `index` is that of its entry. With asynchronous storage writes a driver may still be applying
-   * entries when a snapshot that holds them is taken in: such a change is in force already and is
-   * not made twice. The answer is the configuration at that index, not the snapshot's.
+   * `index` is the entry's index. With asynchronous storage writes, raft may restore a snapshot that includes entries which the
+   * driver is still applying. Such a change is not applied twice, and the result is the configuration at `index`.
    */
   applyConfChange(change: ConfChange | ConfChangeV2, index = Number.POSITIVE_INFINITY): ConfState {
     const raft = this.#raft
@@ -115,21 +113,19 @@ export class RawNode {
     return hasReady(this.#raft, this.#told)
   }
 
-  /** What `ready` would hand out; it stays there. */
+  /** Returns the next Ready without consuming it. */
   peek(): Ready {
     return peekReady(this.#raft, this.#told)
   }
 
-  /**
-   * Hands out what is to be done. With synchronous storage writes, `advance` comes before the next.
-   */
+  /** Returns the pending work. With synchronous storage writes, call `advance` before the next `ready`. */
   ready(): Ready {
     const ready = this.peek()
     this.#accept(ready)
     return ready
   }
 
-  /** The Ready that is out is worked off. Only with synchronous storage writes. */
+  /** Reports that the last Ready was processed. Only with synchronous storage writes. */
   advance(): void {
     assert(
       !this.#raft.settings.asyncStorageWrites,
@@ -141,14 +137,14 @@ export class RawNode {
   }
 
   /**
-   * Whoever says so knows that this entry is committed: a leader or not, a member still or not any more. False where our
-   * log has no such entry, or it is no news.
+   * Marks an entry as committed, as reported by any current or former member. Returns false on a leader, if our log lacks the
+   * entry, or if it was committed already.
    */
   learnCommitted(term: number, index: number): boolean {
     return learnCommitted(this.#raft, { term, index })
   }
 
-  /** Asks for a ReadState with this context: it may never come, then ask again. */
+  /** Requests a ReadState with this context. The request may be lost, so the caller must retry. */
   readIndex(context: Uint8Array): void {
     const entries: readonly Entry[] = [{ type: 'EntryNormal', term: 0, index: 0, data: context }]
     step(this.#raft, newMessage('MsgReadIndex', { entries }))
@@ -159,7 +155,7 @@ export class RawNode {
     step(this.#raft, newMessage('MsgTransferLeader', { from: to }))
   }
 
-  /** A follower votes again at once for whom it likes; ignored with lease-based reads. */
+  /** Lets a follower vote without waiting for the lease to expire. Ignored with lease-based reads. */
   forgetLeader(): Outcome<void, StepRefused> {
     return step(this.#raft, newMessage('MsgForgetLeader', {}))
   }
@@ -169,7 +165,7 @@ export class RawNode {
     step(this.#raft, newMessage('MsgUnreachable', { from: id }))
   }
 
-  /** What became of the snapshot that was sent to this member. To be called for each. */
+  /** Must be called for every snapshot that raft asked to send. */
   reportSnapshot(id: NodeId, arrived: boolean): void {
     step(this.#raft, newMessage('MsgSnapStatus', { from: id, reject: !arrived }))
   }
@@ -183,8 +179,8 @@ export class RawNode {
   }
 
   /**
-   * Founds a group of these members on an empty storage, with one entry for each. Every founder
-   * does the same with the same list; whoever joins later does not.
+   * Founds a group on an empty storage, with one entry per peer. Every founder calls this with the same list. Members that join
+   * later do not call it.
    */
   bootstrap(peers: readonly Peer[]): Outcome<void, BootstrapRefused> {
     const raft = this.#raft
@@ -198,8 +194,7 @@ export class RawNode {
     })
     raft.log.append(entries)
     raft.log.commitTo(entries.length)
-    // In force at once, so that an election can begin; applied again when they come out as
-    // committed.
+    // Activate the changes now, so that an election can start. The driver applies them again as committed entries.
     for (const { id } of peers) {
       const changes = [{ type, nodeId: id }] as const
       const transition = 'ConfChangeTransitionAuto'
@@ -208,7 +203,7 @@ export class RawNode {
     return ok(undefined)
   }
 
-  /** For scripted scenarios: until the next change of role or term, dice do not matter. */
+  /** For scripted tests: fixes the random timeout until the next change of role or term. */
   pinElectionTimeout(ticks: number): void {
     this.#raft.electionTimeout = ticks
   }

@@ -2,18 +2,12 @@ import type { NodeId } from './entry.ts'
 import type { MessageOf } from './message.ts'
 import { committedByJoint, type JointMajority } from './quorum/joint.ts'
 
-/**
- * Reads that may wait for a quorum at one time; a further one is dropped, and asked again by its
- * reader.
- */
+/** Limit on reads that wait for a quorum. Further reads are dropped, and their callers retry. */
 export const pendingReadsMax = 4_096
 
 export type ReadRequest = MessageOf<'MsgReadIndex'>
 
-/**
- * The answer to a read of our own: what is applied up to `index` holds all that was acknowledged
- * before.
- */
+/** The result of a read request: the state at `index` includes every write acknowledged before the request. */
 export interface ReadState {
   readonly index: number
   /** The bytes that the request came with. */
@@ -22,21 +16,20 @@ export interface ReadState {
 
 export interface PendingRead {
   readonly request: ReadRequest
-  /** The commit index when it was asked: what the answer may be served from. */
+  /** The commit index at the time of the request. */
   readonly index: number
 }
 
 /**
- * The reads of one leadership, in order, until a quorum confirms that it lasts (thesis §6.4). Each
- * heartbeat carries the place of the newest one; an answer to it confirms that one and all before,
- * and nothing that was asked later. Places are never used twice, so an old answer proves nothing
- * new.
+ * Queues reads until a quorum confirms the leadership (thesis §6.4). Each heartbeat carries the sequence number of the newest
+ * read, and a response confirms all reads up to that number. A leader never reuses a number within its term, so a late response
+ * cannot confirm a newer read.
  */
 export class ReadOnly {
   readonly #self: NodeId
   readonly #acked = new Map<NodeId, number>()
   #waiting: PendingRead[] = []
-  /** The place of the newest request; places count from 1. */
+  /** Sequence number of the newest read, counted from 1. */
   #issued = 0
   #released = 0
 
@@ -48,7 +41,7 @@ export class ReadOnly {
     return this.#waiting.length
   }
 
-  /** False when too many wait already. */
+  /** False if the queue is full. */
   add(read: PendingRead): boolean {
     if (this.#waiting.length >= pendingReadsMax) return false
     this.#waiting.push(read)
@@ -56,19 +49,19 @@ export class ReadOnly {
     return true
   }
 
-  /** What a heartbeat shall carry while a read waits. */
+  /** The context for heartbeats; null if no read waits. */
   context(): Uint8Array | null {
     return this.#waiting.length === 0 ? null : contextOf(this.#issued)
   }
 
-  /** A member answered a heartbeat with this context. One that is not ours is left alone. */
+  /** Records a heartbeat response. A context that we did not issue is ignored. */
   acknowledge(id: NodeId, context: Uint8Array): void {
     const place = placeIn(context)
     if (place === null || place > this.#issued) return
     if (place > (this.#acked.get(id) ?? 0)) this.#acked.set(id, place)
   }
 
-  /** Takes out what a quorum has confirmed, in the order it was asked. We have confirmed it all. */
+  /** Dequeues the reads that a quorum has confirmed, in order. The leader counts as confirming all of them. */
   release(voters: JointMajority): readonly PendingRead[] {
     const confirmed = committedByJoint(voters, (id) =>
       id === this.#self ? this.#issued : this.#acked.get(id),

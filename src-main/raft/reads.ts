@@ -6,14 +6,12 @@ import { pendingReadsMax, type ReadRequest } from './read-only.ts'
 import { broadcastHeartbeats } from './replicate.ts'
 import type { Leader } from './role.ts'
 
-/**
- * Reads that need no entry of the log, and yet see all that was acknowledged before (thesis §6.4).
- */
+/** Linearizable reads without a log entry (ReadIndex, thesis §6.4). */
 
-/** A request at the leader: of its own state machine, or passed on by a follower. */
+/** Handles a read request, local or forwarded by a follower. */
 export function readAtLeader(raft: Raft, leader: Leader, request: ReadRequest): void {
   if (!hasCommittedInTerm(raft)) {
-    // Earlier leaders may have committed more than it knows to be committed (thesis §6.4, step 1).
+    // A new leader's commit index may be behind that of earlier leaders (thesis §6.4, step 1).
     if (raft.postponedReads.length < pendingReadsMax) raft.postponedReads.push(request)
     else warnOfFullQueue(raft)
     return
@@ -21,7 +19,7 @@ export function readAtLeader(raft: Raft, leader: Leader, request: ReadRequest): 
   confirm(raft, leader, request)
 }
 
-/** A commit of our term: what waited for the first one may go on. */
+/** Resumes the reads that waited for the first commit of this term. */
 export function afterCommit(raft: Raft, leader: Leader): void {
   if (raft.postponedReads.length === 0) return
   if (!hasCommittedInTerm(raft)) {
@@ -35,7 +33,7 @@ export function afterCommit(raft: Raft, leader: Leader): void {
   for (const request of requests) confirm(raft, leader, request)
 }
 
-/** Answers what a quorum has confirmed by now. */
+/** Answers the reads that a quorum has confirmed. */
 export function releaseReads(raft: Raft, leader: Leader): void {
   if (leader.reads.waiting === 0) return
   for (const { request, index } of leader.reads.release(raft.configuration.voters)) {
@@ -72,7 +70,7 @@ function isOnlyVoter({ id, configuration }: Raft, { tracker }: Leader): boolean 
   return tracker.isSingleton() && isVoter(configuration.voters, id)
 }
 
-/** Never true of term 0: no leader has it. */
+/** `termAt` gives 0 for an unknown entry, which never equals a leader's term. */
 function hasCommittedInTerm(raft: Raft): boolean {
   return raft.log.termAt(raft.log.committed) === raft.term
 }

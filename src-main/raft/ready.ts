@@ -5,19 +5,19 @@ import { hardStateOf, leaderOf, type Raft } from './raft.ts'
 import type { ReadState } from './read-only.ts'
 import { type RaftState, raftStateOf } from './role.ts'
 
-/** What is only good to know. */
+/** Volatile state; it need not be saved. */
 export interface SoftState {
   readonly lead: NodeId
   readonly raftState: RaftState
 }
 
-/** What raft wants done. Null and empty: nothing of that kind. */
+/** Work for the driver. A null or empty field means no work of that kind. */
 export interface Ready {
   readonly softState: SoftState | null
   /** To be durable before any message of this Ready leaves (thesis §3.8). */
   readonly hardState: HardState | null
   readonly readStates: readonly ReadState[]
-  /** To be written, over any suffix from the first of them on, before any message leaves. */
+  /** To be written before any message is sent, overwriting any suffix from the first entry's index on. */
   readonly entries: readonly Entry[]
   /** To be written in the place of the whole log. */
   readonly snapshot: Snapshot | null
@@ -28,11 +28,11 @@ export interface Ready {
    * as messages to the storage threads, each with the responses to deliver when it is done.
    */
   readonly messages: readonly Message[]
-  /** Whether the writes of this Ready must be on disk, or may be lost with the machine. */
+  /** Whether the writes of this Ready need an fsync. */
   readonly mustSync: boolean
 }
 
-/** What the last Ready said, and what is news against it. */
+/** The states last reported in a Ready, kept to detect changes. */
 export interface Told {
   readonly softState: SoftState
   readonly hardState: HardState
@@ -55,7 +55,7 @@ export function hasReady(raft: Raft, told: Told): boolean {
   )
 }
 
-/** Looks, and takes nothing. */
+/** Builds the next Ready without changing any state. */
 export function peekReady(raft: Raft, told: Told): Ready {
   const { log, term, vote } = raft
   const entries = log.unstable.nextEntries()
@@ -71,17 +71,17 @@ export function peekReady(raft: Raft, told: Told): Ready {
     ...work,
     readStates: raft.readStates,
     messages: messagesFor(raft, work),
-    // The commit index alone can be told again by any leader.
+    // A commit index needs no fsync: it can be learned again from any leader.
     mustSync: entries.length > 0 || term !== before.term || vote !== before.vote,
   }
 }
 
-/** With one Ready at a time, entries are on disk before they are applied anyhow. */
+/** With synchronous storage writes, the driver writes a Ready's entries before it applies them. */
 export function mayApplyUnstable({ settings }: Raft): boolean {
   return !settings.asyncStorageWrites
 }
 
-/** What to step when a Ready is worked off: what the storage threads would have answered. */
+/** For synchronous storage writes: the responses that the storage threads would send for this Ready. */
 export function answersTo(raft: Raft, ready: Ready): readonly Message[] {
   const answers = raft.promises.filter(({ to }) => to === raft.id)
   if (awaitsAppend(raft, ready)) answers.push(appendResponse(raft, ready))
@@ -104,9 +104,7 @@ function messagesFor(raft: Raft, work: Work): readonly Message[] {
   return messages
 }
 
-/**
- * Promises wait for this write even if it writes nothing: they may be about one still under way.
- */
+/** Votes and acknowledgements wait even for an empty write, because they may depend on an earlier write still in progress. */
 function appendRequest(raft: Raft, work: Work): Message {
   const { hardState, entries, snapshot } = work
   const responses = awaitsAppend(raft, work)
@@ -129,9 +127,8 @@ function awaitsAppend(raft: Raft, { snapshot }: Work): boolean {
 }
 
 /**
- * It names the end of the whole log and our term, not just what this write holds: an entry may be
- * replaced and come back while writes of both are under way, and only the answer to the last write
- * of a term proves that what we hold now is what the disk holds.
+ * Carries our term and the last entry of the whole log, not only of this write. An entry may be overwritten and restored while
+ * several writes are in progress (the ABA problem). Only a response from the current term proves that the disk matches our log.
  */
 function appendResponse(raft: Raft, { snapshot }: Work): Message {
   const last = raft.log.unstable.length > 0 ? raft.log.lastEntryId() : { index: 0, term: 0 }

@@ -5,14 +5,14 @@ import { restoreConfState } from './membership.ts'
 import type { MessageOf } from './message.ts'
 import { hex, type Raft, send } from './raft.ts'
 
-/** What a follower does with what its leader sends. */
+/** How a follower handles appends, heartbeats and snapshots. */
 
 /** Entries, or only the commit index (paper §5.3, AppendEntries in figure 2). */
 export function receiveAppend(raft: Raft, message: MessageOf<'MsgApp'>): void {
   const { from, index, logTerm, entries, commit } = message
   const { log } = raft
   if (index < log.committed) {
-    // Old: what is committed agrees with every leader's log anyhow.
+    // A delayed append. Committed entries match every leader's log, so acknowledge them.
     send(raft, 'MsgAppResp', { to: from, index: log.committed })
     return
   }
@@ -25,7 +25,7 @@ export function receiveAppend(raft: Raft, message: MessageOf<'MsgApp'>): void {
     `${hex(raft.id)} [logterm: ${log.termAt(index)}, index: ${index}] rejected MsgApp ` +
       `[logterm: ${logTerm}, index: ${index}] from ${hex(from)}`,
   )
-  // The hint spares the leader a question for each entry of a tail that cannot be its own.
+  // The hint saves the leader one round trip for each entry of a divergent tail.
   const before = { term: logTerm, index: Math.min(index, log.lastIndex()) }
   const hint = log.lastPossibleMatch(before)
   send(raft, 'MsgAppResp', {
@@ -38,21 +38,19 @@ export function receiveAppend(raft: Raft, message: MessageOf<'MsgApp'>): void {
 }
 
 /**
- * What is committed is committed whoever tells it, and where the entry is ours, so is all before it (§5.3). Those who stay
- * may need this from one who went: they may be too few to elect anybody before they know that it is gone, and its log may
- * be longer than theirs, so that it cannot help them with its vote either (etcd#7625).
+ * Any member can report an entry as committed. If our log has that entry, it also has all earlier ones (§5.3). The remaining
+ * members may need this from a removed member: they may lack a quorum until they apply its removal, and it cannot vote for them
+ * if its log is longer (etcd#7625).
  */
 export function learnCommitted(raft: Raft, id: EntryId): boolean {
   const { log, role } = raft
   if (role.kind === 'leader' || !log.maybeCommit(id)) return false
-  // It may hold a change of the configuration, and nobody campaigns over one that it has not applied.
+  // The new commits may include a configuration change, and a member must not campaign before it has applied that.
   if (role.kind === 'candidate') becomeFollower(raft, raft.term, nobody)
   return true
 }
 
-/**
- * The context comes back as it is: whatever it means to the leader, it proves that we answered it.
- */
+/** The response echoes the context, so that the leader knows which heartbeat was answered. */
 export function receiveHeartbeat(raft: Raft, message: MessageOf<'MsgHeartbeat'>): void {
   raft.log.commitTo(message.commit)
   send(raft, 'MsgHeartbeatResp', { to: message.from, context: message.context })
@@ -92,12 +90,12 @@ function restore(raft: Raft, snapshot: Snapshot): boolean {
   }
   const named = `snapshot [index: ${index}, term: ${term}]`
   if (log.matches({ term, index })) {
-    // All of it is in our log: knowing that it is committed is enough.
+    // Our log has all entries of the snapshot, so only the commit index must advance.
     logger.info(`${describeEnd(raft)} fast-forwarded commit to ${named}`)
     log.commitTo(index)
     return false
   }
-  // Behind a snapshot that waits nothing was handed out: the state machine is still before that one.
+  // No entries are handed out while a snapshot is pending, so the state machine is still before that snapshot.
   const replaced = log.snapshotPending ? raft.restored.replaced : raft.configuration
   log.restore(snapshot)
   restoreConfState(raft, confState)

@@ -2,13 +2,13 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
 /** Why a message was not taken; it changed nothing. */
 export type StepRefused =
-  /** A kind that a member makes for itself came from somebody else. */
+  /** A local message type came from a peer. */
   | { readonly kind: 'local-message' }
-  /** An answer from somebody who is not in the configuration. */
+  /** A response came from a peer outside the configuration. */
   | { readonly kind: 'peer-not-found' }
-  /** No leader, a leader that is about to leave, or too much that waits: propose again later. */
+  /** There is no leader, the leader is leaving, or too much is uncommitted. Retry later. */
   | { readonly kind: 'proposal-dropped' }
-  /** What no member of ours would send; `claim` is what does not hold of it. */
+  /** No correct member sends such a message. `claim` is the violated rule. */
   | { readonly kind: 'malformed'; readonly claim: string }
 
 export type Stepped = Outcome<void, StepRefused>

@@ -12,7 +12,7 @@ import {
   type Progress,
 } from './tracker/progress.ts'
 
-/** A leader's log, and how it gets to the others (paper §5.3). */
+/** Log replication on the leader (paper §5.3). */
 
 /** Appends to our own log. False, with nothing changed, if too much is uncommitted already. */
 export function appendEntries(raft: Raft, leader: Leader, entries: readonly Entry[]): boolean {
@@ -28,14 +28,14 @@ export function appendEntries(raft: Raft, leader: Leader, entries: readonly Entr
   const index = raft.log.append(
     entries.map(({ type, data }, place) => ({ type, term, index: first + place, data })),
   )
-  // We count among those who have it only once our own disk has it (thesis §10.2.1).
+  // The leader counts towards the quorum only once the entries are on its own disk (thesis §10.2.1).
   send(raft, 'MsgAppResp', { to: raft.id, index })
   return true
 }
 
 /**
- * A large proposal is taken while nothing else waits, or it never could be. Empty entries are
- * always taken: the one that opens a leadership, and the one that leaves a joint configuration.
+ * An oversized proposal is accepted if nothing is uncommitted; otherwise it could never be. Empty entries are always accepted,
+ * because they start a term and leave a joint configuration.
  */
 function reserve(raft: Raft, leader: Leader, size: number): boolean {
   const total = leader.uncommittedSize + size
@@ -45,17 +45,14 @@ function reserve(raft: Raft, leader: Leader, size: number): boolean {
   return true
 }
 
-/**
- * What is applied no longer counts. The sum may fall short of what is there, never below nothing.
- */
+/** Clamped at 0, because applied entries of earlier leaders were never counted. */
 export function releaseUncommitted(leader: Leader, size: number): void {
   leader.uncommittedSize = Math.max(0, leader.uncommittedSize - size)
 }
 
 /**
- * Commits what a quorum has. Counting copies proves nothing for an entry of an earlier term: a
- * rival may still overwrite it. It commits only in the wake of one of ours (paper §5.4.2, figure
- * 8).
+ * Commits the entries that a quorum holds. An entry of an earlier term may still be overwritten even then, so it commits only
+ * together with an entry of the current term (paper §5.4.2, figure 8).
  */
 export function commitByQuorum(raft: Raft, leader: Leader): boolean {
   return raft.log.maybeCommit({ term: raft.term, index: leader.tracker.committed() })
@@ -67,7 +64,6 @@ export function broadcastAppends(raft: Raft, leader: Leader): void {
   }
 }
 
-/** Heartbeats tell of the commit index, as far as the peer is known to have the log. */
 export function broadcastHeartbeats(
   raft: Raft,
   leader: Leader,
@@ -75,19 +71,19 @@ export function broadcastHeartbeats(
 ): void {
   for (const [to, progress] of leader.tracker.progress) {
     if (to === raft.id) continue
-    // Not beyond `match`: the rest of its log may be another one than ours.
+    // Beyond `match`, the peer's log may differ from ours.
     const commit = Math.min(progress.match, raft.log.committed)
     send(raft, 'MsgHeartbeat', { to, commit, context })
     commitSent(progress, commit)
   }
 }
 
-/** Sends what comes next for this peer, or nothing but the commit index. */
+/** Sends the peer's next entries, or an empty append with the commit index. */
 export function sendAppend(raft: Raft, to: NodeId, progress: Progress): void {
   maybeSendAppend(raft, to, progress, 'also empty')
 }
 
-/** True if something was sent. `only entries` sends no append without any. */
+/** Returns whether a message was sent. `only entries` suppresses empty appends. */
 export function maybeSendAppend(
   raft: Raft,
   to: NodeId,
@@ -98,8 +94,7 @@ export function maybeSendAppend(
   const index = progress.next - 1
   const logTerm = raft.log.term(index)
   if (!logTerm.ok) return maybeSendSnapshot(raft, to, progress)
-  // With the window full an empty append still goes: if all that is in flight was lost, its answer
-  // is what clears the window.
+  // With a full window, still send an empty append: if all appends in flight were lost, its response clears the window.
   const isFull = progress.inflights.isFull()
   const found = isFull ? noEntries : raft.log.entries(progress.next, raft.settings.maxSizePerMsg)
   const entries = found.ok ? found.value : []
@@ -114,7 +109,7 @@ export function maybeSendAppend(
 
 const noEntries: { readonly ok: true; readonly value: readonly Entry[] } = { ok: true, value: [] }
 
-/** The peer needs entries that are gone: it gets what they amounted to (paper §7). */
+/** The peer needs compacted entries, so it gets a snapshot (paper §7). */
 function maybeSendSnapshot(raft: Raft, to: NodeId, progress: Progress): boolean {
   const { logger, log } = raft
   const self = hex(raft.id)

@@ -2,37 +2,34 @@ import type { NodeId } from './entry.ts'
 import type { ReadOnly } from './read-only.ts'
 import type { ProgressTracker } from './tracker/progress-tracker.ts'
 
-/** What a member is at a time (paper §5.1). What belongs to one role lives and ends with it. */
+/** A member's role (paper §5.1), with the state that exists only in that role. */
 export type Role = Follower | Candidate | Leader
 
 export interface Follower {
   readonly kind: 'follower'
-  /** Whom it follows in this term; nobody while it has not heard. */
+  /** The leader of this term; `nobody` if unknown. */
   leader: NodeId
 }
 
 export interface Candidate {
   readonly kind: 'candidate'
-  /** It only asks whether it could win; its term has not moved (thesis §9.6). */
+  /** Pre-vote phase: the term is not incremented yet (thesis §9.6). */
   readonly isPre: boolean
-  /** What the voters said; the first word of each counts. */
+  /** Only the first response of each voter counts. */
   readonly votes: Map<NodeId, boolean>
 }
 
 export interface Leader {
   readonly kind: 'leader'
-  /** What it knows of every member's log. */
   readonly tracker: ProgressTracker
   /** Reads that wait until a quorum has confirmed that it still leads. */
   readonly reads: ReadOnly
   heartbeatElapsed: number
-  /** Who shall lead next (thesis §3.10); nobody while no transfer is under way. */
+  /** The target of a leadership transfer (thesis §3.10); `nobody` if there is none. */
   transferee: NodeId
-  /**
-   * There may be a configuration change up to here that is not applied yet: at most one at a time.
-   */
+  /** An unapplied configuration change may exist up to this index. No other is accepted until the index is applied. */
   pendingConfIndex: number
-  /** Bytes of data in its log that are not applied yet; never more than there are. */
+  /** Payload bytes of unapplied entries. May be too low, never too high. */
   uncommittedSize: number
 }
 

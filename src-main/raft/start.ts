@@ -6,9 +6,7 @@ import { restoreConfState } from './membership.ts'
 import { hex, type Raft, votersOf } from './raft.ts'
 import { emptyMembership } from './tracker/configuration.ts'
 
-/**
- * A member as it wakes up: with what its storage remembers, as a follower of nobody (paper §5.2).
- */
+/** Restores a member from its storage, as a follower without a known leader (paper §5.2). */
 export function newRaft(settings: FullConfig): Raft {
   const { id, storage, logger, maxCommittedSizePerReady } = settings
   const raft: Raft = {

@@ -14,15 +14,15 @@ export interface BasicStatus {
   /** The last index that is known to be on this member's own disk. A new leader's own `match` may be ahead of it. */
   readonly durable: number
   readonly leadTransferee: NodeId
-  /** Elections that it has begun since it woke up. */
+  /** Elections started since startup. */
   readonly campaigns: number
 }
 
 export interface RaftStatus {
   readonly basic: BasicStatus
-  /** Without the mark that a joint configuration leaves by itself. */
+  /** `autoLeave` is always false here. */
   readonly configuration: Configuration
-  /** What a leader knows of each member, in ascending order; empty for any other. A copy. */
+  /** A copy of the leader's progress of each member, by ascending id. Empty on other members. */
   readonly progress: ReadonlyMap<NodeId, Progress>
 }
 
@@ -55,7 +55,7 @@ const stateNames: Readonly<Record<ProgressState, string>> = {
   snapshot: 'StateSnapshot',
 }
 
-/** As JSON, for people and their tools: ids as strings in hexadecimal, as in the log. */
+/** Ids are hexadecimal strings, as in log lines. */
 export function statusToJson({ basic, progress }: RaftStatus): string {
   const { hardState, softState } = basic
   const members = [...progress].map(([id, { match, next, state }]) => [

@@ -17,10 +17,10 @@ import { hex, type Raft, send } from './raft.ts'
 import { type Stepped, taken } from './refused.ts'
 import { appendStored, applied } from './stored.ts'
 
-/** Takes in one message. Terms are settled first (paper §5.1); then the role decides. */
+/** Handles one message: compares terms first (paper §5.1), then dispatches by role. */
 export function step(raft: Raft, message: Message): Stepped {
   if (message.term !== 0) {
-    // Local ones and forwarded proposals and reads have no term [B1] [B7].
+    // Local messages and forwarded proposals and reads have no term [B1] [B7].
     if (message.term < raft.term) return answerStale(raft, message)
     if (message.term > raft.term) {
       if (isUnderLease(raft, message)) {
@@ -64,7 +64,7 @@ function stepRole(raft: Raft, message: Message): Stepped {
   }
 }
 
-/** A pre-vote and the consent to one speak of a term that nobody has yet (thesis §9.6). */
+/** A pre-vote request and a granted pre-vote carry a future term, which must not be adopted (thesis §9.6). */
 function raisesTerm({ type, reject }: Message): boolean {
   return type !== 'MsgPreVote' && (type !== 'MsgPreVoteResp' || reject)
 }
@@ -83,22 +83,22 @@ function leaderNamedBy({ type, from }: Message): NodeId {
   return type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap' ? from : nobody
 }
 
-/** From an earlier term. It changes nothing, but some senders must learn that time went on. */
+/** Handles a message from an earlier term. Some senders must be told the current term. */
 function answerStale(raft: Raft, message: Message): Stepped {
   const { type, from, term } = message
   const { checkQuorum, preVote } = raft.settings
   const self = `${hex(raft.id)} [term: ${raft.term}]`
   if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // Our election went unnoticed, because under a lease votes are ignored: our term in this answer
-    // deposes the old leader, or we could never follow it again.
+    // The others ignored our vote requests because of their lease. This response carries our term and makes the old leader step
+    // down; otherwise we could never rejoin.
     send(raft, 'MsgAppResp', { to: from })
   } else if (type === 'MsgPreVote') {
-    // Its sender may be waiting for a word of the higher term (thesis §9.6).
+    // The rejection tells the pre-candidate the higher term (thesis §9.6).
     refuseVote(raft, message)
   } else if (type === 'MsgStorageAppendResp') {
     if (message.index !== 0) {
-      // The entries may have been replaced since, though by some of the same index and term: they
-      // are written once more (see README, the round trip of an append).
+      // The entries may have been overwritten since, even by entries with the same index and term. A later response covers them
+      // (see README.md, "Votes and acknowledgements wait for the disk").
       raft.logger.info(
         `${self} ignored entry appends from a ${type} message with lower term [term: ${term}]`,
       )

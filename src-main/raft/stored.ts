@@ -6,7 +6,7 @@ import type { Raft } from './raft.ts'
 import { releaseUncommitted } from './replicate.ts'
 import { describeConfiguration } from './tracker/describe.ts'
 
-/** What the storage threads, or a driver that does their work, have done for us. */
+/** Handles reports of finished writes and applies. */
 
 /** The disk has the log up to an entry, or a snapshot in its place. */
 export function appendStored(
@@ -17,7 +17,6 @@ export function appendStored(
   if (snapshot !== null && snapshot.metadata.index !== 0) snapshotStored(raft, snapshot)
 }
 
-/** The state machine has applied these. */
 export function applied(raft: Raft, { entries }: MessageOf<'MsgStorageApplyResp'>): void {
   const last = entries.at(-1)
   if (last === undefined) return
@@ -35,7 +34,7 @@ function appliedTo(raft: Raft, index: number, size: number): void {
   log.appliedTo(Math.max(index, log.applied), size)
   if (role.kind !== 'leader' || !raft.configuration.autoLeave) return
   if (log.applied < role.pendingConfIndex) return
-  // Asked again with every apply: a transfer that is under way may fail, or its target does this.
+  // Retried on every apply: the proposal is dropped during a leadership transfer, and the transfer may fail.
   const configuration = describeConfiguration(raft.configuration)
   const stepped = proposeLeaveJoint(raft, role)
   if (stepped.ok) {

@@ -11,7 +11,7 @@ export function tick(raft: Raft): void {
   raft.electionElapsed++
   if (role.kind === 'leader') tickLeader(raft, role)
   else if (raft.electionElapsed >= raft.electionTimeout && isPromotable(raft)) {
-    // Silence for too long: there is no leader (paper §5.2).
+    // Election timeout (paper §5.2).
     raft.electionElapsed = 0
     startElection(raft, usualCampaign(raft))
   }
@@ -25,10 +25,10 @@ function tickLeader(raft: Raft, role: Leader): void {
   if (raft.electionElapsed >= raft.electionTick) {
     raft.electionElapsed = 0
     if (raft.settings.checkQuorum) stepLeader(raft, role, checkQuorum)
-    // A target that has not taken over by now will not: proposals are taken again (thesis §3.10).
+    // Abort a transfer after one election timeout, so that proposals are accepted again (thesis §3.10).
     role.transferee = nobody
   }
-  if (raft.role !== role) return // no quorum was heard
+  if (raft.role !== role) return // the quorum check made it step down
   if (role.heartbeatElapsed >= raft.settings.heartbeatTick) {
     role.heartbeatElapsed = 0
     stepLeader(raft, role, beat)

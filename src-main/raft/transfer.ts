@@ -31,7 +31,7 @@ export function transferTo(raft: Raft, leader: Leader, to: NodeId, progress: Pro
     return
   }
   logger.info(`${self} [term ${term}] starts to transfer leadership to ${target}`)
-  // An election's length from now on it is given up, and proposals are taken again.
+  // Restart the timer: the transfer is aborted after one election timeout.
   raft.electionElapsed = 0
   leader.transferee = to
   if (isCaughtUp(raft, progress)) {

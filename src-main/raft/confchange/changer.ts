@@ -45,7 +45,7 @@ export function enterJoint(
   if (claim !== null) return fail({ kind: 'inconsistent', claim })
   const { configuration } = basis.membership
   if (isJoint(configuration)) return fail({ kind: 'already-joint' })
-  // Joining something with nothing would let the new half decide alone.
+  // With an empty outgoing half, the incoming half would decide alone.
   if (configuration.voters.incoming.length === 0) return fail({ kind: 'zero-voters-joint' })
   const draft = draftOf(basis)
   for (const id of draft.incoming) draft.outgoing.add(id)
@@ -54,7 +54,7 @@ export function enterJoint(
   return checked(finish(draft, autoLeave))
 }
 
-/** The incoming half alone from here on; those who were only in the outgoing one are gone. */
+/** Keeps the incoming half. Members that were only in the outgoing half are removed. */
 export function leaveJoint(basis: ChangeBasis): Changed {
   const claim = brokenClaim(basis.membership)
   if (claim !== null) return fail({ kind: 'inconsistent', claim })
@@ -81,7 +81,7 @@ function checked(membership: Membership): Changed {
   return claim === null ? ok(membership) : fail({ kind: 'inconsistent', claim })
 }
 
-/** How many are in one of the two only. */
+/** Size of the symmetric difference. */
 function differences(before: readonly NodeId[], after: ReadonlySet<NodeId>): number {
   const kept = before.filter((id) => after.has(id)).length
   return before.length - kept + (after.size - kept)

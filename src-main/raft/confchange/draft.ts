@@ -13,10 +13,7 @@ export interface ChangeBasis {
   readonly limit: InflightsLimit
 }
 
-/**
- * A membership in the making. The basis stays as it is, so that a change that fails halfway changes
- * nothing.
- */
+/** A mutable copy of a membership, so that a change that fails halfway leaves the original intact. */
 export interface ConfigurationDraft {
   readonly incoming: Set<NodeId>
   readonly outgoing: Set<NodeId>
@@ -55,7 +52,7 @@ export function finish(draft: ConfigurationDraft, autoLeave: boolean): Membershi
   }
 }
 
-/** One change of the incoming half. Id 0 is nobody: a change of it is left out. */
+/** Applies one change to the incoming half. A change for id 0 is ignored. */
 export function applyChange(draft: ConfigurationDraft, { type, nodeId }: ConfChangeSingle): void {
   if (nodeId === 0n) return
   switch (type) {
@@ -66,16 +63,13 @@ export function applyChange(draft: ConfigurationDraft, { type, nodeId }: ConfCha
     case 'ConfChangeRemoveNode':
       return remove(draft, nodeId)
     case 'ConfChangeUpdateNode':
-      return // of what the application knows about a member, not of who is one
+      return // affects only application data, not the membership
     default:
       return unreachable(type)
   }
 }
 
-/**
- * The learner flag, on a copy: the progress of the basis may be in use until the change is in
- * force.
- */
+/** Copies the progress, because the original stays in use until the change takes effect. */
 export function markLearner(draft: ConfigurationDraft, id: NodeId, isLearner: boolean): void {
   const progress = progressIn(draft, id)
   if (progress.isLearner !== isLearner) draft.progress.set(id, { ...progress, isLearner })
@@ -111,7 +105,7 @@ function makeLearner(draft: ConfigurationDraft, id: NodeId): void {
   }
 }
 
-/** A voter of the outgoing half is still needed there, and so is what we know of it. */
+/** A voter of the outgoing half still votes there, so its progress is kept. */
 function remove(draft: ConfigurationDraft, id: NodeId): void {
   draft.incoming.delete(id)
   draft.learners.delete(id)

@@ -12,10 +12,7 @@ export interface RestoreBasis {
   readonly limit: InflightsLimit
 }
 
-/**
- * The membership that a snapshot or a restart hands over. One without any member is a member's that
- * waits to be told.
- */
+/** Builds the membership from a stored ConfState. It is empty for a member that has not received a configuration yet. */
 export function restore({ lastIndex, limit }: RestoreBasis, state: ConfState): Changed {
   const configuration = configurationOf(state)
   const { voters, learners, learnersNext } = configuration
@@ -43,7 +40,7 @@ export function confStateOf(configuration: Configuration): ConfState {
   }
 }
 
-/** Whether two records mean one configuration, in whatever order they list it. */
+/** Ignores the order of ids. */
 export function isSameConfState(one: ConfState, other: ConfState): boolean {
   return (
     isSameList(one.voters, other.voters) &&
@@ -54,7 +51,7 @@ export function isSameConfState(one: ConfState, other: ConfState): boolean {
   )
 }
 
-/** Id 0 is nobody, here as in a change. */
+/** Id 0 is ignored, as in a configuration change. */
 function configurationOf(state: ConfState): Configuration {
   const somebody = (ids: readonly NodeId[]) => ascending(ids.filter((id) => id !== 0n))
   return {

@@ -6,20 +6,16 @@ export type Transition =
   | { readonly kind: 'enter-joint'; readonly autoLeave: boolean }
   | { readonly kind: 'leave-joint' }
 
-/**
- * A single change needs no joint configuration unless its proposer asks for one; leaving one is a
- * change of nothing.
- */
+/** A single change is joint only if its proposer asks for that. An empty change leaves the joint configuration. */
 export function transitionOf({ transition, changes }: ConfChangeV2): Transition {
   if (transition === 'ConfChangeTransitionAuto') {
-    // The context is the application's: a change of nothing leaves whether it has one or not.
+    // The context belongs to the application and does not affect this decision.
     if (changes.length === 0) return { kind: 'leave-joint' }
     if (changes.length === 1) return { kind: 'simple' }
   }
   return { kind: 'enter-joint', autoLeave: transition !== 'ConfChangeTransitionJointExplicit' }
 }
 
-/** The older form as the newer one. */
 export function asV2(change: ConfChange | ConfChangeV2): ConfChangeV2 {
   if (change.kind === 'v2') return change
   return {

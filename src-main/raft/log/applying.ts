@@ -1,9 +1,6 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 
-/**
- * How far the state machine has come, and how much is on its way to it: a driver that is slow to
- * apply is not handed more than it said it can hold.
- */
+/** Flow control for applying: tracks the applied index, and limits the bytes handed to the driver but not yet applied. */
 export class Applying {
   readonly #sizeMax: number
   #applied: number
@@ -22,7 +19,7 @@ export class Applying {
     return this.#applied
   }
 
-  /** The last index that was handed out for it; the ones up to here are not handed out again. */
+  /** The last index handed to the driver for applying. No entry is handed out twice. */
   get handedOut(): number {
     return this.#handedOut
   }
@@ -38,10 +35,7 @@ export class Applying {
     return this.#paused
   }
 
-  /**
-   * Pauses when no room is left, and also when the entries were cut short by the size: the next one
-   * would not have fitted.
-   */
+  /** Pauses if the limit is reached, or if the next entry did not fit (`isCut`). */
   handOut(last: number, size: number, isCut: boolean): void {
     this.#handedOut = last
     this.#size += size
@@ -52,7 +46,7 @@ export class Applying {
     assert(index >= this.#applied, '[L3] the state machine never goes back')
     this.#applied = index
     this.#handedOut = Math.max(this.#handedOut, index)
-    // A snapshot frees what was never counted for it: the sum may fall short, never below nothing.
+    // Around a snapshot, more bytes may be released than were counted.
     this.#size = Math.max(0, this.#size - size)
     this.#paused = this.#size >= this.#sizeMax
   }

@@ -3,13 +3,12 @@ import type { Entry } from '../entry.ts'
 import { countWithin } from './entry-size.ts'
 
 /**
- * Entries without gaps from some index on [L1]: appended and cut at the end, dropped at the front.
- * Each costs the same however many there are: dropping only moves the start, and the room in front
- * is given back once it is half of the whole. What is handed out is a copy and never changes [B90].
+ * A deque of consecutive entries [L1]. Dropping at the front takes amortised constant time: it only moves the start, and the
+ * array is compacted once half of it is unused. Returned slices are copies and never change [B90].
  */
 export class EntryRun {
   #entries: Entry[] = []
-  /** The place in `#entries` of the first one that counts. */
+  /** Array position of the first live entry. */
   #start = 0
   #first: number
 
@@ -26,7 +25,7 @@ export class EntryRun {
     return this.#entries.length - this.#start
   }
 
-  /** One behind `first` when there is no entry. */
+  /** `first - 1` when the run is empty. */
   get last(): number {
     return this.#first + this.length - 1
   }
@@ -49,7 +48,7 @@ export class EntryRun {
     }
   }
 
-  /** Forgets everything and starts again before `first`. */
+  /** Empties the run. The next entry has index `first`. */
   restart(first: number): void {
     this.#entries = []
     this.#start = 0
@@ -73,9 +72,7 @@ export class EntryRun {
     }
   }
 
-  /**
-   * The entries from `low` up to, not including, `high`, as many as fit: at least one of several.
-   */
+  /** The entries in [low, high) that fit in `sizeMax`; at least one unless the range is empty. */
   slice(low: number, high: number, sizeMax: number): Entry[] {
     assert(low >= this.#first && low <= high, 'a slice begins within the run')
     assert(high <= this.last + 1, 'a slice ends within the run')

@@ -1,29 +1,29 @@
 import type { Entry } from '../entry.ts'
 import { encodedEntrySize } from '../wire/entry.ts'
 
-/** Bytes on the wire: what the limits on a message and on what is applied at once count. */
+/** Encoded bytes, as counted by the limits on message size and on applying. */
 export function encodedSize(entries: readonly Entry[]): number {
   let size = 0
   for (const entry of entries) size += encodedEntrySize(entry)
   return size
 }
 
-/** Bytes of data alone: what the limits on the uncommitted tail and on what is in flight count. */
+/** Payload bytes, as counted by the limits on uncommitted and in-flight entries. */
 export function payloadSize(entries: readonly Entry[]): number {
   let size = 0
   for (const entry of entries) size += entry.data?.length ?? 0
   return size
 }
 
-/** A stretch of an array: from one place up to, not including, another. */
+/** The array range [from, to). */
 export interface Stretch {
   readonly from: number
   readonly to: number
 }
 
 /**
- * How many of the stretch's entries, from its front, fit into `sizeMax` bytes on the wire: at least
- * one, if there is one, so that a large entry is never stuck. Looks no further than it must.
+ * How many leading entries of the range fit in `sizeMax` encoded bytes. At least one unless the range is empty, so that a large
+ * entry cannot block progress.
  */
 export function countWithin(
   entries: readonly Entry[],

@@ -17,10 +17,7 @@ const emptySnapshot: Snapshot = {
   metadata: { index: 0, term: 0, confState: emptyConfState },
 }
 
-/**
- * The durable log as the driver keeps it in memory, in step with what it wrote to disk. The term of
- * the last entry that is gone stays known: the entry after it must still find its predecessor.
- */
+/** The driver's in-memory copy of the durable log. It keeps the term of the last compacted entry, which log matching needs. */
 export class MemoryStorage implements Storage {
   readonly #entries = new EntryRun(1)
   #termBefore = 0
@@ -64,10 +61,7 @@ export class MemoryStorage implements Storage {
     return this.#snapshot.metadata
   }
 
-  /**
-   * Replaces the log by what it amounts to. A snapshot of index 0 with nothing but a configuration
-   * is how a group may begin.
-   */
+  /** Replaces the log by the snapshot. A group can be bootstrapped with a snapshot at index 0 that holds only a configuration. */
   applySnapshot(snapshot: Snapshot): Outcome<void, 'out-of-date'> {
     const { index, term } = snapshot.metadata
     const current = this.#snapshot.metadata.index
@@ -78,10 +72,7 @@ export class MemoryStorage implements Storage {
     return ok(undefined)
   }
 
-  /**
-   * Makes `data` the snapshot at `index`, an index that has been applied. A null `confState` keeps
-   * the former one's. The log stays: that is for `compact`.
-   */
+  /** Records a snapshot at an applied `index`. A null `confState` keeps the previous one. Entries stay until `compact`. */
   createSnapshot(
     index: number,
     confState: ConfState | null,
@@ -106,9 +97,7 @@ export class MemoryStorage implements Storage {
     return ok(undefined)
   }
 
-  /**
-   * Adds entries, replacing any suffix from the first of them on; what was compacted stays gone.
-   */
+  /** Appends, overwriting any suffix from the first entry's index on. Entries at compacted indexes are skipped. */
   append(entries: readonly Entry[]): void {
     const given = entries[0]?.index ?? 0
     const from = Math.max(given, this.#entries.first)

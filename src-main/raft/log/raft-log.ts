@@ -1,4 +1,4 @@
-/** Longer than most files here: everything in it reads or moves the same few borders of one log. */
+/** Longer than most files here, because all its methods share the same few log indexes. */
 import { assert } from '../../../src-shared/base/assert.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Entry, Snapshot } from '../entry.ts'
@@ -17,8 +17,8 @@ export interface RaftLogOptions {
 }
 
 /**
- * One member's log: what is durable (`storage`), what is not yet (`unstable`), how far a quorum has
- * it (`committed`, paper §5.3) and how far the state machine has come (see Applying).
+ * A member's log: durable entries (`storage`), entries not yet durable (`unstable`), the commit index (paper §5.3) and the
+ * applied index (see Applying).
  */
 export class RaftLog {
   readonly #storage: Storage
@@ -64,9 +64,7 @@ export class RaftLog {
     return this.#unstable.lastIndex() ?? this.#storage.lastIndex()
   }
 
-  /**
-   * The term of the entry at `index`; also of the one before the first, which logs are matched by.
-   */
+  /** Also works for the index before the first entry, which log matching needs. */
   term(index: number): Outcome<number, LogGap> {
     const unstable = this.#unstable.term(index)
     if (unstable !== null) return ok(unstable)
@@ -90,7 +88,7 @@ export class RaftLog {
     return { term: term.value, index }
   }
 
-  /** Whether a log that ends like this holds all that ours may have committed (paper §5.4.1). */
+  /** Whether a log that ends with `theirs` is at least as up to date as ours (paper §5.4.1). */
   isUpToDate(theirs: EntryId): boolean {
     const ours = this.lastEntryId()
     return theirs.term > ours.term || (theirs.term === ours.term && theirs.index >= ours.index)
@@ -101,16 +99,13 @@ export class RaftLog {
     return term.ok && term.value === id.term
   }
 
-  /** From `low` to the end, as many as fit into `sizeMax`: at least one. None behind the end. */
+  /** The entries from `low` on that fit in `sizeMax`; at least one unless `low` is past the end. */
   entries(low: number, sizeMax: number): Outcome<readonly Entry[], LogGap> {
     const last = this.lastIndex()
     return low > last ? ok([]) : this.slice(low, last + 1, sizeMax)
   }
 
-  /**
-   * From `low` up to, not including, `high`, as many as fit into `sizeMax`: at least one of
-   * several.
-   */
+  /** The entries in [low, high) that fit in `sizeMax`; at least one unless the range is empty. */
   slice(low: number, high: number, sizeMax: number): Outcome<readonly Entry[], LogGap> {
     assert(low <= high, 'a slice of the log ends where it begins or after')
     if (low < this.firstIndex()) return fail('compacted')
@@ -124,12 +119,12 @@ export class RaftLog {
       assert(stable.error === 'compacted', 'what is not unstable is in the storage')
       return stable
     }
-    // Fewer than asked for: the next did not fit any more.
+    // A short result means that the size limit was reached.
     if (high <= offset || stable.value.length < cut - low) return stable
     return ok(this.#extended(stable.value, high, sizeMax))
   }
 
-  /** The slice goes on in the unstable part, if the size lets it. */
+  /** Extends the slice with unstable entries, up to the size limit. */
   #extended(stable: readonly Entry[], high: number, sizeMax: number): readonly Entry[] {
     const isUnlimited = sizeMax === Number.POSITIVE_INFINITY
     const left = isUnlimited ? sizeMax : sizeMax - encodedSize(stable)
@@ -138,9 +133,7 @@ export class RaftLog {
     return [...stable, ...more]
   }
 
-  /**
-   * Shows the entries from `low` up to, not including, `high`, in pages, until `visit` says stop.
-   */
+  /** Visits the entries in [low, high) in pages, until `visit` returns 'stop'. */
   scan(
     { low, high }: { readonly low: number; readonly high: number },
     pageSizeMax: number,
@@ -162,8 +155,8 @@ export class RaftLog {
   }
 
   /**
-   * What a leader sent: entries that follow on `previous`. Answers the last index that now agrees
-   * with the leader's log, or null when `previous` does not match ours (paper §5.3).
+   * Appends a leader's entries after `previous`. Returns the last index known to match the leader's log, or null if our log lacks
+   * `previous` (paper §5.3).
    */
   maybeAppend(previous: EntryId, entries: readonly Entry[], commit: number): number | null {
     if (!this.matches(previous)) return null
@@ -171,18 +164,16 @@ export class RaftLog {
     const conflict = this.#firstConflict(entries)
     if (conflict !== null) {
       assert(conflict > this.#committed, '[L2] a committed entry is never replaced')
-      // Only from the first difference on: an old message must not cut off what came later.
+      // Overwrite only from the first conflict on: a delayed message must not truncate newer entries.
       const known = conflict - previous.index - 1
       this.append(known === 0 ? entries : entries.slice(known))
     }
-    // Not beyond what this message proved to agree.
+    // Entries after `lastNew` may differ from the leader's.
     this.commitTo(Math.min(commit, lastNew))
     return lastNew
   }
 
-  /**
-   * Adds entries, replacing any that are there from the first of them on. Answers the last index.
-   */
+  /** Appends, overwriting any suffix from the first entry's index on. Returns the last index. */
   append(entries: readonly Entry[]): number {
     const first = entries[0]
     if (first === undefined) return this.lastIndex()
@@ -191,7 +182,7 @@ export class RaftLog {
     return this.lastIndex()
   }
 
-  /** The index of the first that is not in our log as it is. */
+  /** The index of the first entry that our log lacks or has with another term. */
   #firstConflict(entries: readonly Entry[]): number | null {
     const last = this.lastIndex()
     for (const entry of entries) {
@@ -208,9 +199,8 @@ export class RaftLog {
   }
 
   /**
-   * The last entry at `index` or before that may agree with a log whose entry there has `term`:
-   * ours with a larger term cannot (paper §5.3, the end). Term 0: so far back that ours is not
-   * known.
+   * Our last entry at or before `index` whose term is at most `term`; later entries cannot match the peer's log (end of paper
+   * §5.3). The returned term is 0 if it is unknown.
    */
   lastPossibleMatch({ term, index }: EntryId): EntryId {
     for (let at = index; at > 0; at--) {
@@ -221,14 +211,14 @@ export class RaftLog {
     return { term: 0, index: 0 }
   }
 
-  /** Moves the commit index forward; what is committed stays so. */
+  /** The commit index never decreases. */
   commitTo(index: number): void {
     if (index <= this.#committed) return
     assert(index <= this.lastIndex(), '[L3] nothing is committed beyond the end of the log')
     this.#committed = index
   }
 
-  /** Takes over the commit index of an earlier life. */
+  /** Restores the stored commit index at startup. */
   loadCommit(index: number): void {
     assert(
       index >= this.#committed && index <= this.lastIndex(),
@@ -237,7 +227,7 @@ export class RaftLog {
     this.#committed = index
   }
 
-  /** Commits up to `id`, if that is news and it names an entry of ours. Term 0 names none. */
+  /** Commits up to `id` if our log has that entry and it is not committed yet. Term 0 never matches. */
   maybeCommit(id: EntryId): boolean {
     if (id.term === 0 || id.index <= this.#committed || !this.matches(id)) return false
     this.commitTo(id.index)
@@ -254,7 +244,7 @@ export class RaftLog {
     this.#unstable.restore(snapshot)
   }
 
-  /** Committed and not yet handed out. An entry may be applied while it is written, if allowed. */
+  /** Committed entries not yet handed out. `allowUnstable` includes entries that are not yet durable here. */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return []
     const high = this.#lastAppliable(allowUnstable) + 1
@@ -264,12 +254,12 @@ export class RaftLog {
   }
 
   hasNextCommitted(allowUnstable: boolean): boolean {
-    // A snapshot that waits will replace the state: nothing is applied on top of the old one.
+    // A pending snapshot will replace the state, so no entry may be applied before it.
     if (this.#applying.paused || this.snapshotPending) return false
     return this.applying < this.#lastAppliable(allowUnstable)
   }
 
-  /** These have been handed out. */
+  /** Records that the entries were handed to the driver. */
   acceptApplying(entries: readonly Entry[], allowUnstable: boolean): void {
     const last = entries.at(-1)
     if (last === undefined) return
@@ -278,7 +268,7 @@ export class RaftLog {
     this.#applying.handOut(last.index, encodedSize(entries), isCut)
   }
 
-  /** The state machine has come to `index`; `size` is what that frees. */
+  /** Records that entries up to `index` are applied, and releases `size` bytes of the applying limit. */
   appliedTo(index: number, size: number): void {
     assert(index <= this.#committed, '[L3] only what is committed is applied')
     this.#applying.applyTo(index, size)

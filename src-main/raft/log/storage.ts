@@ -4,24 +4,21 @@ import type { ConfState, Entry, HardState, Snapshot } from '../entry.ts'
 /** `compacted`: replaced by a snapshot. `unavailable`: not there yet. */
 export type LogGap = 'compacted' | 'unavailable'
 
-/** What a member starts from. All zero and empty for one that never wrote anything. */
+/** All zero and empty for a new member. */
 export interface InitialState {
   readonly hardState: HardState
   readonly confState: ConfState
 }
 
-/**
- * The part of the log that is durable, as raft reads it. It answers from memory: nothing here
- * waits. Only the driver writes to it. What it hands out is never changed afterwards.
- */
+/** Raft's synchronous view of the durable log. Only the driver writes to it. Returned values are never mutated. */
 export interface Storage {
   initialState(): InitialState
   /**
-   * The entries from `low` up to, not including, `high`, as many as fit into `sizeMax` bytes on the
-   * wire: at least one. Fewer or more than fit do no harm. `high` is at most one behind the last.
+   * The entries in [low, high) that fit in `sizeMax` encoded bytes, but at least one. The limit need not be exact. `high` is at
+   * most `lastIndex() + 1`.
    */
   entries(low: number, high: number, sizeMax: number): Outcome<readonly Entry[], LogGap>
-  /** Of any index from one before the first to the last: the one before is needed to match logs. */
+  /** Valid from `firstIndex() - 1`, which log matching needs, to `lastIndex()`. */
   term(index: number): Outcome<number, LogGap>
   firstIndex(): number
   lastIndex(): number

@@ -2,22 +2,20 @@ import type { Entry, Snapshot } from '../entry.ts'
 import type { Logger } from '../logger.ts'
 import { EntryRun } from './entry-run.ts'
 
-/**
- * The last entry of some stretch of the log: index and term name an entry for good (paper §5.3).
- */
+/** Index and term identify an entry uniquely (paper §5.3). */
 export interface EntryId {
   readonly term: number
   readonly index: number
 }
 
 /**
- * What is not known to be durable yet: perhaps a snapshot, then the entries from `offset` on. Some
- * of it may be on its way to the disk; until the disk answers, a change of leader may replace it.
+ * The part of the log not yet known to be durable: an optional snapshot, then the entries from `offset` on. A new leader may
+ * overwrite entries even while they are being written.
  */
 export class Unstable {
   readonly #logger: Logger
   readonly #entries: EntryRun
-  /** The first entry that is not on its way to the disk [L4]. */
+  /** Index of the first entry whose write has not started [L4]. */
   #notInProgress: number
   #snapshot: Snapshot | null = null
   #snapshotInProgress = false
@@ -45,7 +43,7 @@ export class Unstable {
     return this.#snapshot
   }
 
-  /** Known only when a snapshot waits here: the log then starts behind it. */
+  /** The index after the pending snapshot; null if there is none. */
   firstIndex(): number | null {
     return this.#snapshot === null ? null : this.#snapshot.metadata.index + 1
   }
@@ -71,7 +69,7 @@ export class Unstable {
     return this.#notInProgress <= this.#entries.last
   }
 
-  /** What is to be written and is not on its way yet. */
+  /** The entries whose write has not started. */
   nextEntries(): readonly Entry[] {
     if (!this.hasNextEntries()) return []
     return this.slice(this.#notInProgress, this.#entries.last + 1, Number.POSITIVE_INFINITY)
@@ -81,16 +79,13 @@ export class Unstable {
     return this.#snapshotInProgress ? null : this.#snapshot
   }
 
-  /** All there is goes to the disk now. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     this.#notInProgress = this.#entries.last + 1
     if (this.#snapshot !== null) this.#snapshotInProgress = true
   }
 
-  /**
-   * The disk has everything up to `written`. That may be said of entries that were replaced since
-   * they were handed to it; only an entry of the same term is the one that was written.
-   */
+  /** Marks the entries up to `written` as durable. Ignored if the term differs: the entry was overwritten during the write. */
   stableTo(written: EntryId): void {
     const term = this.term(written.index)
     const { index } = written
@@ -123,7 +118,7 @@ export class Unstable {
     this.#snapshotInProgress = false
   }
 
-  /** Adds entries, replacing what is here from the first of them on. */
+  /** Appends, overwriting any suffix from the first entry's index on. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = entries[0]?.index ?? this.#entries.last + 1
     if (from <= this.offset && this.#entries.last + 1 !== from) {
@@ -133,7 +128,7 @@ export class Unstable {
     } else if (from <= this.#entries.last) {
       this.#logger.info(`truncate the unstable entries before index ${from}`)
       this.#entries.cutFrom(from)
-      // What is replaced has to be written again, even if the disk has just got it.
+      // Overwritten indexes must be written again, even if their write has started.
       this.#notInProgress = Math.min(this.#notInProgress, from)
     }
     this.#entries.push(entries)

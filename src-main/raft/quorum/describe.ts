@@ -6,11 +6,7 @@ interface Row {
   readonly acked: number | undefined
 }
 
-/**
- * A picture of who has come how far: one row per voter in ascending order, the longer its bar the
- * further it is. Voters level with each other have bars of one length; `?` is a voter of whom
- * nothing is known.
- */
+/** A bar chart of acknowledged indexes, one row per voter in id order. Equal indexes have equal bars; `?` means unknown. */
 export function describeMajority(voters: Majority, ackedBy: AckedBy): string {
   if (voters.length === 0) return '<empty majority quorum>'
   const rows = voters.map((voter) => ({ voter, acked: ackedBy(voter) }))

@@ -8,19 +8,13 @@ import {
   voteOfMajority,
 } from './majority.ts'
 
-/**
- * Two majorities that must agree while one configuration gives way to the next (thesis §4.3);
- * `outgoing` is empty otherwise.
- */
+/** During joint consensus both majorities must agree (thesis §4.3). Otherwise `outgoing` is empty. */
 export interface JointMajority {
   readonly incoming: Majority
   readonly outgoing: Majority
 }
 
-/**
- * What both majorities have reached. Infinity without any voter. `scratch` as in
- * `committedByMajority`.
- */
+/** The highest index that both majorities hold; Infinity without voters. For `scratch` see `committedByMajority`. */
 export function committedByJoint(
   voters: JointMajority,
   ackedBy: AckedBy,
@@ -31,7 +25,7 @@ export function committedByJoint(
   return Math.min(incoming, committedByMajority(voters.outgoing, ackedBy, scratch))
 }
 
-/** Won only in both, lost in either. */
+/** A vote is won if both halves are won, and lost if either is lost. */
 export function voteOfJoint(voters: JointMajority, voteOf: VoteOf): VoteResult {
   const incoming = voteOfMajority(voters.incoming, voteOf)
   const outgoing = voteOfMajority(voters.outgoing, voteOf)
@@ -43,7 +37,7 @@ export function isVoter(voters: JointMajority, id: NodeId): boolean {
   return voters.incoming.includes(id) || voters.outgoing.includes(id)
 }
 
-/** Everybody with a vote in either half, once, in ascending order. */
+/** The distinct voters of both halves, in ascending order. */
 export function allVoters(voters: JointMajority): readonly NodeId[] {
   if (voters.outgoing.length === 0) return voters.incoming
   return ascending([...voters.incoming, ...voters.outgoing])

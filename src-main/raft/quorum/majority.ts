@@ -3,15 +3,15 @@ import type { NodeId } from '../entry.ts'
 /** Distinct voters in ascending order. More than half of them decide (paper §5.1). */
 export type Majority = readonly NodeId[]
 
-/** How far a voter is known to have come; undefined when nothing is known of it. */
+/** A voter's acknowledged index; undefined if unknown. */
 export type AckedBy = (voter: NodeId) => number | undefined
 
-/** What a voter said; undefined while it has said nothing. */
+/** Undefined if the voter has not answered. */
 export type VoteOf = (voter: NodeId) => boolean | undefined
 
 export type VoteResult = 'won' | 'lost' | 'pending'
 
-/** The fewest voters that any other majority must share one with. */
+/** The smallest size at which any two quorums overlap. */
 export function quorumSize(voters: number): number {
   return Math.floor(voters / 2) + 1
 }
@@ -42,9 +42,7 @@ export function committedByMajority(
   return scratch[count - quorumSize(count)] ?? 0
 }
 
-/**
- * Lost as soon as those who have not refused are too few to win. An empty majority has always won.
- */
+/** A vote is lost as soon as too few voters remain to win. An empty majority always wins. */
 export function voteOfMajority(voters: Majority, voteOf: VoteOf): VoteResult {
   if (voters.length === 0) return 'won'
   const wanted = quorumSize(voters.length)

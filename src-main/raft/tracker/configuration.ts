@@ -2,17 +2,17 @@ import type { NodeId } from '../entry.ts'
 import type { JointMajority } from '../quorum/joint.ts'
 import type { Progress } from './progress.ts'
 
-/** Who is in the group and as what. Every list is ascending and free of repetition. */
+/** Every list is ascending and has no duplicates. */
 export interface Configuration {
   readonly voters: JointMajority
   readonly learners: readonly NodeId[]
-  /** Voters of the outgoing half that become learners once it is left: nobody is both at a time. */
+  /** Outgoing voters that become learners when the joint configuration ends. No member is both at once. */
   readonly learnersNext: readonly NodeId[]
   /** The leader proposes to leave the joint configuration as soon as it is in force. */
   readonly autoLeave: boolean
 }
 
-/** A configuration with the leader's knowledge of everybody in it, in ascending order of id. */
+/** A configuration and the progress of each member, by ascending id. */
 export interface Membership {
   readonly configuration: Configuration
   readonly progress: ReadonlyMap<NodeId, Progress>

@@ -1,8 +1,8 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 
-/** How much may be under way to one peer at once. */
+/** Limits on the appends in flight to one peer. */
 export interface InflightsLimit {
-  /** Messages with entries; an integer above 0 lets any through. */
+  /** Counts messages with entries. Must be above 0. */
   readonly messages: number
   /** Bytes of payload, a soft limit: the message that reaches it still goes. Infinity: none. */
   readonly bytes: number
@@ -68,7 +68,7 @@ export class Inflights {
     this.#bytes = 0
   }
 
-  /** A copy that later changes of this one do not reach. */
+  /** A deep copy. */
   copy(): Inflights {
     const copy = new Inflights(this.#limit)
     for (let place = 0; place < this.#count; place++) {

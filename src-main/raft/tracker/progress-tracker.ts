@@ -4,9 +4,8 @@ import { emptyMembership, type Membership } from './configuration.ts'
 import type { Progress } from './progress.ts'
 
 /**
- * What a leader knows of the members: how far each has come, and what that amounts to by the
- * quorums of the active configuration. Members are visited in ascending order, so that equal
- * members act equally.
+ * The leader's view of each member's progress, and the quorum decisions based on it. Members are visited by ascending id, so that
+ * behaviour is deterministic.
  */
 export class ProgressTracker {
   #membership = emptyMembership
@@ -15,12 +14,11 @@ export class ProgressTracker {
   readonly #matchOf = (id: NodeId) => this.#membership.progress.get(id)?.match
   readonly #isActive = (id: NodeId) => this.#membership.progress.get(id)?.recentActive
 
-  /** Everybody with a progress, learners included, in ascending order. */
+  /** Includes learners. By ascending id. */
   get progress(): ReadonlyMap<NodeId, Progress> {
     return this.#membership.progress
   }
 
-  /** What a configuration change came to. */
   switchTo(membership: Membership): void {
     this.#membership = membership
   }
@@ -29,7 +27,7 @@ export class ProgressTracker {
     return this.#membership.progress.get(id)
   }
 
-  /** One voter in all: it decides alone. */
+  /** Whether there is exactly one voter. */
   isSingleton(): boolean {
     const { incoming, outgoing } = this.#membership.configuration.voters
     return incoming.length === 1 && outgoing.length === 0

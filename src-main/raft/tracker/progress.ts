@@ -2,16 +2,12 @@ import { assert } from '../../../src-shared/base/assert.ts'
 import { Inflights, type InflightsLimit } from './inflights.ts'
 
 /**
- * How the leader sends to a peer. `probe`: it does not know where their logs meet and asks with one
- * append at a time. `replicate`: it knows, and streams ahead of the answers. `snapshot`: the peer
- * needs entries that are gone.
+ * How the leader sends to a peer. `probe`: one append at a time, to find where the logs match. `replicate`: appends are
+ * pipelined. `snapshot`: the peer needs compacted entries.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot'
 
-/**
- * What the leader knows of one peer's log. Changed only by the functions of this file, and
- * `recentActive` by the leader.
- */
+/** The leader's view of one peer's log. */
 export interface Progress {
   /** The last index known to be in the peer's log as in ours (matchIndex, paper figure 2). */
   match: number
@@ -32,7 +28,7 @@ export interface Progress {
   recentActive: boolean
   /** No further append until the peer answers anything at all. */
   appendsPaused: boolean
-  /** Has entries sent to it and no vote (thesis §4.2.1). */
+  /** A learner receives entries but does not count in quorums (thesis §4.2.1). */
   isLearner: boolean
   readonly inflights: Inflights
 }
@@ -43,9 +39,7 @@ export interface NewProgress {
   readonly limit: InflightsLimit
 }
 
-/**
- * A new peer counts as just heard: adding one must not depose the leader at the next quorum check.
- */
+/** A new peer starts as active, so that adding it does not fail the leader's next quorum check. */
 export function newProgress({ next, isLearner, limit }: NewProgress): Progress {
   assert(next >= 1, 'a progress starts with next at 1 or above')
   return {
@@ -61,7 +55,7 @@ export function newProgress({ next, isLearner, limit }: NewProgress): Progress {
   }
 }
 
-/** Starts over from what is certain; after a snapshot, from behind it, as if it had arrived. */
+/** Probes from `match`, or from the pending snapshot's index if that is higher. */
 export function becomeProbe(progress: Progress): void {
   const { pendingSnapshot } = progress // 0 in any other state
   enter(progress, 'probe')
@@ -82,7 +76,7 @@ export function becomeSnapshot(progress: Progress, snapshotIndex: number): void 
   progress.sentCommit = snapshotIndex
 }
 
-/** An append with `entries` entries of `bytes` payload in all left for the peer. */
+/** Records that an append with `entries` entries and `bytes` of payload was sent. */
 export function appendSent(progress: Progress, entries: number, bytes: number): void {
   assert(progress.state !== 'snapshot', 'no append is sent while a snapshot is under way')
   if (progress.state === 'probe') {
@@ -98,10 +92,7 @@ export function appendSent(progress: Progress, entries: number, bytes: number): 
   progress.appendsPaused = progress.inflights.isFull()
 }
 
-/**
- * Whether telling the peer of `commit` can raise its own commit index: it can commit no more than
- * it has been sent, so once that much was told, more helps nothing.
- */
+/** Whether sending `commit` can raise the peer's commit index. The peer cannot commit beyond the entries sent to it. */
 export function canRaiseCommit(progress: Progress, commit: number): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1
 }
@@ -120,9 +111,8 @@ export function acknowledged(progress: Progress, index: number): boolean {
 }
 
 /**
- * The peer refused an append after `rejected` and says its log can meet ours at `hint` or before
- * (paper §5.3). False, with nothing changed, when the refusal cannot be of the latest append:
- * messages may be repeated and overtake one another.
+ * Handles a rejected append whose previous index was `rejected`. The logs can match at `hint` or before (paper §5.3). Returns
+ * false and changes nothing if the rejection is stale: messages may be duplicated or reordered.
  */
 export function refused(progress: Progress, rejected: number, hint: number): boolean {
   if (progress.state === 'replicate') {
@@ -142,7 +132,7 @@ export function isPaused(progress: Progress): boolean {
   return progress.state === 'snapshot' || progress.appendsPaused
 }
 
-/** A copy that later changes of this one do not reach. */
+/** A deep copy. */
 export function copyProgress(progress: Progress): Progress {
   return { ...progress, inflights: progress.inflights.copy() }
 }

@@ -69,7 +69,7 @@ export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
   return writer.finish()
 }
 
-/** Of no bytes at all: a change of nothing, which leaves a joint configuration. */
+/** Empty input decodes to the empty change, which leaves a joint configuration. */
 export function decodeConfChangeV2(bytes: Uint8Array): Outcome<ConfChangeV2, WireRefused> {
   const decoded = decode(bytes, readConfChangeV2, { unknownTypes: 'refuse' })
   return decoded as Outcome<ConfChangeV2, WireRefused>

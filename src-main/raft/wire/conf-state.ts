@@ -6,7 +6,7 @@ import { idSize, Writer } from './writer.ts'
 
 const lastField = 5
 
-/** A ConfState that is still being read: a record may come in pieces, which add up. */
+/** A ConfState being decoded. Protobuf merges repeated occurrences of a nested message. */
 export interface ConfStateParts {
   readonly voters: NodeId[]
   readonly learners: NodeId[]
@@ -47,7 +47,7 @@ export function noConfState(): ConfStateParts {
   return { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }
 }
 
-/** Ids come one to a field or packed into one; either way they are added to what there is. */
+/** Accepts packed and unpacked ids, and appends them to `into`. */
 export function readConfState(reader: Reader, into: ConfStateParts): void {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === 0x28) {

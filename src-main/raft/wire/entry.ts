@@ -5,15 +5,12 @@ import { decode, type Reader } from './reader.ts'
 import type { WireRefused } from './refused.ts'
 import { lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
 
-/** An entry of whatever type its sender knew. */
+/** An entry whose type may be unknown to this version. */
 export type AnyEntry = Omit<Entry, 'type'> & { readonly type: AnyEntryType }
 
 const lastField = 4
 
-/**
- * Bytes of the entry as it is written: what the size limits on messages and on what is applied at
- * once count.
- */
+/** The size counted by the limits on messages and on applying. */
 export function encodedEntrySize({ type, term, index, data }: AnyEntry): number {
   const head = 3 + typeSize(entryTypeNumber(type)) + numberSize(term) + numberSize(index)
   return data === null ? head : head + lengthDelimitedSize(data.length)

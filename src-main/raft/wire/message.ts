@@ -20,7 +20,7 @@ import {
 } from './snapshot.ts'
 import { idSize, lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
 
-/** A message of whatever type its sender knew. */
+/** A message whose type may be unknown to this version. */
 export type AnyMessage = Omit<MessageFields, 'entries' | 'responses'> & {
   readonly type: AnyMessageType
   readonly entries: readonly AnyEntry[]
@@ -96,10 +96,7 @@ function writeNested<T>(
   writer.nested(tag, end)
 }
 
-/**
- * Every field in whatever order it comes; a scalar that comes twice has its last value, a snapshot
- * adds up.
- */
+/** Fields may come in any order. For a repeated scalar the last value wins; repeated snapshots are merged. */
 export function readMessage(reader: Reader): AnyMessage {
   let type: AnyMessageType = 'MsgHup'
   let [to, from, vote] = [nobody, nobody, nobody]
@@ -157,8 +154,7 @@ export function readMessage(reader: Reader): AnyMessage {
         reader.skip(tag, lastField)
     }
   }
-  // One shape for all messages, whoever made them; the names are checked by whoever asked for known
-  // ones only.
+  // `newMessage` keeps one object shape. The reader refuses unknown types unless the caller asked to keep them.
   return newMessage(type as MessageType, {
     to,
     from,

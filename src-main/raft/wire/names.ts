@@ -16,10 +16,7 @@ export const confChangeTransitions = [
   'ConfChangeTransitionJointExplicit',
 ] as const
 
-/**
- * A number that this version has no name for, in decimal: what `decode` yields only when it is
- * asked to keep such.
- */
+/** An unknown enum value, in decimal. `decode` returns it only with `unknownTypes: 'keep'`. */
 export type Unnamed = `${number}`
 
 export type AnyEntryType = EntryType | Unnamed
@@ -33,7 +30,7 @@ const confChangeNumbers = numbersOf(confChangeTypes)
 const transitionNumbers = numbersOf(confChangeTransitions)
 
 export function entryTypeNumber(type: AnyEntryType): number {
-  // The one that nearly every entry has, without a look-up.
+  // Fast path for the most common type.
   return type === 'EntryNormal' ? 0 : numberOf(entryNumbers, type)
 }
 

@@ -23,10 +23,7 @@ export interface DecodeOptions {
   readonly unknownTypes: 'refuse' | 'keep'
 }
 
-/**
- * Runs `read` over a copy of `bytes`: what it decodes may share that copy and never what arrived,
- * which the network may use again.
- */
+/** Decodes a copy of `bytes`, because the result holds views of its input and the network may reuse the original. */
 export function decode<T>(
   bytes: Uint8Array,
   read: (reader: Reader) => T,
@@ -38,9 +35,8 @@ export function decode<T>(
 }
 
 /**
- * Takes protobuf fields off a buffer. The first thing that is wrong ends it: from then on `next`
- * says there is nothing more and every read gives a zero, so the loops of its callers need no check
- * of their own and nothing is thrown.
+ * Reads protobuf fields. The first error is sticky: afterwards `next` and every read return zero, so callers need no error checks
+ * in their loops. Never throws.
  */
 export class Reader {
   readonly #bytes: Uint8Array
@@ -77,7 +73,7 @@ export class Reader {
     return tag
   }
 
-  /** A number that we count with. */
+  /** Refuses values above 2^53 - 1. */
   number(field: NumberField): number {
     const at = this.#at
     const value = this.#varint()
@@ -96,10 +92,7 @@ export class Reader {
     return this.#varint() !== 0
   }
 
-  /**
-   * The name of an enum's number in `names`. Numbers are 32 bits with a sign; what is above is cut
-   * off.
-   */
+  /** Reads an enum as its name in `names`. The value is truncated to a signed 32-bit integer. */
   type<Name extends string>(names: readonly Name[]): Name | `${number}` {
     const at = this.#at
     const value = this.#varint()
@@ -124,7 +117,7 @@ export class Reader {
     this.leave(outer)
   }
 
-  /** Narrows the reader to a message within this one. What it returns is for `leave`. */
+  /** Limits the reader to a nested message. Pass the result to `leave`. */
   enter(): number {
     const length = this.#length()
     const outer = this.#end
@@ -138,10 +131,7 @@ export class Reader {
     this.#end = outer
   }
 
-  /**
-   * Passes over a field that has no meaning here: a newer version's, if its number is above
-   * `lastField`.
-   */
+  /** Skips an unknown field. A known field number (up to `lastField`) gets here only with a wrong wire type. */
   skip(tag: number, lastField: number): void {
     const at = this.#at
     if (tag >>> 3 <= lastField) this.#malformed('a field has the wrong wire type', at)
@@ -149,7 +139,7 @@ export class Reader {
     else this.#skipValue(tag & 7, at)
   }
 
-  /** A group ends where its own number says so; fields inside may be groups again. */
+  /** A group ends at the end tag with the same field number. Groups may nest. */
   #skipGroup(field: number): void {
     const open = [field]
     while (open.length > 0) {
@@ -184,14 +174,14 @@ export class Reader {
     else this.#at += length
   }
 
-  /** Never more than what is there. */
+  /** Refuses a length beyond the remaining input. */
   #length(): number {
     const at = this.#at
     const length = this.#varint()
     return length <= this.#end - this.#at ? length : this.#refuse({ kind: 'truncated', at })
   }
 
-  /** Exact up to 2^53 - 1 and above that wherever it is; who needs the bits then asks `#wide`. */
+  /** Exact up to 2^53 - 1. Larger values are rounded; `#wide` reads them exactly. */
   #varint(): number {
     if (this.#refused !== null) return 0
     const first = this.#at
@@ -213,7 +203,7 @@ export class Reader {
     return this.#refuse({ kind: 'truncated', at: first })
   }
 
-  /** The varint that starts at `at`, known to be whole. */
+  /** The varint at `at`, which `#varint` has already validated. */
   #wide(at: number): bigint {
     let value = 0n
     for (let place = 0; place < varintBytesMax; place++) {

@@ -1,11 +1,8 @@
-/**
- * Why bytes were not taken for what they claim to be. `at` counts bytes from the start of the
- * input.
- */
+/** Why decoding failed. `at` is the byte offset in the input. */
 export type WireRefused =
   | { readonly kind: 'truncated'; readonly at: number }
   | { readonly kind: 'malformed'; readonly at: number; readonly claim: string }
-  /** A number above 2^53 - 1 in a field that we count with. It is never rounded. */
+  /** A term or index above 2^53 - 1. It is refused, never rounded. */
   | { readonly kind: 'out-of-range'; readonly at: number; readonly field: NumberField }
   /** A kind of entry, message or change that this version has no name for. */
   | { readonly kind: 'unknown-type'; readonly at: number; readonly number: number }

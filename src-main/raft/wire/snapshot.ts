@@ -14,10 +14,7 @@ import { lengthDelimitedSize, numberSize, Writer } from './writer.ts'
 const lastSnapshotField = 2
 const lastMetadataField = 3
 
-/**
- * Still being read: a message within a message may come in pieces, of which each field's last value
- * counts.
- */
+/** A snapshot being decoded. Protobuf merges repeated occurrences of a nested message; the last value of a field wins. */
 export interface SnapshotParts {
   data: Uint8Array | null
   readonly metadata: MetadataParts

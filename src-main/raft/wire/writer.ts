@@ -21,7 +21,7 @@ export function idSize(id: bigint): number {
   return id < 1n << 63n ? 9 : 10
 }
 
-/** How many bytes an enum's number takes: 32 bits with a sign, a negative one as if it had 64. */
+/** Encoded size of an enum value. A negative value is sign-extended to 64 bits. */
 export function typeSize(number: number): number {
   return number < 0 ? 10 : numberSize(number)
 }
@@ -32,8 +32,8 @@ export function lengthDelimitedSize(length: number): number {
 }
 
 /**
- * Puts protobuf fields into a buffer of exactly the right size, the last one first: so the length
- * of a message within a message is known when its turn comes, and nothing is measured twice.
+ * Writes protobuf fields backwards into a buffer of the exact size. A nested message's length is then known when its header is
+ * written, so nothing is measured twice.
  */
 export class Writer {
   readonly #bytes: Uint8Array
@@ -44,7 +44,7 @@ export class Writer {
     this.#at = size
   }
 
-  /** Where the next field will end: what `nested` wants to know. */
+  /** Record this before writing a nested message, and pass it to `nested`. */
   get position(): number {
     return this.#at
   }
@@ -87,7 +87,7 @@ export class Writer {
     this.number(tag, bytes.length)
   }
 
-  /** Heads a message whose fields have just been written from `end` down to here. */
+  /** Writes the tag and length of the nested message between the current position and `end`. */
   nested(tag: number, end: number): void {
     this.number(tag, end - this.#at)
   }
