@@ -1,11 +1,11 @@
 /**
- * Raft makes a message for each proposal and an acknowledgement for each append. Those that leave together for one member
- * are joined here: its receiver ends in the same state, with one message to decode and answer instead of a hundred.
+ * Raft creates a message for each proposal and an acknowledgement for each append. Messages sent together to one member are
+ * combined here: the receiver reaches the same state with far fewer messages to decode and answer.
  */
 import { payloadSize } from '../raft/log/entry-size.ts'
 import { type Message, newMessage } from '../raft/message.ts'
 
-/** Of the entries in a joined message. */
+/** Limits on the entries in a combined message. */
 export const batchBytesMax = 64 * 1024
 export const batchEntriesMax = 256
 
@@ -16,7 +16,7 @@ interface Batch {
   bytes: number
 }
 
-/** The same news in fewer messages. The order of those for one member is kept. */
+/** Keeps the order of the messages for each member. */
 export function batched(messages: readonly Message[]): readonly Message[] {
   if (messages.length < 2) return messages
   const batches: Batch[] = []
@@ -57,13 +57,13 @@ function continues(before: Message, next: Message): boolean {
 }
 
 /**
- * After each commit the leader sends an empty append with the new commit index, and raft acknowledges the same entry again:
- * a quarter of all messages while one person types. To leave that out is to lose a message, which raft bears.
+ * Detects duplicate acknowledgements. After each commit the leader sends an empty append, and raft acknowledges the same entry
+ * again: a quarter of all messages while one user types. Dropping them is safe, because raft tolerates message loss.
  */
 export class Repetitions {
   #last: Message | null = null
 
-  /** True: the same acknowledgement has just left. */
+  /** Whether the same acknowledgement was just sent. */
   isOne(message: Message): boolean {
     const last = this.#last
     this.#last = message
@@ -71,7 +71,7 @@ export class Repetitions {
     return continues(last, message) && last.to === message.to && last.index === message.index
   }
 
-  /** The first one may have been lost. A leader asks again after a heartbeat, and must then be answered. */
+  /** Lets the next acknowledgement through: the first may have been lost, and the leader retries after a heartbeat. */
   forget(): void {
     this.#last = null
   }

@@ -2,7 +2,7 @@ import { InvariantBroken } from '../../src-shared/base/assert.ts'
 import type { ConfChangeV2, Entry } from '../raft/entry.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../raft/wire/conf-change.ts'
 
-/** The change that a committed entry carries, an older one in its newer form. An entry without data leaves a joint configuration. */
+/** Decodes a committed configuration change as V2. A V2 entry without data leaves a joint configuration. */
 export function decodedConfChange(entry: Entry): ConfChangeV2 {
   const data = entry.data ?? new Uint8Array(0)
   if (entry.type === 'EntryConfChangeV2') {

@@ -1,9 +1,9 @@
-/** What a port says went wrong: it names its failure in a field. Null: it names none, so it is a bug. */
+/** The `failure` field of an error from a port. Null if it has none, which means a bug. */
 export function failureOf(error: unknown): unknown {
   return typeof error === 'object' && error !== null && 'failure' in error ? error.failure : null
 }
 
-/** A full or read-only disk passes; everything else is final. */
+/** A full or read-only disk is a temporary failure. All others are fatal. */
 export function isPassing(error: unknown): boolean {
   const failure = failureOf(error)
   return failure === 'full' || failure === 'read-only'

@@ -1,7 +1,6 @@
 /**
- * The asynchronous face of RawNode. Calls come from anywhere and at any time; what they make raft want comes out as a
- * stream of Readys for one reader. There are no threads to guard against here: a call reaches the state machine at once,
- * and the reader of the stream is woken in a later turn, so that everything that arrived together becomes one Ready.
+ * The asynchronous wrapper of RawNode. Calls reach raft at once, and the resulting work comes out as a stream of Readys for one
+ * reader. The reader is woken in a microtask, so that calls made together produce one Ready.
  */
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { ConfChange, ConfChangeV2, ConfState, NodeId } from '../raft/entry.ts'
@@ -11,9 +10,9 @@ import type { BasicStatus, RaftStatus, RawNode, StepRefused } from '../raft/raw-
 import type { Ready } from '../raft/ready.ts'
 import type { Log } from './ports.ts'
 
-/** More ticks than this wait for nobody: a machine that slept must not live through its night in a burst. */
+/** Further queued ticks are dropped, so that a machine that slept does not run them all in a burst. */
 export const ticksWaitingMax = 128
-/** Proposals that may wait for a leader at one time; the next is refused, for memory has an end. */
+/** Limit on proposals that wait for a leader, to bound memory. */
 export const proposalsWaitingMax = 4_096
 
 export type NodeRefused =
@@ -34,7 +33,7 @@ export class Node {
   #ticks = 0
   #turnAsked = false
   #leader: NodeId = nobody
-  /** False while the configuration in force is without this member: it may not propose. */
+  /** False while this member is not in the active configuration. */
   #mayPropose = true
   #stopped = false
   #reader: ((next: IteratorResult<Ready>) => void) | null = null
@@ -44,7 +43,7 @@ export class Node {
     this.#log = log
   }
 
-  /** One unit of time; a caller every 100 ms. Above `ticksWaitingMax` not yet worked off, ticks are dropped with a warning. */
+  /** Called every 100 ms. Beyond `ticksWaitingMax` queued ticks, ticks are dropped with a warning. */
   tick(): void {
     if (this.#stopped) return
     if (this.#ticks >= ticksWaitingMax) {
@@ -76,13 +75,13 @@ export class Node {
     return led.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : led
   }
 
-  /** The same at once: refused as dropped while there is no leader. */
+  /** Like `propose`, but fails with `proposal-dropped` instead of waiting for a leader. */
   proposeNow(data: Uint8Array): Outcome<void, NodeRefused> {
     if (!this.#mayPropose) return fail({ kind: 'proposal-dropped' })
     return this.#do(() => this.#raw.propose(data))
   }
 
-  /** Takes in a message from a member. Local types are ignored, as are answers of members that are not in the configuration. */
+  /** Handles a message from a peer. Ignores local message types, and responses from peers outside the configuration. */
   step(message: Message): Outcome<void, NodeRefused> {
     if (isLocal(message.type) && !isStorageThread(message.from)) return ok(undefined)
     const stepped = this.#do(() => this.#raw.step(message))
@@ -94,14 +93,14 @@ export class Node {
     return { [Symbol.asyncIterator]: () => ({ next: () => this.#next() }) }
   }
 
-  /** The last Ready is worked off (synchronous storage writes only). */
+  /** Reports that the last Ready was processed (synchronous storage writes only). */
   advance(): void {
     if (this.#stopped) return
     this.#raw.advance()
     this.#askTurn()
   }
 
-  /** `index` is its entry's: what a snapshot has brought already is not done again. Answers the configuration there. */
+  /** `index` is the entry's index. A change that a snapshot includes is not applied twice. Returns the configuration at `index`. */
   applyConfChange(change: ConfChange | ConfChangeV2, index?: number): ConfState {
     const confState = this.#raw.applyConfChange(change, index)
     this.#noteConfiguration()
@@ -150,7 +149,7 @@ export class Node {
     return this.#stopped ? null : this.#raw.basicStatus()
   }
 
-  /** Everything that waits fails with `stopped`, the stream ends. Doing it twice does nothing more. */
+  /** Fails waiting proposals with `stopped` and ends the stream. Idempotent. */
   stop(): void {
     if (this.#stopped) return
     this.#stopped = true

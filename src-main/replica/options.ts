@@ -16,9 +16,9 @@ export interface ReplicaEvents {
   changed(): void
   /** Raft has more to do than heartbeats: a proposal, a read, an election. */
   working?(): void
-  /** The disk is full: nothing is acknowledged until it has space again (null). */
+  /** The disk is not writable, so no append is acknowledged. Null: it is writable again. */
   blocked(why: 'full' | 'read-only' | null): void
-  /** This member never moves again: a failed disk or a broken invariant. */
+  /** The member has stopped permanently, after a disk failure or a broken invariant. */
   halted(error: Error): void
 }
 
@@ -27,16 +27,16 @@ export interface ReplicaOptions {
   readonly storage: MemoryStorage
   readonly ports: ReplicaPorts
   readonly events: ReplicaEvents
-  /** Eight bytes that no former life of this member had. */
+  /** Eight bytes that are unique to this run of the member. */
   readonly nonce: Uint8Array
-  /** The configuration and the index that the machine stands at: from the snapshot it was restored from. */
+  /** The configuration and applied index of the snapshot that the state machine was restored from. */
   readonly confState: ConfState
   readonly applied: number
-  /** The real ones when not given. */
+  /** Defaults to the production limits. */
   readonly snapshotLimits?: SnapshotLimits
 }
 
-/** An entry that a quorum holds. */
+/** Identifies a committed entry. */
 export interface Agreed {
   readonly index: number
   readonly term: number

@@ -1,7 +1,7 @@
 import type { ConfChangeV2, ConfState, Entry, HardState, SnapshotMetadata } from '../raft/entry.ts'
 import type { Message } from '../raft/message.ts'
 
-/** What a member wrote before it last stopped. `snapshot` is null for a member that never had one. */
+/** The state read from disk at startup. `snapshot` is null if the member never had one. */
 export interface Recovered {
   readonly hardState: HardState
   readonly snapshot: SnapshotMetadata | null
@@ -9,7 +9,7 @@ export interface Recovered {
   readonly entries: readonly Entry[]
 }
 
-/** One piece of the state machine under a stable key; `bytes` null: it is gone. */
+/** One record of the state machine, under a stable key. Null `bytes`: the record was deleted. */
 export interface StateRecord {
   readonly key: string
   readonly bytes: Uint8Array | null
@@ -17,13 +17,16 @@ export interface StateRecord {
 
 /** The state at one index. Later applies do not change what it yields, so it may be read slowly. */
 export interface FrozenState {
-  /** Records that changed after the index `since`; 0: every record there is (none with null bytes). One that has to be read first is a promise. */
+  /**
+   * Records that changed after index `since`; 0: all records, without deletions. A record that must be loaded first is yielded as
+   * a promise.
+   */
   records(since: number): Iterable<StateRecord | Promise<StateRecord>>
 }
 
-/** The log on disk. A promise that resolves is durable; one that rejects is final unless it says that the disk is full. */
+/** The log on disk. A write is durable when its promise resolves. A rejection is fatal unless the disk is full or read-only. */
 export interface Journal {
-  /** Appends, overwriting any suffix from the first entry's index on. Calls made while the disk works share its next fsync. */
+  /** Appends, overwriting any suffix from the first entry's index on. Calls made during a write share the next fsync. */
   save(hardState: HardState | null, entries: readonly Entry[]): Promise<void>
   /**
    * Writes a snapshot of our own state: file, fsync, directory, WAL record, in that order; afterwards the log up to and
@@ -32,9 +35,9 @@ export interface Journal {
   saveSnapshot(metadata: SnapshotMetadata, state: FrozenState, releaseUpTo: number): Promise<void>
   /** The newest whole snapshot, for restore and for transfer. Null when there is none. */
   openSnapshot(): Promise<SnapshotReader | null>
-  /** Takes in the bytes of another member's snapshot, beside everything that is current. */
+  /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */
   receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver>
-  /** Raft has accepted it: makes it the newest, durably; the log then starts after it. */
+  /** Durably makes a snapshot that raft accepted the current one. The log then starts after it. */
   installSnapshot(staged: StagedSnapshot): Promise<SnapshotReader>
   close(): Promise<void>
 }
@@ -52,21 +55,21 @@ export interface SnapshotReader {
 export interface SnapshotReceiver {
   /** Chunks arrive in order; a gap or a repeated offset rejects. */
   write(offset: number, bytes: Uint8Array): Promise<void>
-  /** Checks the whole and makes it durable, not current. Rejects, changing nothing, when a checksum does not match. */
+  /** Verifies the snapshot and makes it durable without installing it. Rejects, changing nothing, on a checksum mismatch. */
   finish(): Promise<StagedSnapshot>
   discard(): Promise<void>
 }
 
-/** A whole, checked, durable snapshot of another member that nothing uses yet. */
+/** A received snapshot that is verified and durable, but not installed. */
 export interface StagedSnapshot {
   readonly metadata: SnapshotMetadata
   discard(): Promise<void>
 }
 
-/** The way to the other members. Sending never waits and may lose: raft repeats what matters. */
+/** Sends to other members. It never blocks and may lose messages; raft retries. */
 export interface Transport {
   send(message: Message): void
-  /** Streams a snapshot beside the messages; `settled` is called once: true when the peer has it whole. Closes the reader. */
+  /** Streams a snapshot and closes the reader. `settled` is called once, with true if the peer received all of it. */
   sendSnapshot(message: Message, reader: SnapshotReader, settled: (arrived: boolean) => void): void
 }
 

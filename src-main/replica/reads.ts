@@ -14,16 +14,16 @@ interface Round {
   age: number
 }
 
-/** Ticks after which a round is asked again, under a new context: an answer to the old one may be from another leadership. */
+/** Ticks until a round is retried. The retry has a new context, because a response to the old one may be from another term. */
 export const readRetryTicks = 5
 
 /**
- * Linearizable reads (thesis §6.4). Whoever asks while a round is out joins the next one: a round proves something only
- * about moments before it began. Its answer counts once the state machine has applied up to its index.
+ * Linearizable reads (thesis §6.4). A read that arrives during a round joins the next round, because a round covers only writes
+ * from before its start. A read completes once the state machine has applied up to the round's index.
  */
 export class Reads {
   readonly #ask: (context: Uint8Array) => void
-  /** Sets this process apart from its former lives, whose late answers must not be taken for ours (etcd#20418). */
+  /** Keeps late responses to an earlier run of this member from matching our requests (etcd#20418). */
   readonly #nonce: Uint8Array
   readonly #open = new Set<Reader>()
   #asked = 0
@@ -38,7 +38,7 @@ export class Reads {
     this.#ask = ask
   }
 
-  /** Resolves with an applied index that has everything acknowledged before now; refused after `ticksMax` ticks. */
+  /** Resolves with an applied index that includes every write acknowledged before the call. Fails after `ticksMax` ticks. */
   read(ticksMax: number): Promise<Outcome<number, ReadRefused>> {
     return new Promise((resolve) => {
       const reader: Reader = { settle: resolve, ticksLeft: ticksMax }

@@ -1,9 +1,9 @@
 /**
- * Reads raft's Readys and has them done, with the disk, the network and the state machine each at its own
- * pace (asynchronous storage writes, thesis §10.2.1). A message leaves at once, unless it promises something that must be
- * on disk first: then raft has put it behind the write, as a response of the append (thesis §3.8).
+ * Processes raft's Readys. Disk, network and state machine work independently (asynchronous storage writes, thesis §10.2.1).
+ * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
+ * for the disk (thesis §3.8).
  *
- * Two queues, one worker each. What arrives while the disk is busy becomes the next batch, with one fsync for all of it.
+ * Appends and applies each have a queue and one worker. Appends that arrive during a write share the next fsync.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
@@ -25,9 +25,9 @@ import { StagedSnapshots } from './staged-snapshots.ts'
 import { entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
 
-/** Ticks after which a commit index that only memory knows is written, so that a restart alone in the dark still shows what was agreed. */
+/** Ticks until an unsaved commit index is written, so that a member that restarts offline still applies those entries. */
 export const commitFlushTicks = 3
-/** Ticks between two attempts to go on after the disk was full. */
+/** Ticks between retries while the disk is full. */
 export const fullDiskRetryTicks = 10
 
 type Apply = Extract<Message, { type: 'MsgStorageApply' }>
@@ -49,12 +49,12 @@ export class Replica {
   #applied: number
   #stopped = false
   #isHolding = false
-  /** The machine may have taken in more than `#applied` says. */
+  /** The state machine may be ahead of `#applied`. */
   #isAhead = false
-  /** Why nothing is acknowledged just now, and the ticks until the next attempt. */
+  /** Why writes fail at present, and the ticks until the next retry. */
   #blocked: 'full' | 'read-only' | null = null
   #retryIn = 0
-  /** What was last handed to the journal, and a newer commit index that it has not got yet. */
+  /** The hard state last saved to the journal, and a newer commit index that is not saved yet. */
   #saved: HardState
   #owedCommit = 0
   #owedTicks = 0
@@ -83,7 +83,7 @@ export class Replica {
     })
   }
 
-  /** Begins to work off Readys; call once. */
+  /** Starts processing Readys. Call once. */
   start(): void {
     assert(this.#running === null, 'a replica is started once')
     this.#running = this.#run()
@@ -99,7 +99,7 @@ export class Replica {
     this.#kickAppend()
   }
 
-  /** A message from a member whose sender was checked. */
+  /** The caller must have authenticated the sender. */
   receive(message: Message): void {
     if (this.#isHolding && message.type === 'MsgApp') return
     if (message.type !== 'MsgApp') this.#repetitions.forget()
@@ -109,12 +109,12 @@ export class Replica {
     }
   }
 
-  /** While it holds, what a leader appends is not taken in, as if it were lost: a snapshot alone gets through. */
+  /** While true, appends from the leader are dropped as if lost. Snapshots are still accepted. */
   holdAppends(isHolding: boolean): void {
     this.#isHolding = isHolding
   }
 
-  /** As the leader: the whole state, as it is now, to a member that asked for it. It counts there if it is beyond its log. */
+  /** Leader only: sends a fresh snapshot to a member that asked for it. The member installs it if it is ahead of its log. */
   async sendState(to: NodeId): Promise<void> {
     await this.snapshot()
     const status = this.#node.basicStatus()
@@ -123,9 +123,9 @@ export class Replica {
     this.#snapshots.send(newMessage('MsgSnap', { to, from, term: hardState.term }))
   }
 
-  /** A whole snapshot has arrived beside its message. It becomes ours when raft accepts it, else it is thrown away. */
+  /** Passes a fully received snapshot to raft. It is installed if raft accepts it, and discarded otherwise. */
   receiveSnapshot(message: Message, staged: StagedSnapshot): void {
-    // Those that raft did not ask for by now it has refused: it answers a message in the turn it gets it.
+    // Raft decides on a snapshot at once, so an earlier one that is not queued for installation was refused.
     this.#staged.discardAllBut(
       new Set(this.#appends.flatMap((append) => append.snapshot?.metadata.index ?? [])),
     )
@@ -133,28 +133,28 @@ export class Replica {
     this.receive(message)
   }
 
-  /** Hands data to the leader, or refuses: `proposal-dropped` while there is none. The fate shows when it is applied. */
+  /** Fails with `proposal-dropped` while there is no leader. Success does not mean that the entry will be committed. */
   propose(data: Uint8Array): Outcome<void, NodeRefused> {
     return this.#node.proposeNow(data)
   }
 
-  /** What this member surely knows to be agreed: what it has applied. Null while that is nothing. */
+  /** The last applied entry, which is certainly committed. Null if there is none. */
   agreed(): Agreed | null {
     const term = this.#storage.term(this.#applied)
     return this.#applied === 0 || !term.ok ? null : { index: this.#applied, term: term.value }
   }
 
-  /** Where the log on this disk ends, agreed to or not. */
+  /** The last entry on disk, committed or not. */
   get logEnd(): Agreed {
     return logEndOf(this.#storage)
   }
 
-  /** What the log on this disk has behind an index that was applied, agreed to or not. */
+  /** The entries on disk after an applied index, committed or not. */
   logAfter(index: number): readonly Entry[] {
     return entriesAfter(this.#storage, index)
   }
 
-  /** Another member, or a file beside the log, knows this entry to be agreed, whoever leads [R2]. */
+  /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
   learnAgreed({ index, term }: Agreed): void {
     this.#node.learnCommitted(term, index)
   }
@@ -175,12 +175,12 @@ export class Replica {
     this.#node.campaign()
   }
 
-  /** How many ticks an election takes here and now. */
+  /** Sets this member's base election timeout. */
   setElectionTick(ticks: number): void {
     this.#node.setElectionTick(ticks)
   }
 
-  /** Nothing is heard of it any more. The next word of a leader tells who leads. */
+  /** For use when the leader is silent. The next message from a leader sets it again. */
   forgetLeader(): void {
     this.#node.forgetLeader()
   }
@@ -213,7 +213,7 @@ export class Replica {
 
   /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
   async snapshot(): Promise<void> {
-    // While the machine works its state may be ahead of the applied index.
+    // During an apply, the state may be ahead of the applied index.
     while (this.#applying !== null) await this.#applying
     if (this.#stopped) return
     await this.#takeSnapshot()
@@ -223,21 +223,21 @@ export class Replica {
     return this.#snapshots.take(this.#applied, this.#confState, this.#ports.machine.freeze())
   }
 
-  /** Stops taking work, lets the disk and the machine finish what they have begun. */
+  /** Accepts no more work, and waits for running writes and applies. */
   async stop(): Promise<void> {
     const isSound = !this.#stopped
     this.#stopped = true
     this.#node.stop()
     this.#reads.stop()
     await Promise.allSettled([this.#running, this.#appending, this.#applying])
-    // The last word of it may still have waited behind the disk's work when we stopped; what is applied is agreed to.
+    // The newest commit index may still be queued. Applied entries are committed, so save at least that index.
     if (isSound) this.#owedCommit = Math.max(this.#owedCommit, this.#applied)
     if (this.#owedCommit > 0) {
       this.#flushCommit()
       await this.#appending
     }
     await this.#snapshots.settled()
-    // One that is due waits for no next apply: the next start would go through all of that again.
+    // Take a due snapshot now, or the next start would replay all these entries.
     if (isSound && this.#snapshots.isDue && !this.#isAhead) {
       await this.#takeSnapshot().catch((error: unknown) =>
         this.#ports.log.warn(`replica: no snapshot at the end: ${String(error)}`),
@@ -276,7 +276,7 @@ export class Replica {
       .finally(() => this.#appendDone())
   }
 
-  /** One round of the disk: everything that waits, one fsync, then the promises that waited for it. */
+  /** Writes the queued appends with one fsync, then delivers their responses. */
   async #appendAll(): Promise<void> {
     const cut = this.#appends.findIndex((append) => append.snapshot !== null)
     const first = this.#appends[0]
@@ -307,7 +307,7 @@ export class Replica {
     const own = hardStateOf(append)
     const owed = this.#owedCommit
     this.#owedCommit = 0
-    // What was owed may have been written since, in the wake of something newer.
+    // A newer hard state may already have covered the unsaved commit index.
     return own !== null || owed <= this.#saved.commit ? own : { ...this.#saved, commit: owed }
   }
 
@@ -353,13 +353,13 @@ export class Replica {
     this.#respond(batched(batch.flatMap(({ responses }) => responses)))
   }
 
-  /** The state of another member replaces ours: its file first, then the log starts after it, then the hard state. */
+  /** Installs a received snapshot: first its file, then the new start of the log, then the hard state. */
   async #install(append: Append): Promise<void> {
     const { snapshot } = append
     assert(snapshot !== null, 'only an append with a snapshot is installed')
     await this.#appliesAreDone()
     const replacing = this.#replaceState(append, snapshot)
-    // It counts as an apply: a snapshot of ours that is asked for meanwhile waits for it.
+    // Counts as an apply, so that a local snapshot requested meanwhile waits.
     this.#applying = replacing.catch(() => undefined)
     try {
       await replacing
@@ -373,14 +373,14 @@ export class Replica {
     const { metadata } = snapshot
     await this.#snapshots.settled()
     const staged = this.#staged.get(metadata.index)
-    // Without a staged one this is a second attempt, after the disk was full behind the first one's installing.
+    // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.
     const reader =
       staged === undefined ? await journal.openSnapshot() : await journal.installSnapshot(staged)
     const isIt = reader !== null && reader.metadata.index === metadata.index
     assert(isIt, 'raft accepts only a snapshot that has arrived whole')
     this.#staged.installed(metadata.index)
     await this.#save([append])
-    // As with a change: whoever hears of the new members asks who still counts in the old half of a joint configuration.
+    // Set before the restore: listeners to membership changes read the outgoing voters from it.
     this.#confState = metadata.confState
     await machine.restore(reader.metadata, reader.records())
     await reader.close()
@@ -393,7 +393,7 @@ export class Replica {
   #appendFailed(error: unknown): void {
     const failure = failureOf(error)
     if (failure !== 'full' && failure !== 'read-only') return this.#halt(error)
-    // Nothing was acknowledged and the batch is still ours; raft only sees a slow disk. A leader hands over: others have space.
+    // The batch stays queued and unacknowledged, so raft sees only a slow disk. A leader transfers leadership.
     this.#retryIn = fullDiskRetryTicks
     if (this.#blocked !== failure) this.#events.blocked(failure)
     this.#blocked = failure
@@ -425,15 +425,15 @@ export class Replica {
   }
 
   /**
-   * The last change of the configuration in what is applied next; 0: there is none. It is acted on only when no restart
-   * can forget that it was agreed [R1]: whoever it leaves alone could never again ask those who went.
+   * Index of the last configuration change in the next apply batch; 0: none. Its commit index must be durable first [R1].
+   * Otherwise a restarted member could wait forever for the votes of removed members.
    */
   #decidedNext(): number {
     const change = this.#applies[0]?.entries.findLast(({ type }) => type !== 'EntryNormal')
     return change?.index ?? 0
   }
 
-  /** The disk is ours in the meantime, so what an apply waits for is written here. */
+  /** The caller occupies the append worker, so a commit index that an apply needs is saved here. */
   async #appliesAreDone(): Promise<void> {
     while (!this.#stopped && (this.#applying !== null || this.#applies.length > 0)) {
       const decided = this.#decidedNext()
@@ -477,7 +477,7 @@ export class Replica {
     this.#events.changed()
   }
 
-  /** What waited for the disk or the machine: to ourselves at once, to the others by the network. */
+  /** Delivers the responses of a finished write or apply: to this member directly, to others over the network. */
   #respond(responses: readonly Message[]): void {
     const self = this.#node.basicStatus()?.id
     if (self === undefined) return
@@ -487,7 +487,7 @@ export class Replica {
     }
   }
 
-  /** After a failure that nobody may retry this replica never moves again: stale beats wrong. */
+  /** Stops permanently after a fatal error, because a stale state is better than a wrong one. */
   #halt(error: unknown): void {
     if (this.#stopped) return
     this.#stopped = true

@@ -5,14 +5,14 @@ import type { MessageOf } from '../raft/message.ts'
 import { isPassing } from './failure.ts'
 import type { FrozenState, Journal, Log, Machine, Transport } from './ports.ts'
 
-/** Applied entries after which the log's prefix is replaced by a snapshot; bytes likewise, whichever comes first. */
+/** A snapshot is due after this many applied entries or bytes, whichever comes first. */
 export const snapshotEntries = 5_000
 export const snapshotBytes = 16 * 1024 * 1024
-/** What stays in the log behind a snapshot, so that a member that was away for a moment needs no snapshot. */
+/** How much log is kept before a snapshot's index, so that a briefly offline member needs no snapshot. */
 export const trailingEntriesMax = 5_000
 export const trailingBytesMax = 8 * 1024 * 1024
 
-/** When to take a snapshot, and what to keep behind it. Smaller than the real ones only in tests. */
+/** When to take a snapshot, and how much log to keep. Only tests override the defaults. */
 export interface SnapshotLimits {
   readonly entries: number
   readonly bytes: number
@@ -39,7 +39,7 @@ interface SnapshotsOptions {
   failed(error: unknown): void
 }
 
-/** When to take a snapshot of our own, how much log to keep behind it, and the sending of one to a member that is too far behind. */
+/** Takes snapshots, compacts the log, and sends snapshots to members that are too far behind. */
 export class Snapshots {
   readonly #options: SnapshotsOptions
   readonly #limits: SnapshotLimits
@@ -47,7 +47,7 @@ export class Snapshots {
   #bytesSince = 0
   #lastIndex: number
   #taking: Promise<void> | null = null
-  /** Counts the streams; the newest to each member. */
+  /** A counter for stream ids, and the id of the newest stream to each member. */
   #streams = 0
   readonly #sending = new Map<NodeId, number>()
 
@@ -67,19 +67,19 @@ export class Snapshots {
     return this.#entriesSince >= entries || this.#bytesSince >= bytes
   }
 
-  /** One at a time; the next due one waits for the next apply. */
+  /** Takes one snapshot at a time. If another is due meanwhile, a later apply starts it. */
   maybeTake(applied: number, confState: ConfState, machine: Machine): void {
     if (this.#taking !== null || !this.isDue) return
     this.take(applied, confState, machine.freeze()).catch((error) => this.#notTaken(error))
   }
 
-  /** Without space the log only grows longer: the next one that is due tries again. */
+  /** A full disk only delays compaction: the next due snapshot tries again. */
   #notTaken(error: unknown): void {
     if (!isPassing(error)) return this.#options.failed(error)
     this.#options.log.warn('replica: no space for a snapshot')
   }
 
-  /** Resolves when the snapshot is durable and the log behind it released. */
+  /** Resolves when the snapshot is durable and the log is compacted. */
   async take(applied: number, confState: ConfState, state: FrozenState): Promise<void> {
     await this.settled()
     if (applied <= this.#lastIndex) return
@@ -102,7 +102,7 @@ export class Snapshots {
     const { journal, storage } = this.#options
     const releaseUpTo = this.#releasable(metadata.index)
     await journal.saveSnapshot(metadata, state, releaseUpTo)
-    // A member's snapshot may have replaced ours while the disk worked: then there is nothing left to release.
+    // A received snapshot may have been installed during the write. Then there is nothing to compact.
     if (metadata.index <= storage.snapshotMetadata().index) return
     const created = storage.createSnapshot(metadata.index, metadata.confState, null)
     assert(created.ok, 'a snapshot is newer than the one before it')
@@ -110,7 +110,7 @@ export class Snapshots {
     if (releaseUpTo >= storage.firstIndex()) storage.compact(releaseUpTo)
   }
 
-  /** A snapshot from another member took the place of our state. */
+  /** Called after a received snapshot has replaced the state. */
   installed(metadata: SnapshotMetadata): void {
     this.#lastIndex = metadata.index
     this.#entriesSince = 0
@@ -130,10 +130,10 @@ export class Snapshots {
     const { to } = message
     const stream = ++this.#streams
     this.#sending.set(to, stream)
-    // Of a stream whose place another has taken raft must not hear: it would take the failure for the new one's, and ask
-    // for another, which takes its place, and so on for ever.
+    // Do not report a superseded stream. Raft would attribute its failure to the new stream and start a third, which would
+    // supersede the second, and so on forever.
     const isCurrent = (): boolean => this.#sending.get(to) === stream
-    // A member refuses a snapshot that does not name it, and so a newcomer would refuse ours until the next was due.
+    // A member refuses a snapshot whose configuration lacks it, so a new member needs a fresh one.
     if (!names(storage.snapshotMetadata().confState, to)) await fresh()
     const reader = await journal.openSnapshot()
     if (!isCurrent()) return await reader?.close()
@@ -145,10 +145,10 @@ export class Snapshots {
   }
 
   async settled(): Promise<void> {
-    while (this.#taking !== null) await this.#taking.catch(() => undefined) // its taker reports the failure
+    while (this.#taking !== null) await this.#taking.catch(() => undefined) // `take` reports the failure
   }
 
-  /** The last index that may go: what stays is bounded by count and by bytes. */
+  /** The last index that may be compacted. The kept entries are bounded by count and by bytes. */
   #releasable(index: number): number {
     const { storage } = this.#options
     const { trailingEntries, trailingBytes } = this.#limits

@@ -1,6 +1,6 @@
 import type { StagedSnapshot } from './ports.ts'
 
-/** Snapshots that have arrived whole and wait for raft's word, by index. */
+/** Received snapshots that raft has yet to accept or refuse, by index. */
 export class StagedSnapshots {
   readonly #byIndex = new Map<number, StagedSnapshot>()
   readonly #failed: (error: unknown) => void

@@ -1,7 +1,7 @@
 import type { NodeId } from '../raft/entry.ts'
 import type { RaftStatus } from '../raft/raw-node.ts'
 
-/** Who could lead best when this leader cannot go on: of those that answer, who has most of its log. Null: nobody. */
+/** The best target for a leadership transfer: the recently active voter with the highest match index. Null: none. */
 export function successor(
   { basic, progress }: RaftStatus,
   isUsable: (id: NodeId) => boolean = () => true,
