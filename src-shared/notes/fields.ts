@@ -1,6 +1,6 @@
 /**
- * The fields of a note, one row each. What windows, the API and an export say and take goes by this table, under the same names.
- * `note.set` carries any of them, and members keep also those that their app does not know (field-map.ts).
+ * The table of note fields. Windows, the API and exports all use these names. `note.set` can carry any field, and members also
+ * keep fields that their app version does not know (replicated/field-map.ts).
  */
 import { nameFault } from './replicated/command-check.ts'
 import {
@@ -13,9 +13,9 @@ import {
 import { notebookLengthMax } from './replicated/limits.ts'
 
 interface Field<Value> {
-  /** What is said of a note in which it is not set. */
+  /** The default value. */
   readonly unset: Value
-  /** What is wrong with a value, in words; null: nothing. Asked where one is proposed and where it is shown, never in between. */
+  /** Why a value is invalid, or null. Checked when proposing and when displaying, never in the state machine. */
   readonly fault: (value: unknown) => string | null
   readonly merge: MergeRule
 }
@@ -25,22 +25,22 @@ function field<Value extends FieldValue | null>(row: Field<Value>): Field<Value>
 }
 
 const noteFields = {
-  /** It stands at the top of the list. */
+  /** Pinned notes are listed first. */
   pinned: field<boolean>({
     unset: false,
     fault: (value) => (typeof value === 'boolean' ? null : 'it is pinned or it is not'),
     merge: 'last',
   }),
-  /** The notebook that it lies in, which is a folder in an export; null: none. */
+  /** Becomes a folder in an export; null: no notebook. */
   notebook: field<string | null>({ unset: null, fault: notebookFault, merge: 'last' }),
-  /** One character that stands before the title; null: none. */
+  /** One character shown before the title; null: no icon. */
   icon: field<string | null>({ unset: null, fault: iconFault, merge: 'last' }),
 }
 
 type Table = typeof noteFields
 export type FieldName = keyof Table
 
-/** As windows, the API and an export's manifest have them. */
+/** The fields as seen by windows, the API and the export manifest. */
 export type FieldValues = {
   readonly [N in FieldName]: Table[N] extends Field<infer Value> ? Value : never
 }
@@ -51,10 +51,10 @@ export function fieldFault(name: string, value: unknown): string | null {
   return rowOf(name)?.fault(value) ?? null
 }
 
-/** By the map that they are read from, which never changes: a list asks for those of ten thousand notes again and again. */
+/** Cache, keyed by the immutable field map: the list reads the fields of ten thousand notes repeatedly. */
 const known = new WeakMap<object, FieldValues>()
 
-/** What the note says of each; a value that is none is kept, and not shown. */
+/** The value of every known field. A missing or invalid value is shown as the default. */
 export function shownFields(fields: Readonly<Record<string, unknown>>): FieldValues {
   const before = known.get(fields)
   if (before !== undefined) return before
@@ -68,25 +68,25 @@ export function shownFields(fields: Readonly<Record<string, unknown>>): FieldVal
   return values
 }
 
-/** Of all that is said of a note only its fields. */
+/** Picks the properties that are note fields. */
 export function fieldsIn<Said extends Partial<FieldValues>>(said: Said): Pick<Said, FieldName> {
   const given = fieldNames.filter((name) => said[name] !== undefined)
   return Object.fromEntries(given.map((name) => [name, said[name]])) as Pick<Said, FieldName>
 }
 
-/** The same as commands that set them, one each. */
+/** One setting for each given field. A default value unsets the field. */
 export function settingsOf(said: Partial<FieldValues>): readonly FieldSetting[] {
   return Object.entries(fieldsIn(said)).map(([field, value]) => {
     return { field, value: value === rowOf(field)?.unset ? null : value }
   })
 }
 
-/** The same as a note keeps it. */
+/** The given fields in the form that a note stores. */
 export function keptFields(said: Partial<FieldValues>): FieldMap {
   return settingsOf(said).reduce(withField, {})
 }
 
-/** What a later app knows more about than this one goes the simplest way. */
+/** Fields unknown to this app version use last-writer-wins. */
 export function mergeRuleOf(name: string): MergeRule {
   return rowOf(name)?.merge ?? 'last'
 }
@@ -102,7 +102,7 @@ export function notebookFault(name: unknown): string | null {
   return nameFault(name, 'the notebook', notebookLengthMax)
 }
 
-/** In UTF-16 units: a family of emoji has some twenty, and marks can be piled up on a letter without end. */
+/** In UTF-16 units. An emoji sequence needs about twenty; combining marks could make one character arbitrarily long. */
 export const iconLengthMax = 32
 const visible = /^[\p{L}\p{N}\p{P}\p{S}]/u
 

@@ -1,6 +1,6 @@
-/** Which files hold notes, and what their folders say: asked where files are chosen and where they are taken in. */
+/** Decides which files are notes and maps folders to notebooks. Shared by file selection and import. */
 
-/** The endings that make a file a note, upper or lower case. */
+/** Matched case-insensitively. */
 export const noteEndings = ['.md', '.markdown', '.mdown', '.mkd', '.txt'] as const
 
 export function isNoteFile(path: string): boolean {
@@ -8,12 +8,12 @@ export function isNoteFile(path: string): boolean {
   return noteEndings.some((ending) => lower.endsWith(ending))
 }
 
-/** What an export says of its notes beside their texts. */
+/** The file in an export that holds the notes' metadata. */
 export const manifestName = 'quire.json'
 
 const ofSystems = /^(?:\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/i
 
-/** Bins, settings and old versions that programs keep beside notes: nobody who imports a folder means them. */
+/** Folders in which other programs keep trash, settings and old versions. Imports skip them. */
 const foldersOfPrograms = new Set([
   '.git',
   '.obsidian',
@@ -23,7 +23,7 @@ const foldersOfPrograms = new Set([
   '__macosx',
 ])
 
-/** Any other folder or note whose name begins with a dot is somebody's own. */
+/** Other folders and notes whose names start with a dot belong to the user and are imported. */
 export function isLeftOut(path: string): boolean {
   const names = path.split('/')
   const name = names.pop() ?? ''
@@ -35,7 +35,7 @@ export function isLeftOut(path: string): boolean {
   )
 }
 
-/** The notebook that a file's folder is; null at the top. */
+/** The notebook named by a file's folder; null at the top level. */
 export function notebookOfPath(path: string): string | null {
   const folders = path.split('/').slice(0, -1)
   const names = folders.map((name) => name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
@@ -44,7 +44,7 @@ export function notebookOfPath(path: string): string | null {
 
 const deviceName = /^(con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(\.|$)/i
 
-/** The same name, or a similar one where Windows takes it for a device, whatever its ending, or an import for a program's. */
+/** Alters a name that Windows reserves for a device (with any extension), or that an import would skip as a program's folder. */
 export function besidesDevices(name: string): string {
   if (foldersOfPrograms.has(name.toLowerCase())) return `${name}_`
   return deviceName.test(name) ? `${name.replace('.', '_')}_` : name

@@ -1,12 +1,12 @@
 /**
- * What the lines between `---` at the start of a text say. Each key is read by itself, for people write there what no YAML
- * reader takes (`up: [[A]], [[B]]`), and one such key must not cost the others: quoted values, blocks and lists are what
- * YAML means by them, and everything else is the plain text that stands there, so that `1.50` and `null` can be titles.
+ * Parses front matter. Each key is parsed separately, because users write invalid YAML (`up: [[A]], [[B]]`) and one bad key must
+ * not hide the others. Quoted values, blocks and lists follow YAML. Other values are plain text, so that `1.50` and `null` can be
+ * titles.
  */
 import { parseDocument } from 'yaml'
 
 export interface FrontMatter {
-  /** Where the text goes on behind it. */
+  /** Offset of the text after the front matter. */
   readonly end: number
   readonly fields: readonly Field[]
 }
@@ -15,11 +15,11 @@ interface Field {
   readonly key: string
   /** From the key to the next one, without line ends. */
   readonly lines: readonly string[]
-  /** What stands behind the colon. */
+  /** The text after the colon. */
   readonly head: string
 }
 
-/** In UTF-16 units: what goes on for longer without its end is text. */
+/** In UTF-16 units. Front matter that is not closed within this length counts as ordinary text. */
 export const frontMatterLengthMax = 20_000
 
 /** Old files, and some programs still, end their lines with CR alone. */
@@ -28,7 +28,7 @@ const opening = /^---[ \t]*(?:\r\n?|\n)/
 const closing = /^(?:---|\.\.\.)[ \t]*$/
 const keyLine = /^(["']?)([^\s"'#:-][^:]*?)\1[ \t]*:(?:[ \t]+(.*))?$/
 
-/** Null: the text begins with none. */
+/** Null if the text has no front matter. */
 export function frontMatterOf(text: string): FrontMatter | null {
   if (!text.startsWith('---')) return null
   const begin = opening.exec(text.slice(0, frontMatterLengthMax))?.[0].length
@@ -42,7 +42,7 @@ export function frontMatterOf(text: string): FrontMatter | null {
     if (closing.test(line)) return { end, fields }
     const [, , key, head = ''] = keyLine.exec(line) ?? []
     if (key !== undefined) fields.push({ key: key.toLowerCase(), head: head.trim(), lines: [line] })
-    // What begins with words and no key is a paragraph between two rules.
+    // Text before the first key means that this is a paragraph between two horizontal rules.
     else if (fields.length === 0 && /^[^#]/.test(line.trim())) return null
     else if (/^(?:\s|-(?:\s|$)|[\]}]|$)/.test(line)) fields.at(-1)?.lines.push(line)
     from = end
@@ -50,7 +50,7 @@ export function frontMatterOf(text: string): FrontMatter | null {
   return null
 }
 
-/** The first of these keys that has a value, as one text; a list is none. */
+/** The first non-empty string value among these keys. Lists are ignored. */
 export function textUnder(matter: FrontMatter, ...keys: readonly string[]): string | null {
   for (const value of valuesOf(matter, keys)) {
     if (typeof value === 'string' && value.trim() !== '') return value
@@ -58,7 +58,7 @@ export function textUnder(matter: FrontMatter, ...keys: readonly string[]): stri
   return null
 }
 
-/** The items under these keys together; a text alone is taken apart at its commas, and before each `#`. */
+/** The items of all these keys. A string value is split at commas and before each `#`. */
 export function listUnder(matter: FrontMatter, ...keys: readonly string[]): readonly string[] {
   const items = [...valuesOf(matter, keys)].flatMap((value) =>
     typeof value === 'string' ? value.split(/,|\s(?=#)/) : value,
@@ -80,7 +80,7 @@ function readField({ head, lines }: Field): Value {
   const rest = lines.slice(1)
   if (head === '' && rest.some((line) => /^\s*-(?:\s|$)/.test(line))) return itemsOf(rest)
   if (/^["'[]/.test(head) || block.test(head)) {
-    // Many write a closing bracket at the start of its line, where YAML has none.
+    // Users often leave a closing bracket unindented, which YAML does not allow.
     const more = rest.map((line) => line.replace(/^[\]}]/, ' $&')).join('\n')
     const read = readYaml(`value: ${head}\n${more}\n`)
     if (read !== null) return read
@@ -89,7 +89,7 @@ function readField({ head, lines }: Field): Value {
   return [head, ...rest.map((line) => line.trim())].join(' ').trim()
 }
 
-/** Item by item as well: `- #tag` is a comment to YAML, and `- @home` a mistake. */
+/** Parses each item separately: in YAML `- #tag` is a comment and `- @home` an error. */
 function itemsOf(lines: readonly string[]): readonly string[] {
   const items: string[] = []
   for (const line of lines) {
@@ -106,7 +106,7 @@ function readItem(item: string): string {
   return typeof read === 'string' ? read : bare
 }
 
-/** Null: YAML means something else by it, or nothing. All scalars stay as they are written. */
+/** Null unless the value is a valid string or list of strings. Scalars are not converted. */
 function readYaml(text: string): Value | null {
   const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' })
   if (document.errors.length > 0) return null

@@ -23,7 +23,7 @@ export function inListOrder(a: ListPlace, b: ListPlace): number {
   return a.pinned === b.pinned ? byAge(a, b) : a.pinned ? -1 : 1
 }
 
-/** The first rows of that list, in order. */
+/** The first `firstRowsMax` rows in list order, without trashed notes. */
 export function topOf<P extends ListPlace & { readonly trashed: boolean }>(
   places: Iterable<P>,
 ): P[] {

@@ -1,13 +1,13 @@
-/** What was typed into the search, read once for everybody who looks for it and who marks it. */
+/** Parses search queries, for both matching and highlighting. */
 
-/** What a note is searched in. */
+/** The parts of a note that a query can match. */
 export interface Searchable {
   readonly title: string
   readonly text: string
   readonly tags: readonly string[]
   readonly notebook: string | null
   readonly pinned: boolean
-  /** Merges that nobody has looked at yet. */
+  /** Number of unreviewed merges. */
   readonly reviews: number
 }
 
@@ -29,10 +29,10 @@ const states = {
 
 const parts = /(-?)(?:([a-z]+):)?(?:"([^"]*)(?:"|$)|(\S+))/giu
 
-/** `words "a phrase" -not tag:x notebook:"My notes" is:open-task`: all of it must hold. What is begun and not said yet is left out. */
+/** `words "a phrase" -not tag:x notebook:"My notes" is:open-task`: all conditions must hold. Incomplete ones are ignored. */
 export function readQuery(query: string): readonly Condition[] {
   const conditions: Condition[] = []
-  // Many a keyboard writes quotation marks that are curved.
+  // Many keyboards produce curly quotes.
   const typed = query.replace(/[“”„]/g, '"')
   for (const [all, sign = '', key = '', phrase, word = ''] of typed.matchAll(parts)) {
     if (conditions.length === conditionsMax) break
@@ -48,7 +48,7 @@ export function readQuery(query: string): readonly Condition[] {
     } else if (place === 'is' && isState(state)) {
       conditions.push({ isWanted, kind: 'is', what: state })
     } else {
-      // Any other colon is a letter like others.
+      // With an unknown key, the colon is part of the search word.
       const words = key === '' ? name : all.slice(sign.length)
       conditions.push({
         isWanted,
@@ -61,7 +61,7 @@ export function readQuery(query: string): readonly Condition[] {
   return conditions
 }
 
-/** Of `tag:` or a lone quotation mark nothing is asked yet. */
+/** False for an empty or incomplete query, such as `tag:` or a lone quotation mark. */
 export function isAsked(query: string): boolean {
   return readQuery(query).length > 0
 }
@@ -91,25 +91,25 @@ function holds(note: Searchable, condition: Condition): boolean {
   }
 }
 
-/** What is to be marked where a note shows. */
+/** The patterns to highlight. */
 export function wantedWords(conditions: readonly Condition[]): readonly RegExp[] {
   return conditions.flatMap((each) =>
     each.kind === 'words' && each.isWanted ? [each.pattern] : [],
   )
 }
 
-/** Unicode takes no stroke off its letter. */
+/** Letters with a stroke, which Unicode does not decompose. */
 const struck = { d: 'đĐð', h: 'ħĦ', i: 'ı', l: 'łŁ', o: 'øØǿǾ', t: 'ŧŦ' }
 
-/** Letters with an accent, by the letter under it. */
+/** Accented letters, by base letter. */
 const accented = accentedLetters()
 
 /** Two letters that are also written as one. */
 const joined: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ' }
 
 /**
- * Case folded by Unicode, composed and decomposed accents alike. A letter without an accent finds it with any, and `ss` finds
- * ß; an accent that was typed is meant. Any space stands for any other, and a straight apostrophe for a curved one.
+ * Ignores case and Unicode normalisation. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
+ * match. All white space is equivalent, and so are straight and curly apostrophes.
  */
 function patternOf(words: string): string {
   const units = words.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
@@ -117,8 +117,8 @@ function patternOf(words: string): string {
 }
 
 /**
- * What is left of a UTF-16 unit without all that `patternOf` may take for the same: case, accents, strokes, and whatever is
- * no letter or digit. Iota goes too, because Unicode folds a combining mark to it.
+ * Strips from a UTF-16 unit every difference that `patternOf` may ignore: case, accents, strokes, and characters other than
+ * letters and digits. Iota is removed too, because Unicode folds a combining mark to it.
  */
 export function plainLetters(unit: string): string {
   const folded = unit.toLowerCase().toUpperCase().toLowerCase().normalize('NFD')
@@ -157,7 +157,7 @@ function accentedLetters(): ReadonlyMap<string, string> {
     for (let code = from; code <= to; code++) {
       const letter = String.fromCodePoint(code)
       const under = letter.normalize('NFD').charAt(0).toLowerCase()
-      // Of the Cyrillic ones only ё is written without its dots.
+      // In Cyrillic, only ё is commonly written without its accent.
       if (letter !== under && /^[a-zα-ωе]$/.test(under))
         found.set(under, (found.get(under) ?? '') + letter)
     }

@@ -1,29 +1,28 @@
 /**
- * A text that nobody needs for long leaves memory, and its note stays: whoever holds the state can let a text rest, and must
- * be able to bring the same one back. Nothing that the log amounts to changes with it; the digest is the same.
+ * A text that is unused for long is evicted from memory ("rests"), while the note's metadata stays. The owner of the state must
+ * be able to load the same text again. Eviction changes neither the replicated state nor its digest.
  */
 import { assert } from '../base/assert.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
 import type { Note, NoteWith } from './replicated/note.ts'
 import { type Head, headOf } from './title.ts'
 
-/** What stays in memory of a text that rests: all that a list and a digest need. */
+/** The part of an evicted text that the list and the digest need. */
 export interface RestingText {
-  /** Of the text, in UTF-16 units. */
+  /** In UTF-16 units. */
   readonly length: number
   readonly head: Head
 }
 
 export type RestingNote = NoteWith<RestingText>
 
-/** As the state holds it. */
 export type HeldNote = Note | RestingNote
 
 export function isAwake(note: HeldNote): note is Note {
   return typeof note.body === 'string'
 }
 
-/** For whoever has seen to it that the text is here. */
+/** The caller must have loaded the note's text. */
 export function awake(note: HeldNote): Note {
   assert(isAwake(note), '[W1] a text is woken before it is read')
   return note
@@ -35,7 +34,7 @@ export function rested(note: Note): RestingNote {
   return { ...note, body: { length: note.body.length, head } }
 }
 
-/** What is cut off a text keeps all of it in memory, unless it is copied. */
+/** Copies a string, because a slice keeps its whole source string in memory. */
 export function ofItsOwn(text: string): string {
   return fromUtf8(toUtf8(text)) ?? ''
 }

@@ -1,11 +1,11 @@
-/** Where one looks: the list and the search mean the same by it. */
+/** A filter on notes, shared by the list and the search. */
 export type Scope =
   | { readonly kind: 'all' }
   | { readonly kind: 'pinned' }
   | { readonly kind: 'trash' }
-  /** Those in which a merge waits for somebody to look at it. */
+  /** Notes with unreviewed merges. */
   | { readonly kind: 'review' }
-  /** With the notebooks in it. */
+  /** Includes nested notebooks. */
   | { readonly kind: 'notebook'; readonly notebook: string }
   | { readonly kind: 'tag'; readonly tag: string }
 
@@ -14,7 +14,7 @@ interface Placed {
   readonly pinned: boolean
   readonly notebook: string | null
   readonly tags: readonly string[]
-  /** Merges that nobody has looked at yet. */
+  /** Number of unreviewed merges. */
   readonly reviews: number
 }
 
@@ -40,7 +40,7 @@ export function isInNotebook(notebook: string | null, within: string): boolean {
   return isSameName(notebook, within) || folded(notebook).startsWith(`${folded(within)}/`)
 }
 
-/** Spellings of one name: people mean the same by `Food` and `food`. */
+/** Ignores case and Unicode normalisation. */
 export function isSameName(one: string, other: string): boolean {
   return one === other || folded(one) === folded(other)
 }

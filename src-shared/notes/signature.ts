@@ -1,13 +1,13 @@
 /**
- * The signature of a text: one bit for every run of one, two and three letters in it (a Bloom filter with one hash). A text
- * whose signature lacks a bit of a word does not hold that word, and need not be read. All other texts are.
+ * A Bloom filter with one hash function over a text's runs of one, two and three letters (n-grams). If a bit of a search word is
+ * missing, the text cannot contain the word and need not be read.
  */
 import { plainLetters } from './query.ts'
 
 /** Its length is a power of two. */
 export type Signature = Int32Array
 
-/** For each UTF-16 unit of the text, at least. About a fifth of them are set in prose. */
+/** Minimum bits per UTF-16 unit of text. For prose, about a fifth of the bits are set. */
 const bitsPerUnit = 2
 
 export function signatureOf(texts: readonly string[]): Signature {
@@ -21,14 +21,14 @@ export function signatureOf(texts: readonly string[]): Signature {
   return signature
 }
 
-/** What a text must have in order to hold all these words. The rarer, longer runs come first. */
+/** The n-gram hashes that a text must have to contain all these words. The rarer, longer runs come first. */
 export function runsOf(words: readonly string[]): readonly number[] {
   const hashes = new Set<number>()
   for (const word of words) forEachRun(word.normalize('NFC'), (hash) => hashes.add(hash))
   return [...hashes].reverse()
 }
 
-/** False is certain; true is not. */
+/** False positives are possible; false negatives are not. */
 export function mayHold(signature: Signature, runs: readonly number[]): boolean {
   for (const hash of runs) {
     const bits = signature[(hash >>> 5) & (signature.length - 1)] as number
@@ -37,11 +37,11 @@ export function mayHold(signature: Signature, runs: readonly number[]): boolean 
   return true
 }
 
-/** `plainLetters` of the UTF-16 units that were met so far. */
+/** Cache of `plainLetters`, by UTF-16 unit. */
 const plain: (string | undefined)[] = new Array(0x10000)
 
 function forEachRun(text: string, take: (hash: number) => void): void {
-  // Of the runs that end at the letter before; 0: there is none.
+  // Hashes of the one- and two-letter runs that end at the previous letter; 0: none.
   let one = 0
   let two = 0
   for (let at = 0; at < text.length; at++) {

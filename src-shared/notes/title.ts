@@ -1,4 +1,4 @@
-/** What a list shows of a note. Reads only as far as it must: a note may have a million lines. */
+/** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 import { type FrontMatter, frontMatterOf, textUnder } from './front-matter.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
@@ -7,7 +7,7 @@ import { isInsidePair } from './replicated/splice.ts'
 export const previewLengthMax = 160
 /** How far into a text title and preview are looked for. UTF-16 units. */
 const lookLengthMax = 20_000
-/** For line ends and marks that become one space. */
+/** Extra input for the preview, because removing markup and line breaks shortens it. */
 const spareLength = 32
 
 /** How a note is shown in a list. */
@@ -22,8 +22,8 @@ export function headOf({ title, body, origin }: Pick<Note, 'title' | 'body' | 'o
 }
 
 /**
- * For a note that was given none: the `title` in its front matter, else the name of the file that it came from, for links are
- * written by it, else its first line with words, without the marks of Markdown; "" without any.
+ * The title of a note without an explicit one: the front matter's `title`, else the imported file's name (links refer to it),
+ * else the first line with words, without markup. "" if there is none.
  */
 export function derivedTitle(text: string, path: string | null = null): string {
   const matter = frontMatterOf(text)
@@ -33,8 +33,8 @@ export function derivedTitle(text: string, path: string | null = null): string {
 /** The words after front matter and title, on one line and without the marks of Markdown. */
 export function preview(text: string, title: string | null, path: string | null = null): string {
   const from = startBehindTitle(text, title ?? derivedTitle(text, path))
-  // A little of the text is nearly always enough, and a list asks for ten thousand previews at once.
-  // What is cut off a text may keep all of it in memory, so that little is cut off.
+  // Start with a short slice: it is nearly always enough, and the list needs ten thousand previews at once.
+  // A preview may also keep the string that it was sliced from in memory.
   for (let length = previewLengthMax + spareLength; ; length *= 8) {
     const line = plainWords(text.slice(from, from + Math.min(length, lookLengthMax)))
     const isAll = length >= lookLengthMax || from + length >= text.length
@@ -42,19 +42,18 @@ export function preview(text: string, title: string | null, path: string | null 
   }
 }
 
-/** Where a note of this title goes on behind its front matter: many a file begins with its own name once more. */
+/** The offset after the front matter, and after the first line if that repeats the title. */
 export function startBehindTitle(text: string, title: string): number {
   const start = frontMatterOf(text)?.end ?? 0
   const first = firstLine(text, start)
   return first.words === title ? first.end : start
 }
 
-/** Any piece of a text as a list shows it: on one line and without the marks of Markdown. */
+/** The text on one line, without Markdown markup. */
 export function plainWords(text: string): string {
   return onOneLine(withoutMarks(text))
 }
 
-/** Files that a note's text is in, by their endings. */
 const textFile = /\.(?:md|markdown|mdown|mkd|txt)$/i
 
 function namedTitle(matter: FrontMatter | null, path: string | null): string | null {
@@ -67,7 +66,7 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
 const fence = /^\s*(?:`{3,}|~{3,})/
 const rule = /^[\s|:=*_-]+$/
 const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[ xX]\]\s+)?)?/
-/** Bounded, so that a text of nothing but brackets is not looked through over and over. */
+/** The repetitions are bounded to avoid quadratic time on a text full of brackets. */
 const picture =
   /!\[\[[^\][\n]{0,400}\]\]|!\[([^\][|\n]{0,200})(?:\|[^\][\n]{0,50})?\]\([^()\n]{0,500}\)/g
 const link = /\[([^\][\n]{0,200})\](?:\([^()\n]{0,500}\))/g
@@ -76,7 +75,7 @@ const strong = /\*\*|~~|`+/g
 const slant =
   /(?<![\p{L}\p{N}_*])[_*]+(?=[\p{L}\p{N}\p{P}])|(?<=[\p{L}\p{N}\p{P}])[_*]+(?![\p{L}\p{N}_*])/gu
 
-/** For a glance, not for a rendering: what is a mark only by its place is taken for one where it usually is one. */
+/** A heuristic that is good enough for previews; it does not parse Markdown. */
 function withoutMarks(text: string): string {
   const lines = text.split(/[\r\n]/).map((line) => {
     if (fence.test(line) || rule.test(line)) return ''
@@ -95,7 +94,7 @@ function withoutLinks(line: string): string {
 
 const lineEnd = /[\r\n]/g
 
-/** The first line with words; where there is none the text is over. */
+/** The first line with words. If there is none, `end` is the end of the text. */
 function firstLine(text: string, start: number): { readonly words: string; readonly end: number } {
   const gap = /\s*/y
   let from = start

@@ -1,6 +1,6 @@
 /**
- * A document takes in what the group agreed to. It goes by the note as applied, not by answers to proposals: whatever was
- * lost, repeated or restored from a snapshot, the note says which of our commands are in it and what stands around them.
+ * Brings a document up to date with the applied note. It relies on the note, not on responses to proposals: after any loss,
+ * duplicate or snapshot, the note still records which of this device's commands were applied.
  */
 import { assert } from '../../base/assert.ts'
 import type { CreateNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
@@ -14,10 +14,9 @@ import { composeAll } from './text.ts'
 import { union } from './union.ts'
 
 /**
- * The document at the note's newest revision. `heard` are changes that apply made since the last time; with them, or with
- * the note's own ring, the way from the old text to the new one is exact. Where it is not known it is a bounded diff.
- * Commands with numbers up to `apartUpTo` were made without knowing what the others did: where they touch it, and only
- * there, the merge gets a receipt.
+ * The document at the note's newest revision. `heard` holds the changes applied since the last call. If they and `note.recent` do
+ * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `apartUpTo` were made offline; only their
+ * conflicts with remote changes get a receipt.
  */
 export function advance(
   document: Document,
@@ -26,8 +25,8 @@ export function advance(
   apartUpTo: number = noneApart,
 ): Document {
   const { pending } = document
-  // A member that lost its cache, or that is not sure yet what was agreed, comes by old revisions again: what the screen
-  // shows is further already. Title and tags are those of the old one until then.
+  // A member that replays its log passes through revisions older than the text on screen.
+  // Until it catches up, title and tags come from the old revision.
   if (note.rev < pending.base) return document.note === null ? { ...document, note } : document
   const walk = newWalk(document, note, apartUpTo)
   settleCreation(walk)
@@ -38,10 +37,10 @@ export function advance(
   return arrived(document, walk)
 }
 
-/** From here on a merge may take longer than somebody should wait for an answer. UTF-16 units. */
+/** From this length on, a merge may cause a noticeable delay. UTF-16 units. */
 export const longTextLength = 20_000
 
-/** True: what was written apart into a long text meets what others did. Then `advance` takes up to some seconds. */
+/** Whether offline edits of a long text must be merged with remote changes. `advance` may then take seconds. */
 export function mergesLong(
   { pending, client, apartUpTo: before }: Document,
   note: Note,
@@ -55,10 +54,10 @@ export function mergesLong(
   return pathTo(note, pending.base, heard)?.every((change) => change.client === client) !== true
 }
 
-/** Everything pending was made while the others could be heard. Numbers begin with 1. */
+/** The value of `apartUpTo` when no pending command was made offline. Seqs start at 1. */
 export const noneApart = 0
 
-/** What changes on the way. `text` is the agreed text at `base`. */
+/** The mutable state of one `advance`. `text` is the agreed text at `base`. */
 interface Walk {
   readonly note: Note
   readonly client: string
@@ -66,7 +65,7 @@ interface Walk {
   text: string
   base: number
   commands: readonly NoteCommand[]
-  /** The number that the first of `commands` must have. */
+  /** The seq that the first of `commands` must have. */
   firstSeq: number
   sentCount: number
   confirmed: number
@@ -80,7 +79,7 @@ function newWalk(document: Document, note: Note, apartUpTo: number): Walk {
   return {
     note,
     client: document.client,
-    // What a merge made is merged again, however soon the next change comes: whole lines of it may be in that as well.
+    // A pending merge result is merged again, not mapped: the next remote change may contain the same lines.
     apartUpTo: Math.max(apartUpTo, document.apartUpTo),
     text: baseText,
     base,
@@ -117,7 +116,7 @@ function changeTo(rev: number, changes: readonly AppliedChange[]): AppliedChange
   return guess?.rev === rev ? guess : changes.find((change) => change.rev === rev)
 }
 
-/** A pending creation meets the note: ours, or one that was brought here under the same id from elsewhere. */
+/** The note of a pending creation exists: either our creation was applied, or another device created the same id. */
 function settleCreation(walk: Walk): void {
   const [create, ...rest] = walk.commands
   if (create?.kind !== 'note.create') return
@@ -131,7 +130,7 @@ function settleCreation(walk: Walk): void {
   } else becomeEdits(walk, create, rest)
 }
 
-/** The note is there already, so what we have is an edit of it that keeps both texts; nobody knows their common past. */
+/** Turns our creation into edits of the existing note. There is no common base, so both texts are kept. */
 function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[]): void {
   const { note } = walk
   const both = union(note.body, create.body)
@@ -149,13 +148,13 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
     (edit.kind !== 'note.change' || !isIdle(edit.changes))
   walk.commands = [...edits.filter(isNews), ...mapped.commands]
   walk.firstSeq = (note.seqs[client]?.seq ?? 0) + 1
-  walk.sentCount = 0 // A creation travels alone, and no copy of it can be applied any more.
+  walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
   walk.base = note.rev
   walk.text = note.body
   show(walk, mapped.foreign, note.id)
 }
 
-/** Nobody knows the common past of the two texts: to the review both began with nothing. */
+/** The texts have no common base, so the receipt uses the empty text as the base. */
 function unrelated({ body }: CreateNote, note: Note): { readonly receipt?: MergedFrom } {
   if (body === '' || note.body === '') return {}
   const changes: Changes = [[0, ...body.split('\n')]]
@@ -164,7 +163,7 @@ function unrelated({ body }: CreateNote, note: Note): { readonly receipt?: Merge
 
 type Run = readonly [AppliedChange, ...AppliedChange[]]
 
-/** Changes of ours one by one, those of others in one run as long as none of ours is between them. */
+/** Groups consecutive remote changes into runs. Each of our own changes is a run by itself. */
 function runsOf(path: readonly AppliedChange[], client: string): readonly Run[] {
   const runs: [AppliedChange, ...AppliedChange[]][] = []
   for (const change of path) {
@@ -188,7 +187,7 @@ function takeRun(walk: Walk, run: Run): void {
   walk.base = last
 }
 
-/** False when it is not the next text that we wait for: then somebody used our number, and ours is still to come. */
+/** False if `change` is not our next pending change: another command used that seq, and ours is still pending. */
 function takeOwn(walk: Walk, change: AppliedChange): boolean {
   const at = walk.commands.findIndex((command) => command.kind === 'note.change')
   const own = walk.commands[at]
@@ -196,7 +195,7 @@ function takeOwn(walk: Walk, change: AppliedChange): boolean {
   confirm(walk, at + 1)
   const text = splice(walk.text, change.changes)
   if (!areEqual(own.changes, change.changes)) {
-    // Mapped once more after it was sent, by another version of the app; what the group has is what counts.
+    // Another app version mapped the command again after it was sent. The applied form wins.
     const expected = splice(walk.text, own.changes)
     const meeting = meetingOf(walk, diff(expected, text), [change.rev, change.rev])
     takeForeign(walk, walk.client, { ...meeting, text: expected, apartUpTo: noneApart })
@@ -223,7 +222,7 @@ function show(walk: Walk, changes: Changes, client: string): void {
   if (!isIdle(changes)) walk.updates.push({ client, changes })
 }
 
-/** The way is not known: ours that are in it are taken as said, and the rest is a bounded diff. */
+/** The changes in between are unknown. Assumes that our confirmed commands were applied unchanged, and diffs the rest. */
 function jump(walk: Walk): void {
   const last = walk.note.seqs[walk.client]
   const at = walk.commands.findIndex(({ seq, at }) => seq === last?.seq && at === last.at)
@@ -236,7 +235,7 @@ function jump(walk: Walk): void {
   walk.base = walk.note.rev
 }
 
-/** Metadata that was counted, and numbers that were used by something else. */
+/** Confirms applied metadata commands, and renumbers the queue if other commands used its seqs. */
 function settleRest(walk: Walk): void {
   const last = walk.note.seqs[walk.client]
   if (last === undefined) return
@@ -249,7 +248,7 @@ function settleRest(walk: Walk): void {
   }
 }
 
-/** The first so many are in the group's note. */
+/** Removes the first `count` commands from the queue because they were applied. */
 function confirm(walk: Walk, count: number): void {
   walk.commands = walk.commands.slice(count)
   walk.firstSeq = walk.commands[0]?.seq ?? 1
@@ -267,7 +266,7 @@ function arrived(document: Document, walk: Walk): Document {
   let { text } = document
   for (const update of updates) text = splice(text, update.changes)
   assert(text.length === shownLength(pending), '[D4] the screen shows what is agreed and pending')
-  // The same words, and one string rather than two.
+  // The texts are equal; share one string to save memory.
   if (pending.commands.length === 0) text = note.body
   assert(base === note.rev, '[D4] a document ends at the revision it was brought to')
   return {
@@ -282,7 +281,7 @@ function arrived(document: Document, walk: Walk): Document {
   }
 }
 
-/** The number that the last command which was made apart has from now on. */
+/** The seq of the last offline command after renumbering. */
 function apartAfter({ commands, apartUpTo, sentCount, firstSeq, base, text, note }: Walk): number {
   const count = commands.findLastIndex(({ seq }) => seq <= apartUpTo) + 1
   if (count === 0) return noneApart

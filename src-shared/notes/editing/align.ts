@@ -1,6 +1,6 @@
-/** Which of two lists' items correspond: the algorithm under diff.ts, over tokens that are numbers. */
+/** Sequence alignment for diff.ts, over tokens encoded as numbers. */
 
-/** Items [from, to) of the one list stand against [otherFrom, otherTo) of the other; what lies between two hunks is equal. */
+/** Items [from, to) of one list are replaced by [otherFrom, otherTo) of the other. Items between hunks are equal. */
 export interface Hunk {
   readonly from: number
   readonly to: number
@@ -8,7 +8,7 @@ export interface Hunk {
   readonly otherTo: number
 }
 
-/** The hunks in order, none empty. With more than `effortMax` differences a range may be given up as one hunk. */
+/** The hunks in order, none empty. A range with more than `effortMax` differences may be returned as one hunk. */
 export function align(
   one: readonly number[],
   other: readonly number[],
@@ -74,7 +74,7 @@ function myers(
   return null
 }
 
-/** Where diagonal `at` is entered: from above (a unit of the other) or from the left (a unit of the one). */
+/** The x at which diagonal `at` is entered: from above (an insertion) or from the left (a deletion). */
 function stepTo(furthest: Int32Array, at: number, isLowest: boolean, isHighest: boolean): number {
   const above = furthest[at + 1] as number
   const left = furthest[at - 1] as number
@@ -82,12 +82,12 @@ function stepTo(furthest: Int32Array, at: number, isLowest: boolean, isHighest: 
   return !isHighest && left < above ? above : left + 1
 }
 
-/** From the end to the beginning along the rounds, collecting the single differences as hunks. */
+/** Backtracks through the rounds and collects the differences as hunks. */
 function walkBack(rounds: readonly Int32Array[], range: Hunk, found: number): readonly Hunk[] {
   const hunks: Hunk[] = []
   let [x, y] = [range.to - range.from, range.otherTo - range.otherFrom]
   for (let d = found; d > 0; d--) {
-    const before = rounds[d - 1] as Int32Array // of the diagonals from 1 - d to d - 1
+    const before = rounds[d - 1] as Int32Array // holds the diagonals 1 - d to d - 1
     const k = x - y
     const [left, above] = [before[k + d - 2] as number, before[k + d] as number]
     const isDown = k === -d || (k !== d && left < above)
@@ -103,7 +103,7 @@ function walkBack(rounds: readonly Int32Array[], range: Hunk, found: number): re
   return hunks.reverse()
 }
 
-/** The last one goes on with what stands right before it. */
+/** Joins `before` to the last hunk if they are adjacent. */
 function add(hunks: Hunk[], before: Hunk): void {
   const last = hunks.at(-1)
   if (last?.from === before.to && last.otherFrom === before.otherTo) {
@@ -111,7 +111,7 @@ function add(hunks: Hunk[], before: Hunk): void {
   } else hunks.push(before)
 }
 
-/** Pairs of items that occur once in each list, as many as stand in one order in both. */
+/** The longest common subsequence of the items that occur exactly once in each list (as in patience diff). */
 function anchors(
   one: readonly number[],
   other: readonly number[],
@@ -129,7 +129,7 @@ function anchors(
   return longestRising(pairs.sort(([a], [b]) => a - b))
 }
 
-/** Where each item stands; null when it occurs more than once. */
+/** The index of each item; null if it occurs more than once. */
 function places(items: readonly number[], from: number, to: number): Map<number, number | null> {
   const found = new Map<number, number | null>()
   for (let place = from; place < to; place++) {
@@ -141,7 +141,7 @@ function places(items: readonly number[], from: number, to: number): Map<number,
 
 type Pair = readonly [number, number]
 
-/** The longest run of pairs whose second halves rise, by patience sorting. */
+/** The longest increasing subsequence by second element, found by patience sorting. */
 function longestRising(pairs: readonly Pair[]): readonly Pair[] {
   const piles: number[] = [] // Index of each pile's top pair.
   const previous: number[] = []

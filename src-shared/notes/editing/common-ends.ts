@@ -1,7 +1,7 @@
-/** Comparing a slice is one comparison of memory, where comparing units is a loop: in 8 MiB it is a millisecond instead of a hundred. */
+/** Comparing slices is much faster than a loop over units: for 8 MiB, 1 ms instead of 100 ms. */
 const stride = 4096
 
-/** How many UTF-16 units two texts begin with alike. */
+/** Length of the common prefix, in UTF-16 units. */
 export function commonStart(a: string, b: string): number {
   const most = Math.min(a.length, b.length)
   let same = 0
@@ -12,7 +12,7 @@ export function commonStart(a: string, b: string): number {
   return same
 }
 
-/** How many UTF-16 units two texts end with alike, `most` at most: those that they begin with alike are not counted again. */
+/** Length of the common suffix, in UTF-16 units. `most` limits it, so that it does not overlap the common prefix. */
 export function commonEnd(a: string, b: string, most: number): number {
   let same = 0
   const tail = (text: string) => text.slice(text.length - same - stride, text.length - same)

@@ -5,7 +5,7 @@ import { isInsidePair, replacing } from '../replicated/splice.ts'
 import type { PendingNote } from './pending.ts'
 import { withCommands } from './queue.ts'
 
-/** A new note as its queue has it: its creation carries as much of the text as a command may, and edits add the rest. */
+/** The queue of a new note. Text that does not fit in the create command is appended by change commands. */
 export function pendingCreation(create: CreateNote): PendingNote {
   const [body = '', ...rest] = pieces(create.body)
   const { noteId, client, seq, at } = create

@@ -1,6 +1,6 @@
 /**
- * Where cursors stand, said so that another device can find the place: in the text that both agree on, at a revision. What
- * has not been agreed to yet is on one device only, so places are carried back through it here and forth through it there.
+ * Devices exchange cursor positions in the agreed text at a revision. Pending changes exist on one device only, so the sender
+ * maps positions back through its own, and the receiver maps them forward through its own.
  */
 import type { NoteCommand } from '../replicated/command.ts'
 import type { Document } from './document.ts'
@@ -19,7 +19,7 @@ export interface AgreedCursors {
   readonly cursors: readonly Cursor[]
 }
 
-/** What a window said at its `version` of the text. Null: that version is not known any more. */
+/** Maps cursors from a window's `version` to the agreed text. Null if that version is no longer known. */
 export function toAgreed(
   document: Document,
   version: number,
@@ -37,7 +37,7 @@ export function toAgreed(
   return { rev: document.pending.base, cursors: carried }
 }
 
-/** On this device's screen. Null: the way from that revision to ours is not known, here or yet. */
+/** Maps remote cursors to the text on screen. Null if the changes from `rev` to our revision are not known. */
 export function toScreen(
   document: Document,
   client: string,
@@ -50,7 +50,7 @@ export function toScreen(
   const waiting = changesOf(pending.commands)
   return each(cursors, (at) => {
     let place = at
-    // Whoever types stands behind what was typed; the words of others go on either side of a cursor as they always do.
+    // A cursor moves past its owner's insertions, and stays before the insertions of other devices.
     for (const change of since) {
       place = mapPosition(change.changes, place, change.client === client ? 1 : -1)
     }

@@ -1,13 +1,12 @@
 /**
- * The changes between two texts when nobody recorded them: a file that was edited elsewhere, a base that the ring no longer
- * reaches. A guess by nature, so it runs at the edge only; what it answers always leads exactly from one text to the other.
+ * Computes the changes between two texts when none were recorded: a file edited elsewhere, or a base older than `note.recent`. It
+ * is a heuristic, so it never runs in the replicated state machine. The result always turns one text exactly into the other.
  *
- * Bounded: lines first (Myers 1986, "An O(ND) difference algorithm"), by way of lines that occur once in both where the
- * texts are far apart, then words within what differs. Beyond `effortMax` differences a range is replaced as a whole, and so
- * is a longer one than `refineLengthMax`, but for what both begin and end with.
+ * Lines are compared first (Myers 1986, "An O(ND) difference algorithm"; unique lines are anchors if the texts differ much), then
+ * words within changed lines. A range with over `effortMax` differences or over `refineLengthMax` units is replaced as a whole,
+ * except for its common prefix and suffix.
  *
- * What is equal stays where it is, however short: what is taken out and put in again would come back to somebody who is
- * just taking it away.
+ * Even short equal text is kept: deleting and reinserting it would undo a concurrent deletion.
  */
 
 import { sectionsMax } from '../replicated/limits.ts'
@@ -19,7 +18,7 @@ import { commonEnd, commonStart } from './common-ends.ts'
 export const effortMax = 400
 /** Longer ranges are not compared word by word. UTF-16 units. */
 export const refineLengthMax = 20_000
-/** Differences in one answer: each is a replaced section, with a kept one before it. */
+/** Each hunk needs two sections: a kept one and a replaced one. */
 const hunksMax = sectionsMax / 2 - 1
 
 /** Never splits a surrogate pair; splits a CRLF only when the texts differ inside one. */
@@ -38,7 +37,7 @@ export function diffLines(before: string, after: string): readonly Hunk[] {
   return alignTokens(linesOf, before, after, wholeLines(before, after, range))
 }
 
-/** What is left between the common beginning and the common end; null when the texts are equal. */
+/** The range between the common prefix and the common suffix; null if the texts are equal. */
 function differingRange(before: string, after: string): Hunk | null {
   if (before === after) return null
   const from = commonStart(before, after)
@@ -46,7 +45,7 @@ function differingRange(before: string, after: string): Hunk | null {
   return { from, to: before.length - tail, otherFrom: from, otherTo: after.length - tail }
 }
 
-/** The range widened to whole lines; what it takes in on either side is equal in both. */
+/** Widens the range to whole lines. The added text is equal in both texts. */
 function wholeLines(before: string, after: string, range: Hunk): Hunk {
   const start = range.from === 0 ? 0 : before.lastIndexOf('\n', range.from - 1) + 1
   let { to, otherTo } = range
@@ -61,7 +60,7 @@ function endsLine(text: string, at: number): boolean {
   return at === 0 || text.charCodeAt(at - 1) === 0x0a
 }
 
-/** Two texts' ranges cut into tokens and aligned; the answer is in units again. */
+/** Tokenises and aligns the two ranges. The hunks are in UTF-16 units. */
 function alignTokens(
   cut: (text: string) => readonly string[],
   before: string,
@@ -81,7 +80,7 @@ function alignTokens(
 
 interface Tokens {
   readonly ids: readonly number[]
-  /** Where each begins, and where the last one ends. */
+  /** The start of each token, then the end of the last. */
   readonly starts: readonly number[]
 }
 
@@ -103,7 +102,7 @@ function linesOf(text: string): readonly string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 }
 
-// Letters of scripts that write words with spaces make words; every other character, a pair included, stands for itself.
+// In scripts that separate words by spaces, a run of letters is one token. Every other code point is its own token.
 const wordPattern = /\r\n|[\w\u00c0-\u1fff]+|[\s\S]/gu
 
 function wordsOf(text: string): readonly string[] {
@@ -122,7 +121,7 @@ function refined(before: string, after: string, hunk: Hunk): readonly Hunk[] {
   return isSame ? [hunk] : refined(before, after, narrow)
 }
 
-/** Without what both begin or end with, which one pass finds in any length: others may be at work in it. Cuts no pair. */
+/** Trims the common prefix and suffix, which other devices may be editing. Linear time; splits no surrogate pair. */
 function narrowed(before: string, after: string, hunk: Hunk): Hunk {
   const one = before.slice(hunk.from, hunk.to)
   const other = after.slice(hunk.otherFrom, hunk.otherTo)
@@ -139,8 +138,8 @@ function narrowed(before: string, after: string, hunk: Hunk): Hunk {
 }
 
 /**
- * The letters that a word got, or that it lost, where all the others are still there in their order. Else it is another word
- * and replaced as a whole: what two words happen to have in common makes neither of them.
+ * If a word only gained or only lost letters, returns those letters. Otherwise the word is replaced as a whole, because letters
+ * that two different words share are a coincidence.
  */
 function lettersOf(before: string, after: string, hunk: Hunk): readonly Hunk[] {
   const one = before.slice(hunk.from, hunk.to)
@@ -164,13 +163,13 @@ function lettersOf(before: string, after: string, hunk: Hunk): readonly Hunk[] {
 }
 
 interface Gap {
-  /** Where it is in the short text, and what it is in the long one. */
+  /** `at` is the position in the short text; [from, to) is the range in the long text. */
   readonly at: number
   readonly from: number
   readonly to: number
 }
 
-/** What the long text has between the characters of the short one; null when it has not all of these in their order. */
+/** The insertions that turn `short` into `long`; null if `short` is not a subsequence of `long`. */
 function gapsIn(long: string, short: string): readonly Gap[] | null {
   const gaps: Gap[] = []
   let [from, to, at] = [0, 0, 0]

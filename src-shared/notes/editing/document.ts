@@ -1,20 +1,20 @@
 /**
- * A note as its device edits it: the agreed text, and on top of it the commands that the group has not agreed to yet.
- * Pure: every function takes a document and gives the next one. opening.ts makes one, window-steps.ts and wishes.ts take in what
- * the person does, sending.ts says what leaves, advance.ts and giving-up.ts take in what the group decided.
+ * A note as its device edits it: the agreed text plus the pending commands. Pure: every function takes a document and returns
+ * the next one. opening.ts creates documents, window-steps.ts and wishes.ts add the user's edits, sending.ts selects commands
+ * to propose, and advance.ts and giving-up.ts handle the group's results.
  *
- * The caller keeps three promises:
+ * The caller must guarantee:
  *
- * [D1] Whenever `pending` became another object it is put into the outbox, and nothing of it leaves before that is durable:
- *      it proposes what `proposals` names for the pending note that is known to be durable, and nothing else.
- * [D2] Every note that apply makes reaches `advance`, or `bury` when it was purged; refusals of own commands reach `answered`.
- * [D3] `version` never repeats for a note: each opening starts above all that windows may remember of an earlier one.
+ * [D1] Every new `pending` object is written to the outbox. Only commands that `proposals` returns for a durable record
+ *      are proposed.
+ * [D2] Every applied note is passed to `advance`, a purge to `bury`, and refusals of own commands to `answered`.
+ * [D3] `version` never repeats for a note: each opening starts above every version that a window may remember.
  *
- * And the functions hold these:
+ * The functions guarantee:
  *
  * [D4] `text` is `pending.baseText` with the pending commands applied; `pending.baseText` is the text at rev `pending.base`.
- * [D5] What was sent keeps its seq and is only mapped, until the group has it.
- * [D6] The updates lead from every text that a window was shown to the next.
+ * [D5] A sent command keeps its seq and is only mapped, until it is applied.
+ * [D6] The updates turn every text that a window was shown into the next.
  */
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import type { Note } from '../replicated/note.ts'
@@ -28,22 +28,22 @@ export interface Document {
   readonly noteId: NoteId
   /** This device. */
   readonly client: DeviceId
-  /** As applied here; null before its creation is, and while this member has yet to learn of the note again. */
+  /** The applied note. Null until its creation is applied, or replayed after a restart. */
   readonly note: Note | null
   readonly pending: PendingNote
-  /** Pending commands with numbers up to this one were made apart, and stay so until the group has them; 0: none was. */
+  /** Pending commands up to this seq were made offline, and count as such until they are applied; 0: none. */
   readonly apartUpTo: number
-  /** What merges made of pending text. */
+  /** Earlier merges whose results are still pending. */
   readonly apart: readonly EarlierMerge[]
   /** What the screen shows. */
   readonly text: string
-  /** Counts the updates; what windows collaborate on. */
+  /** Counts the updates. Windows synchronise on it. */
   readonly version: number
   /** The newest updates, oldest first, up to `version`; at most `updatesMax` with `updatesLengthMax` of text. */
   readonly updates: readonly TextStep[]
   /** Up to this seq the commands were proposed in their present form; 0: none was. */
   readonly proposedSeq: number
-  /** A command of ours was confirmed since this document was opened, so our numbers are known to be right. */
+  /** One of our commands was confirmed since the document was opened, so our seqs are known to be right. */
   readonly isSettled: boolean
 }
 
@@ -55,14 +55,14 @@ export interface TextStep {
 
 /** How many updates a window may lag behind before it has to open the note again. */
 export const updatesMax = 1024
-/** The text they may carry, in UTF-16 units; the newest is kept whatever its length. */
+/** Limit on the text in `updates`, in UTF-16 units. The newest update is always kept. */
 export const updatesLengthMax = 4 * 1024 * 1024
-/** Commands of one note on their way at once. */
+/** Limit on sent but unconfirmed commands per note. */
 export const inFlightMax = 4
 
 export interface EditRefused {
   readonly kind: 'refused'
-  /** In words, without names of fields. */
+  /** Worded for the user. */
   readonly reason: string
 }
 
@@ -87,7 +87,7 @@ function weight({ changes }: TextStep): number {
   return length
 }
 
-/** Who speaks, and the number of the next command. */
+/** The header of the next command. */
 export function saying(document: Document): {
   readonly noteId: NoteId
   readonly client: DeviceId
@@ -101,7 +101,7 @@ export function draftOfDocument(document: Document): NoteDraft | null {
   return draftOf(document.note, document.pending, document.text)
 }
 
-/** Nothing can be done to it any more: it was deleted, here or by the group. */
+/** The note was purged, locally or by the group, and accepts no more edits. */
 export function isGone(document: Document): boolean {
   const { note, pending } = document
   return isPurging(document) || (note === null && pending.commands.length === 0)

@@ -13,15 +13,15 @@ export interface NoteDraft {
   readonly fields: FieldMap
   readonly trashed: boolean
   readonly origin: Origin | null
-  /** A purge is pending: it is gone as far as this device is concerned. */
+  /** A purge is pending, so this device treats the note as deleted. */
   readonly purged: boolean
   readonly createdAt: string
   readonly updatedAt: string
 }
 
 /**
- * Null when there is neither a note nor a pending creation of one. `shown`: its text with all that is pending, where that is
- * known: to work it out for each look at a list takes long in a long note.
+ * Null if there is neither a note nor a pending creation. Pass `shown`, the text with all pending changes, if it is known:
+ * computing it is slow for a long note.
  */
 export function draftOf(
   note: Note | null,
@@ -30,7 +30,7 @@ export function draftOf(
 ): NoteDraft | null {
   const text = pending?.baseText ?? note?.body ?? ''
   let draft: NoteDraft | null = note === null ? null : { ...facts(note), text, purged: false }
-  // Edits of a note that this member has yet to learn of again, after losing its cache: show what is here.
+  // The member lost its cache and has not replayed this note yet: show the text from the outbox.
   if (note === null && pending !== null && pending.base > 0) draft = bare(pending)
   for (const command of pending?.commands ?? []) draft = after(draft, command, shown)
   return draft

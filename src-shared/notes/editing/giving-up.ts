@@ -1,4 +1,4 @@
-/** What becomes of pending edits that the note can no longer take: words are never dropped, they become a note of their own. */
+/** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
 import { toUtf8 } from '../../base/utf8.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { NoteCommand, Result } from '../replicated/command.ts'
@@ -17,21 +17,21 @@ import { composeAll } from './text.ts'
 export interface Answered {
   readonly document: Document
   /**
-   * A note of its own for words that the old one cannot take. Put it into the outbox before anything else of this answer. Its
-   * id follows from what it came from: where a note or a pending note has it already, this was done before a crash.
+   * A new note for the text that could not be applied. Write it to the outbox before `document`. Its id is deterministic: if a
+   * note or pending note has that id already, the rescue happened before a crash.
    */
   readonly rescued: PendingNote | null
-  /** What was given up, in words; null when nothing was. */
+  /** Why a command was given up; null if none was. */
   readonly refused: string | null
 }
 
 /**
- * Takes in apply's answer to a command of this device. What was applied shows in the note itself (`advance`), and a stale
- * command was mapped when the change came in that made it so; what is left is a gap, and what can never be applied.
+ * Handles the result of one of this device's commands. Only `gap` and `invalid` matter here: `advance` confirms applied commands
+ * and maps stale ones.
  */
 export function answered(document: Document, command: NoteCommand, result: Result): Answered {
   const [first, second] = document.pending.commands
-  // The others behind the one that is missing get the same answer: one of them is enough to ask for all again.
+  // Every command after a lost one gets `gap`. React to one of them only, so that the queue is resent once.
   const isNext = second !== undefined && isSameForm(second, command)
   if (result.kind === 'gap' && isNext && command.seq <= document.proposedSeq) {
     return same(resend(document))
@@ -53,8 +53,8 @@ function isSameForm(own: NoteCommand, other: NoteCommand): boolean {
 }
 
 /**
- * The first command can never be applied. Its number may have been seen by the group, so an empty command takes its place
- * rather than the next one; all pending text, which was made on top of it, goes into a note of its own.
+ * The first command can never be applied. The group may have seen its seq, so a no-op replaces it. If it changes the text, all
+ * later text changes depend on it, so the text on screen is rescued into a new note.
  */
 function giveUp(document: Document, first: NoteCommand, reason: string): Answered {
   const { pending } = document
@@ -89,8 +89,8 @@ function wayBack(pending: PendingNote): Changes {
 }
 
 /**
- * The note was purged. Words that wait here become a new note with this device's text, the one case in which a second note
- * is made; unless this device wanted it gone as well. Afterwards the document is over: drop its pending note.
+ * The note was purged. If text changes are pending, returns a new note with this device's text, unless this device is purging the
+ * note too. The caller then drops the document and its pending note.
  */
 export function bury(document: Document): PendingNote | null {
   if (!hasText(document.pending) || isPurging(document)) return null

@@ -4,15 +4,15 @@ import { openDocument } from './opening.ts'
 import type { PendingNote } from './pending.ts'
 import { withCommands } from './queue.ts'
 
-/** One device in one group, before and after it was added anew. */
+/** The ids of a device before and after it was added to the same group again. */
 export interface Names {
   readonly before: DeviceId
   readonly now: DeviceId
 }
 
 /**
- * What a device had not seen agreed to under its former name, to be said under the new one. What the group took in from the
- * former one is done; the rest stands on the note as it is now, mapped over all that others did meanwhile.
+ * Moves pending commands from a device's former id to its new id. Commands that were applied under the former id are dropped; the
+ * others are rebased on the current note.
  */
 export function inherited(left: PendingNote, note: Note, { before, now }: Names): PendingNote {
   const opening = { noteId: left.noteId, client: before, note, pending: left, version: 0 }

@@ -1,4 +1,4 @@
-/** Two changes that start from one text, each brought behind the other. */
+/** Transforms two concurrent changes of one text, so that each applies after the other. */
 import {
   type Changes,
   insertedBy,
@@ -16,8 +16,8 @@ export interface Mapped {
 }
 
 /**
- * Letter by letter. Where both insert at one place ours comes first: it belongs to what stands before it, which we typed as
- * well. Where both put the same in the place of the same it is there once: two who tick one box mean one tick.
+ * Maps by characters. If both insert at one position, the local insertion comes first, because it continues text typed here.
+ * Identical replacements are applied once: two users who tick the same box get one tick.
  */
 export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
   const equal = equalReplacements(text, own, foreign)
@@ -26,7 +26,7 @@ export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
   return { own: map(mine, theirs, true), foreign: map(theirs, mine) }
 }
 
-/** By what they come to, of all that take something out and put something in. */
+/** The keys (see `replacementAt`) of the replacements that both change sets make. */
 function equalReplacements(text: string, own: Changes, foreign: Changes): ReadonlySet<string> {
   const others = new Set(replacementsIn(text, foreign))
   if (others.size === 0) return others
@@ -44,7 +44,10 @@ function replacementsIn(text: string, changes: Changes): readonly string[] {
   return found
 }
 
-/** Where it is and what it says, without what it leaves as it was: a word may be typed anew for one letter. Null: it is none. */
+/**
+ * A key of range and new text; null if the section is not a replacement. The common prefix and suffix are left out, because a
+ * user may retype a whole word to change one letter.
+ */
 function replacementAt(text: string, at: number, section: Section): string | null {
   if (typeof section === 'number' || section[0] === 0 || section.length === 1) return null
   const [before, after] = [text.slice(at, at + section[0]), insertedBy(section)]
@@ -57,7 +60,7 @@ function replacementAt(text: string, at: number, section: Section): string | nul
   return `${at + start} ${at + before.length - end} ${put}`
 }
 
-/** The same change for the text in which the equal ones are made already. */
+/** The same changes for a text in which the `equal` replacements are made already. */
 function without(text: string, changes: Changes, equal: ReadonlySet<string>): Changes {
   let at = 0
   const sections = changes.map((section): Section => {

@@ -1,4 +1,4 @@
-/** What this device wrote while it was apart meets what the others did: merged by words and whole units, as one edit. */
+/** Merges this device's offline edits, as one edit, with remote changes: by words and whole units (see merging/). */
 import type { ChangeNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
 import { receiptLengthMax } from '../replicated/limits.ts'
 import {
@@ -14,46 +14,46 @@ import { type MergedText, merge } from './merging/merge.ts'
 import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
 import { compose } from './text.ts'
 
-/** A foreign change that pending commands meet. */
+/** A remote change that pending commands must be rebased on. */
 export interface Meeting {
   /** The agreed text, and its revision, that both start from. */
   readonly text: string
   readonly base: number
   readonly foreign: Changes
   readonly over: readonly [number, number]
-  /** `text` is not that of `base`: something of ours is in it already. */
+  /** `text` differs from the text at `base`: it includes some of our changes. */
   readonly isGuess: boolean
-  /** Commands with numbers up to this one were made without knowing what the others did. */
+  /** Commands up to this seq were made offline. */
   readonly apartUpTo: number
 }
 
 /**
- * What was merged before and is still on its way. If more of the others' comes in until the group has it, all is merged
- * again from the beginning: what is merged twice may come out as nobody wrote it.
+ * The inputs of a merge whose result is still pending. If more remote changes arrive, the merge is redone from these inputs,
+ * because merging a merge result can give text that no user wrote.
  */
 export interface EarlierMerge {
   readonly base: number
-  /** First revision of the others' that it met. */
+  /** The first remote revision in the merge. */
   readonly from: number
-  /** The text as it was written, without this command and with it. */
+  /** The local text before and after this command, as originally written. */
   readonly before: string
   readonly after: string
-  /** From the text of `base` to `after`; null: it is not known as it was made. */
+  /** The change from the text at `base` to `after`; null if its original form is unknown. */
   readonly edit: Changes | null
-  /** What the merge made of it; the command that carries it has this very object. */
+  /** The merged change. The command holds the same object and is found by identity. */
   readonly result: Changes
 }
 
 export interface Met {
   readonly commands: readonly NoteCommand[]
-  /** What the foreign change comes to after all of them. */
+  /** The remote change, transformed to apply after `commands`. */
   readonly foreign: Changes
   readonly apart: readonly EarlierMerge[]
 }
 
 /**
- * The commands after the foreign change; the first `sentCount` may have left this device. What was not made apart is mapped
- * letter by letter.
+ * Rebases the commands on the remote change; the first `sentCount` may have been sent. Offline commands are merged, and the
+ * others are mapped by characters.
  */
 export function meet(
   commands: readonly NoteCommand[],
@@ -83,8 +83,8 @@ export function meet(
 }
 
 /**
- * The commands from `at` on that were made apart and count as one edit: a long spell was cut by the clock and not by the
- * person. A choice in a review stands alone, for it may be taken back. None, where no text is among them.
+ * A spell: the consecutive offline commands from `at` on. They count as one edit, because the user did not choose the boundaries
+ * between them. A review choice ends a spell, because it may be undone. Empty if none changes the text.
  */
 function spellAt(
   commands: readonly NoteCommand[],
@@ -101,16 +101,16 @@ function spellAt(
   return commands.slice(at, end)
 }
 
-/** A command of a spell with the words that are its own. */
+/** A command of a spell and its share of the edit. */
 interface Part extends Omit<EarlierMerge, 'result'> {
   readonly command: ChangeNote
-  /** When the last of them was made. */
+  /** Time of the last edit in this part. */
   readonly at: string
 }
 
 /**
- * The text comes out as if the spell were one edit. But a command that may have left this device keeps its own words: the group
- * may have it already, in a form from before a crash that is not known here any more.
+ * The text is merged as if the spell were one edit. But a command that may have been sent keeps its own share of the edit: the
+ * group may already have applied it, in a form that this device lost in a crash.
  */
 function mergedSpell(
   spell: readonly NoteCommand[],
@@ -135,7 +135,7 @@ function mergedSpell(
   const receipt =
     (before === null ? extended(edits, over) : null) ??
     (merged.places.length > 0 ? receiptOf(parts.at(-1), over) : null)
-  // One that never left and came to nothing goes.
+  // An unsent command that became empty will be dropped, so it cannot carry the receipt.
   const carrier = [...results.values()].findLast(
     ({ command, result }) => sent.has(command) || !isIdle(result),
   )?.command
@@ -156,7 +156,7 @@ function keeping(length: number): Changes {
   return length === 0 ? [] : [length]
 }
 
-/** Null: something was written since the last merge. */
+/** Null if the text was edited since the last merge. */
 function knownParts(
   edits: readonly ChangeNote[],
   known: readonly EarlierMerge[],
@@ -170,7 +170,7 @@ function knownParts(
   return parts
 }
 
-/** One for each that may have left, and one for all the others. */
+/** One part for each sent command, and one for all unsent commands. */
 function partsOf(
   edits: readonly ChangeNote[],
   sent: ReadonlySet<NoteCommand>,
@@ -192,7 +192,7 @@ function partsOf(
   return parts
 }
 
-/** What was merged already, and has been written on since, keeps its receipt. */
+/** A merge result that was edited since keeps its receipt, extended to the new revisions. */
 function extended(edits: readonly ChangeNote[], over: Meeting['over']): MergedFrom | null {
   const receipt = edits.findLast((each) => each.receipt !== undefined)?.receipt
   return receipt === undefined ? null : { ...receipt, over: [receipt.over[0], over[1]] }
@@ -203,7 +203,7 @@ function receiptOf(part: Part | undefined, over: Meeting['over']): MergedFrom | 
   return receiptFor({ base: part.base, changes: part.edit, over: [part.from, over[1]] })
 }
 
-/** As few sections as a command may have before it is mapped: beyond that one that replaces all between the first and the last. */
+/** A diff. Above `splitSectionsMax` sections it becomes one replacement from the first difference to the last. */
 function between(before: string, after: string): Changes {
   const changes = diff(before, after)
   if (changes.length <= splitSectionsMax) return changes
@@ -218,7 +218,7 @@ function between(before: string, after: string): Changes {
   )
 }
 
-/** An edit that is too long to be shown beside the other one says where it was, and not what. */
+/** Drops the changes from a receipt if they are too long; the revisions stay. */
 export function receiptFor(merged: MergedFrom): MergedFrom {
   const { changes } = merged
   return changes === null || weightOf(changes) <= receiptLengthMax

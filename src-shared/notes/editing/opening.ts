@@ -16,13 +16,13 @@ export interface Opening {
   readonly noteId: NoteId
   readonly client: DeviceId
   readonly note: Note | null
-  /** What the outbox holds of it. */
+  /** The note's record in the outbox. */
   readonly pending: PendingNote | null
-  /** Where the count starts [D3], e.g. the boot counter times 2^32, plus one for each opening since. */
+  /** The initial version [D3], e.g. the boot counter times 2^32, plus one for each opening since. */
   readonly version: number
 }
 
-/** A document of what the state and the outbox know. `pending` may differ from what the outbox holds: put it [D1]. */
+/** The result's `pending` may differ from the outbox record. The caller must then write it to the outbox [D1]. */
 export function openDocument(opening: Opening): Document {
   const { noteId, client, note, version } = opening
   const fresh = {
@@ -46,14 +46,14 @@ export function openDocument(opening: Opening): Document {
     proposedSeq: 0,
     isSettled: false,
   }
-  // What was in the outbox before this start was made apart from all that came since.
+  // Commands found in the outbox count as offline edits.
   const apartUpTo = opening.pending === null ? noneApart : Number.POSITIVE_INFINITY
   return note === null ? document : advance(document, note, [], apartUpTo)
 }
 
 export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>
 
-/** A document of a note that does not exist yet: its creation is the first command of its queue. Of any text that a note may have. */
+/** A document for a new note, with the creation as its first command. The text may be as long as any note. */
 export function createDocument(
   opening: Pick<Opening, 'noteId' | 'client' | 'version'>,
   note: Creation,

@@ -1,9 +1,9 @@
-/** Where a range of a text is after a change. */
+/** Maps a text range through a change set. */
 
 import { type Changes, insertedLength } from '../replicated/splice.ts'
 import type { Span } from './merging/merge.ts'
 
-/** A place in the text after the change set. What is put in at its edges belongs to it; what replaced a neighbour does not. */
+/** The mapped range includes insertions at its edges, but not replacements of adjacent text. */
 export function placeAfter(place: Span, changes: Changes): Span {
   return { from: startAfter(changes, place.from), to: endAfter(changes, place.to) }
 }

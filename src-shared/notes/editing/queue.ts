@@ -1,8 +1,8 @@
 /**
- * The commands of one note that wait for the group, as PendingNote keeps them. Pure.
+ * Pure operations on the command queue of a PendingNote.
  *
- * [Q1] Seqs run on without a gap; each change's base is the rev that it meets when all before it are applied.
- * [Q2] Only the unsent tail is composed, dropped or renumbered; what was sent is only mapped.
+ * [Q1] Seqs are consecutive. A change's base is the note's rev after all earlier commands are applied.
+ * [Q2] Only unsent commands are composed, dropped or renumbered; sent commands are only mapped.
  */
 import { assert } from '../../base/assert.ts'
 import { fitsInBytes } from '../../base/utf8.ts'
@@ -13,18 +13,18 @@ import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
 import { compose } from './text.ts'
 
-/** A tail that would be longer is left as it is, and a new one begun: each keystroke maps and saves all of it. See `weightOf`. */
+/** Above this `weightOf`, a new command is started, because each keystroke maps and saves the whole last command. */
 export const composedWeightMax = 4_000
 
 /** A change with more sections is cut in two or more: mapping may add some, and none may exceed `sectionsMax`. */
 export const splitSectionsMax = sectionsMax / 2
 
-/** The seq of the command that would come next. `lastSeq` is the last one that the group counted. */
+/** `lastSeq` is this device's last applied seq for the note. */
 export function nextSeq(pending: PendingNote, lastSeq: number): number {
   return (pending.commands.at(-1)?.seq ?? lastSeq) + 1
 }
 
-/** Adds an edit of the screen's text: into the unsent tail if it ends with text, else, or with a receipt, as a command of its own. */
+/** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no receipt. */
 export function addChanges(
   pending: PendingNote,
   said: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,
@@ -58,7 +58,7 @@ function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand 
   return weightOf(both) > composedWeightMax ? null : { ...last, at, changes: both }
 }
 
-/** Adds a command that is not about text. A waiting one that it makes pointless goes. */
+/** Adds a metadata command, and drops unsent commands that it supersedes. */
 export function addCommand(pending: PendingNote, command: NoteCommand): PendingNote {
   assert(command.kind !== 'note.change', 'text is added as changes')
   const sent = pending.commands.slice(0, pending.sentCount)
@@ -75,13 +75,13 @@ function isSaidAnew(last: NoteCommand, command: NoteCommand): boolean {
   return last.kind === 'note.title' && command.kind === 'note.title'
 }
 
-/** What a title takes the place of was seen by nobody else: its author saw the one before that. */
+/** No other device saw the superseded title, so the new command inherits its `before`. */
 function following(last: NoteCommand, command: NoteCommand): NoteCommand {
   if (last.kind !== 'note.title' || command.kind !== 'note.title') return command
   return { ...command, before: last.before }
 }
 
-/** The same commands after a foreign change, and what that change comes to after all of them. Both start from `text`. */
+/** Transforms the commands and a remote change over each other. Both start from `text`. */
 export function mapOver(
   commands: readonly NoteCommand[],
   foreign: Changes,
@@ -99,7 +99,7 @@ export function mapOver(
   return { commands: mapped, foreign: over }
 }
 
-/** Puts the queue in order [Q1]: an unsent change that came to nothing goes, the numbers run on from `firstSeq`. */
+/** Restores [Q1]: drops unsent changes that became empty, and renumbers from `firstSeq`. */
 export function withCommands(
   pending: PendingNote,
   commands: readonly NoteCommand[],
@@ -131,7 +131,7 @@ function renumbered(command: NoteCommand, seq: number, base: number): NoteComman
   return command.seq === seq && command.base === base ? command : { ...command, seq, base }
 }
 
-/** The text with all of it applied. */
+/** The text with all pending commands applied. */
 export function textOf(pending: PendingNote): string {
   return textAfter(pending.baseText, pending.commands)
 }
@@ -145,7 +145,7 @@ export function textAfter(text: string, commands: readonly NoteCommand[]): strin
   return after
 }
 
-/** How long the text is with all of it applied, without making it. */
+/** The length of `textOf(pending)`, without building the text. */
 export function shownLength(pending: PendingNote): number {
   let length = pending.baseText.length
   for (const command of pending.commands) {

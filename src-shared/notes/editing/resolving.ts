@@ -1,4 +1,4 @@
-/** The end of a review, as this device takes it in: a choice, and the text that goes with it. */
+/** Queues the result of a review: the user's choice and the matching text change. */
 
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
@@ -12,7 +12,7 @@ export interface Resolving {
   /** Log index of the receipt. */
   readonly receipt: number
   readonly as: ReviewChoice
-  /** On the text that the screen shows; null: it stays as it is. */
+  /** Relative to the text on screen; null: the text is unchanged. */
   readonly changes: Changes | null
 }
 
@@ -34,7 +34,7 @@ export function resolve(
   }
   const fault = misfit(changes, text)
   if (fault !== null) return fail({ kind: 'refused', reason: fault })
-  // A command of its own: if somebody was quicker its text goes too, and nothing that was typed may go with it.
+  // A separate command: it is undone if another device resolves the receipt first, and typed text must survive that.
   const resolves = { receipt, as }
   const command: ChangeNote = { kind: 'note.change', ...said, base: 0, changes, resolves }
   return ok({
@@ -50,7 +50,7 @@ export function resolvedBy(command: NoteCommand): number | null {
   return command.kind === 'note.change' ? (command.resolves?.receipt ?? null) : null
 }
 
-/** Somebody was quicker: the choice that is first in the queue goes, and what was done since stays as if it had never been. */
+/** Another device resolved the receipt first. Undoes the choice at the head of the queue and keeps later edits. */
 export function withoutChoice(document: Document, first: ChangeNote): Document {
   const { pending, client } = document
   const back = invert(first.changes, removedBy(pending.baseText, first.changes))

@@ -1,16 +1,16 @@
-/** Which commands may leave this device, and when they are proposed again. */
+/** Decides which commands may be sent, and when they are proposed again. */
 import type { NoteCommand } from '../replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
 import type { PendingNote } from './pending.ts'
 
-/** Marks as sent what may leave now. The caller puts `pending` and proposes once that is durable [D1]. */
+/** Marks the commands that may be sent now. The caller writes `pending` to the outbox and proposes once it is durable [D1]. */
 export function markSent(document: Document, inFlight: number = inFlightMax): Document {
   const { pending, isSettled } = document
-  // The first command after an opening goes alone, as a creation does: what follows is numbered for sure only when the
-  // group has counted one of ours. (Power may fail between a confirmation and the moment our disk knows of it.)
+  // After opening, the first command is sent alone: our seqs are certain only once the group has applied one of them.
+  // (Power may fail before a confirmation reaches our disk.)
   const together = isSettled ? inFlight : 1
-  // A choice may be refused for good and an empty command take its number, which makes no revision. A late copy of what was
-  // behind it would then fit a revision that it was not made for.
+  // Send nothing after a review choice. If it is refused, a no-op takes its seq and makes no revision.
+  // A late duplicate of the next change could then apply to a revision that it was not made for.
   const choice = pending.commands.findIndex((c) => c.kind === 'note.change' && c.resolves)
   const ready = choice < 0 ? pending.commands.length : choice + 1
   const may = Math.min(ready, together)
@@ -19,8 +19,8 @@ export function markSent(document: Document, inFlight: number = inFlightMax): Do
 }
 
 /**
- * The commands to propose now: those sent according to `durable`, the newest pending note that the outbox is known to hold,
- * and not yet proposed in their present form. In order; after `resend` all of them again.
+ * The commands to propose now, in order: marked as sent in `durable` (the newest record known to be durable in the outbox), and
+ * not yet proposed in their current form. After `resend`, all sent commands.
  */
 export function proposals(
   document: Document,
@@ -38,14 +38,14 @@ export function proposals(
 }
 
 /**
- * A command that was mapped is the one that the outbox has. One that took the number of another is not: after a power cut
- * the other would be back, and the group would have counted its number without it.
+ * Whether the outbox holds this command, possibly mapped. An equal seq is not enough: if the command replaced another one, a
+ * power cut would restore the other one after the group has consumed its seq.
  */
 function isHeld({ kind, at }: NoteCommand, held: NoteCommand | undefined): boolean {
   return held !== undefined && held.kind === kind && held.at === at
 }
 
-/** Everything sent may have been lost (no answer for a while, another leader): `proposals` names it all again. */
+/** Makes `proposals` return all sent commands again. For use after a timeout or a leader change. */
 export function resend(document: Document): Document {
   return document.proposedSeq === 0 ? document : { ...document, proposedSeq: 0 }
 }

@@ -1,16 +1,16 @@
 /**
- * Merging, at the edge only: nothing here runs in apply, so two versions of this library cannot make two members differ.
- * The only file that knows @codemirror/state; everyone else speaks its JSON form.
+ * Composes and maps change sets. None of this runs in the state machine, so different library versions cannot make members
+ * diverge. The only file of this module that imports @codemirror/state; the others use its JSON form.
  */
 import { ChangeSet } from '@codemirror/state'
 import { type Changes, normalise } from '../replicated/splice.ts'
 
-/** First `first`, then `second`, as one. */
+/** One change set with the effect of `first` followed by `second`. */
 export function compose(first: Changes, second: Changes): Changes {
   return fromSet(toSet(first).compose(toSet(second)))
 }
 
-/** Any number of change sets, each starting where the one before it ended, as one: in pairs, so that ten thousand take n log n. */
+/** Composes consecutive change sets pairwise, in O(n log n). */
 export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
   let sets = changes.map(toSet)
   while (sets.length > 1) {
@@ -25,14 +25,14 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
 }
 
 /**
- * `changes` so that it applies after `over`, when both start from the same text. Where both insert at one place, ours
- * stands after theirs, or before it when `before` is true. For any a, b: a then map(b, a) is b then map(a, b, true).
+ * Transforms `changes` to apply after `over`; both start from the same text. At the same position its insertion goes after that
+ * of `over`, unless `before` is true. For any a, b: a then map(b, a) equals b then map(a, b, true).
  */
 export function map(changes: Changes, over: Changes, before = false): Changes {
   return fromSet(toSet(changes).map(toSet(over), before))
 }
 
-/** True when both, starting from the same text, change a common place; touching at an edge counts. */
+/** Whether two change sets of the same text change overlapping or adjacent ranges. */
 export function touches(one: Changes, other: Changes): boolean {
   const set = toSet(other)
   let touching = false
@@ -50,13 +50,13 @@ function fromSet(set: ChangeSet): Changes {
   return normalise(set.toJSON())
 }
 
-/** Where a position stands after the changes; with something inserted right there, behind it for 1 and before it for -1. */
+/** Maps a position forward. At an insertion, `side` 1 puts it after the inserted text and -1 before. */
 export function mapPosition(changes: Changes, at: number, side: -1 | 1): number {
   const set = toSet(changes)
   return set.mapPos(Math.min(at, set.length), side)
 }
 
-/** Where a position of the text after the changes was before them; inside of an insertion: where that begins. */
+/** Maps a position backward. A position inside an insertion maps to the insertion's start. */
 export function positionBefore(changes: Changes, at: number): number {
   const set = toSet(changes)
   return set.invertedDesc.mapPos(Math.min(at, set.newLength), -1)

@@ -1,15 +1,15 @@
 import { type Changes, normalise, type Section } from '../replicated/splice.ts'
 import { diffLines } from './diff.ts'
 
-/** Leads from each of two texts to one that holds the lines of both. */
+/** The changes from each of two texts to a text with the lines of both. */
 export interface Union {
   readonly fromTheirs: Changes
   readonly fromMine: Changes
 }
 
 /**
- * Two texts of which nobody knows the common past, kept both: where they differ, their lines and then mine. Nothing is
- * guessed away, since a line that is missing on one side may have been deleted there or written here.
+ * Combines two texts that have no known base: where they differ, their lines and then mine. No line is dropped, because a
+ * deletion on one side cannot be distinguished from an addition on the other.
  */
 export function union(theirs: string, mine: string): Union {
   const fromTheirs: Section[] = []
@@ -18,7 +18,7 @@ export function union(theirs: string, mine: string): Union {
   let mineAt = 0
   for (const { from, to, otherFrom, otherTo } of diffLines(theirs, mine)) {
     const [their, my] = [theirs.slice(from, to), mine.slice(otherFrom, otherTo)]
-    // The last line of a text may have no end; something stands behind it now.
+    // Their last line may lack a line break, and my lines now follow it.
     const seam = their !== '' && my !== '' && !their.endsWith('\n') ? '\n' : ''
     fromTheirs.push(to - at, [0, seam + my])
     fromMine.push(otherFrom - mineAt, [0, their + seam], otherTo - otherFrom)

@@ -1,4 +1,6 @@
-/** Windows and pages are collaboration clients of their device: they send steps made at a version and are told what came between. */
+/**
+ * Windows are collaborative editing clients of their device: they send steps made at a version and receive the steps they missed.
+ */
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fitsInBytes } from '../../base/utf8.ts'
 import type { MergedFrom } from '../replicated/command.ts'
@@ -17,17 +19,16 @@ import { composeAll } from './text.ts'
 
 export type PushRefused =
   | EditRefused
-  /** It adds more than one edit may, or the text would be longer than a note may be. */
+  /** The edit or the resulting text exceeds its size limit. */
   | { readonly kind: 'too-large' }
-  /** First take these in, then try again; own steps among them have arrived already. */
+  /** The window must apply `missed` and retry. Its own steps among them were accepted already. */
   | { readonly kind: 'behind'; readonly missed: readonly TextStep[] }
   /** The version is not known here (any more): open the note again. */
   | { readonly kind: 'reopen' }
 
 /**
- * Takes in the steps that a window made at `version`. A window that did not see the answer pushes again: it is told that it
- * is behind and finds its own steps in what it missed. `merged` says what the steps were before they were mapped, where they
- * were made on an older text and touch what came since.
+ * Applies the steps that a window made at `version`. A retry after a lost response gets `behind`, with the window's own steps in
+ * `missed`. `merged` is the receipt for steps that were made on an older text and conflicted with later changes.
  */
 export function push(
   document: Document,
@@ -68,7 +69,7 @@ function refuse(reason: string): { readonly ok: false; readonly error: EditRefus
   return fail({ kind: 'refused', reason })
 }
 
-/** What a window at `version` has not seen, in order; null when that is not known any more, or never was. */
+/** The steps after `version`, in order; null if that version is unknown or too old. */
 export function missedSince(document: Document, version: number): readonly TextStep[] | null {
   const behind = document.version - version
   if (behind < 0 || behind > document.updates.length) return null

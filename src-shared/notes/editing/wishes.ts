@@ -1,4 +1,4 @@
-/** What a person wants of a note beside its text, as commands in its queue. */
+/** Turns the user's metadata changes into queued commands. */
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { fieldFault, mergeRuleOf } from '../fields.ts'
 import { editedTags } from '../replicated/apply.ts'
@@ -14,7 +14,7 @@ import { addCommand, textOf, withCommands } from './queue.ts'
 
 type Dates = Pick<DateNote, 'createdAt' | 'updatedAt'>
 
-/** What a person wants of a note beside its text. */
+/** A requested change to a note, other than to its text. */
 export type Wish =
   | { readonly kind: 'title'; readonly title: string | null }
   | ({ readonly kind: 'set' } & FieldSetting)
@@ -26,7 +26,7 @@ export type Wish =
   | { readonly kind: 'restore' }
   | { readonly kind: 'purge' }
 
-/** The same document when the wish changes nothing: a write that changes nothing never becomes a command. */
+/** Queues a command for the change. Returns the same document if the change has no effect. */
 export function wish(document: Document, wanted: Wish, at: string): Outcome<Document, EditRefused> {
   const draft = draftOfDocument(document)
   if (draft === null || isGone(document)) return refuse('the note was deleted')
@@ -39,14 +39,14 @@ export function wish(document: Document, wanted: Wish, at: string): Outcome<Docu
   }
   const { pending } = document
   if (wanted.kind === 'purge' && pending.base === 0 && pending.sentCount === 0) {
-    // Its creation never left this device, so nobody else has to hear of its end.
+    // The creation was never sent, so the purge need not be sent either.
     return ok({ ...document, pending: withCommands(pending, []), text: '' })
   }
   const after = addCommand(pending, command)
   return ok({ ...document, pending: after, text: textOf(after) })
 }
 
-/** Apply would take it, for it knows no shapes. */
+/** Field values are validated here, because the state machine does not know their types. */
 function misshapen(command: NoteCommand): string | null {
   if (command.kind !== 'note.set' || command.value === null) return null
   return fieldFault(command.field, command.value)

@@ -1,4 +1,4 @@
-/** From the bytes of a committed entry to the state: commands, parts of long ones, and members that come and go. */
+/** Applies committed entries to the state: commands, parts of long commands, and membership changes. */
 import { joined } from '../../base/bytes.ts'
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import { applyToFiles } from '../../files/apply.ts'
@@ -32,18 +32,18 @@ export type Applied =
   | ({ readonly kind: 'note'; readonly command: NoteCommand } & AppliedNote)
   | { readonly kind: 'device'; readonly command: DeviceCommand; readonly result: DeviceResult }
   | { readonly kind: 'files'; readonly command: FileCommand; readonly result: FileResult }
-  /** A part was kept, or was a repeat. */
+  /** A part was stored or ignored; no command is complete yet. */
   | { readonly kind: 'part'; readonly client: DeviceId }
-  /** The last part came and one before it is missing: its device proposes the command anew. */
+  /** The last part arrived but an earlier one is missing. The device proposes the command again. */
   | {
       readonly kind: 'torn'
       readonly client: DeviceId
       readonly noteId: NoteId
       readonly seq: number
     }
-  /** Nothing was changed yet: the text that the command meets rests, and the entry is to be applied once it is awake. */
+  /** Nothing changed: the note's text is not in memory. Load it and apply the entry again. */
   | { readonly kind: 'resting'; readonly noteId: NoteId }
-  /** Nothing was changed, here and on every member: `malformed` is skipped by all, `newer` must stop this member. */
+  /** Nothing changed. Every member skips a `malformed` entry; a `newer` entry must stop this member from applying. */
   | EntryRefused
 
 export function applyEntry(state: NotesState, data: Uint8Array | null, at: LogPlace): Applied {
@@ -78,7 +78,7 @@ function applyCommand(state: NotesState, command: NoteCommand, at: LogPlace): Ap
   return { kind: 'note', command, ...applyNote(state, command, at) }
 }
 
-/** A configuration change took effect. A device that leaves takes its half-sent command with it. */
+/** Applies a configuration change, and drops the incomplete series of removed devices. */
 export function applyMembers(
   state: NotesState,
   change: MemberChange,
@@ -90,8 +90,8 @@ export function applyMembers(
 }
 
 /**
- * Parts of one series come in order or not at all: a repeat is skipped, a first part begins anew whatever was there, and
- * where one is missing the series stays as it is until its first part comes again.
+ * Parts are accepted only in order: duplicates and parts after a gap are ignored. The first part of another series replaces the
+ * device's current series.
  */
 function applyPart(state: NotesState, part: CommandPart, at: LogPlace): Applied {
   const { client } = part

@@ -1,10 +1,10 @@
 /**
- * The replicated state machine: what one command does to one note. Every member runs this over the same log, so it is
- * deterministic, reads no clock and throws nothing for what a command can get wrong. It never merges.
+ * The replicated state machine for notes. Every member runs it over the same log, so it is deterministic, reads no clock and does
+ * not throw for an invalid command. It never merges.
  *
- * [A1] A command is applied exactly when its seq is the client's last one on this note + 1; only an applied one is counted.
- * [A2] A change of the text is applied only to the revision that it was made for, and makes the next one.
- * [A3] A purged id is never a note again.
+ * [A1] A command is applied only if its seq is the client's last seq on this note + 1. Only an applied command consumes a seq.
+ * [A2] A text change applies only to the revision that it was made for, and creates the next revision.
+ * [A3] A purged id is never used for a note again.
  * [A4] `recent` ends at `rev` and has no gap.
  */
 import { assert } from '../../base/assert.ts'
@@ -45,7 +45,7 @@ export interface AppliedNote {
   readonly change: AppliedChange | null
 }
 
-/** Applies one command to the state, which the caller owns. Costs what the one note costs, however many there are. */
+/** Mutates `state`. The cost does not depend on the number of notes. */
 export function applyNote(state: NotesState, command: NoteCommand, at: LogPlace): AppliedNote {
   const note = awakeNote(state, command.noteId) ?? null
   const refusal = refusalOf(state, note, command)
@@ -67,7 +67,7 @@ export function applyNote(state: NotesState, command: NoteCommand, at: LogPlace)
   }
 }
 
-/** Everything that can be said before looking at what the command wants. */
+/** The checks that all kinds of command share. */
 function refusalOf(state: NotesState, note: Note | null, command: NoteCommand): Result | null {
   const { client, seq } = command
   if (isTombstoned(state.members, client)) return { kind: 'removed' }
@@ -150,7 +150,7 @@ function created(command: CreateNote, at: LogPlace): Note {
   }
 }
 
-/** The first resolution by index wins; whoever comes later is told this. */
+/** The first resolution in the log wins; later ones are refused with this reason. */
 export const reviewedAlready = 'it was reviewed already'
 
 function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
@@ -187,7 +187,7 @@ function changeText(note: Note, command: ChangeNote, at: LogPlace): Effect {
   return { kind: 'done', note: changed, change }
 }
 
-/** Counts a command about metadata. One that changes nothing is counted too, and leaves no other trace. */
+/** Applies a metadata patch. A command that changes nothing only consumes its seq. */
 function counted(note: Note, command: NoteCommand, at: LogPlace, patch: Partial<Note>): Note {
   const seqs = { ...note.seqs, [command.client]: lastOf(command, note.rev, at) }
   const isChanged = (Object.keys(patch) as (keyof Note)[]).some(
@@ -197,7 +197,7 @@ function counted(note: Note, command: NoteCommand, at: LogPlace, patch: Partial<
   return { ...note, ...patch, seqs, index: at.index, chain: chainAfter(note.chain, command, at) }
 }
 
-/** A title that its author did not see gives way, and gets a receipt. */
+/** Overwriting a title that the command's author had not seen creates a receipt. */
 function retitled(note: Note, command: SetTitle, at: LogPlace): Note {
   const { title, before, client } = command
   const patch = { title, updatedAt: command.at }
@@ -231,7 +231,7 @@ function receiptsAfter(note: Note, command: ChangeNote, at: LogPlace): readonly 
   return bounded([...open, { kind: 'text', ...made, ...receipt }])
 }
 
-/** The oldest go until both limits hold. What they tell of stays in the text and in the history. */
+/** Drops the oldest receipts until both limits hold. The merged edits stay in the text and the history. */
 function bounded(receipts: readonly Receipt[]): readonly Receipt[] {
   let length = 0
   let from = receipts.length
@@ -244,7 +244,7 @@ function bounded(receipts: readonly Receipt[]): readonly Receipt[] {
   return receipts.slice(from)
 }
 
-/** Like any other command, but that its own time leaves no trace. */
+/** Unlike in other commands, a change of `updatedAt` alone counts, and the command's own time is not used for it. */
 function dated(note: Note, command: DateNote, at: LogPlace): Note {
   const { createdAt = note.createdAt, updatedAt = note.updatedAt } = command
   const isChanged = createdAt !== note.createdAt || updatedAt !== note.updatedAt
@@ -254,7 +254,7 @@ function dated(note: Note, command: DateNote, at: LogPlace): Note {
   return { ...same, createdAt, updatedAt, index: at.index, chain }
 }
 
-/** Tags are a set: what one device adds and another removes both happen; adding wins within one command. */
+/** Tags are a set, so concurrent additions and removals all apply. Within one command, adding wins. */
 function editTags(note: Note, command: EditTags, at: LogPlace): Effect {
   const tags = editedTags(note.tags, command)
   if (tags.length > mergedTagsMax) return invalid('too many tags')
@@ -272,7 +272,7 @@ export function editedTags(
   return sortedTags([...kept])
 }
 
-/** By code unit, which is one order everywhere, and without repeats. */
+/** Sorted by code unit, which does not depend on the locale, and without duplicates. */
 export function sortedTags(tags: readonly string[]): readonly string[] {
   return [...new Set(tags)].sort()
 }
@@ -285,10 +285,10 @@ function lastOf(command: NoteCommand, rev: number, at: LogPlace): LastSeq {
   return { seq: command.seq, at: command.at, rev, index: at.index }
 }
 
-/** What the rings weigh: one more change costs what it weighs itself, however many there are. */
+/** Caches the total weight of each ring, so that adding a change does not sum the ring again. */
 const ringWeights = new WeakMap<readonly AppliedChange[], number>()
 
-/** The ring with one more: the oldest go until both limits hold; a change above the limit alone leaves it empty. */
+/** Appends a change and drops the oldest until both limits hold. A change above the limit leaves the ring empty. */
 function withRecent(
   recent: readonly AppliedChange[],
   change: AppliedChange,

@@ -2,7 +2,6 @@ import type { NoteCommand } from './command.ts'
 import { commandToTuple } from './command-tuple.ts'
 import { sha256Hex } from './sha256.ts'
 
-/** Where an entry stands in the log. */
 export interface LogPlace {
   readonly index: number
   readonly term: number
@@ -12,8 +11,8 @@ export interface LogPlace {
 export const chainStart = ''
 
 /**
- * The next link: SHA-256 over the link before it, the command's place in the log and the command. Whoever holds a note's
- * newest link can check any history of it that he is given, command by command, whoever gives it.
+ * The next hash of the chain: SHA-256 over the previous hash, the log position and the command. With a note's newest hash a
+ * device can verify a history from any source.
  */
 export function chainAfter(previous: string, command: NoteCommand, at: LogPlace): string {
   const link = [previous, at.index, at.term, commandToTuple(command)]

@@ -1,4 +1,4 @@
-/** What can be wrong with a command whatever the state: asked before a device takes it in, and by apply on every member. */
+/** Validation that does not depend on the state. It runs before a device queues a command, and again when members apply it. */
 import { fitsInBytes, isWellFormed } from '../../base/utf8.ts'
 import type { ChangeNote, ForgetPast, NoteCommand } from './command.ts'
 import { isDigestHex } from './digest.ts'
@@ -18,7 +18,7 @@ import {
 import type { Origin, Taken } from './note.ts'
 import { type Changes, insertedBy, insertsWithin, weightOf } from './splice.ts'
 
-/** The reason in words, or null when nothing is wrong. Shapes are the decoder's business, fitting the text is apply's. */
+/** Why the command is invalid, or null. The decoder checks types; apply checks that changes fit the text. */
 export function commandFault(command: NoteCommand): string | null {
   switch (command.kind) {
     case 'note.create':
@@ -60,7 +60,7 @@ export function textFault(text: string): string | null {
   return isWellFormed(text) ? null : 'the text holds half a surrogate pair'
 }
 
-// Only what Unicode has promised never to change (control characters, surrogates): apply must answer alike in every version.
+// Uses only Unicode categories that never change, because every app version must give the same result.
 const breaksOrControls = /[\p{Cc}\u2028\u2029]/u
 const spacesOnly = /^ *$/
 const outerSpaces = /^ | $/
@@ -76,7 +76,7 @@ export function tagFault(tag: string): string | null {
   return nameFault(tag, 'a tag', tagLengthMax)
 }
 
-/** Nothing but how long they are: members that do not know a field answer as those that do. */
+/** Checks only the length, so that members which do not know a field give the same result. */
 function fieldsFault(values: readonly (FieldValue | null)[]): string | null {
   const isLong = values.some((value) => String(value).length > fieldLengthMax)
   return isLong ? `a field is longer than ${fieldLengthMax} characters` : null

@@ -19,7 +19,7 @@ import { commandBytesMax, entryBytesMax, partsMax } from './limits.ts'
 import { sha256Hex } from './sha256.ts'
 import { insertedBy, insertedLength, type Section } from './splice.ts'
 
-/** What this app reads and writes. Every member says its own in the log (README.md: a second version). */
+/** The format version of this app. Every member announces its own in the log (see "A second version" in ../README.md). */
 export const commandVersion = 1
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
@@ -27,7 +27,7 @@ export interface CommandPart {
   readonly client: DeviceId
   readonly noteId: NoteId
   readonly seq: number
-  /** Of the whole command's bytes: a command that was mapped and sent anew is another series. */
+  /** Hash of the whole command's bytes, so a command that is mapped and sent again forms a new series. */
   readonly series: string
   /** 1 to `of`. */
   readonly part: number
@@ -41,10 +41,10 @@ export type Decoded =
 
 export type EntryRefused =
   | { readonly kind: 'malformed'; readonly reason: string }
-  /** Written by an app that is newer than this one: stop applying, keep voting, say "update". */
+  /** Written by a newer app version: the member stops applying, keeps voting, and asks the user to update. */
   | { readonly kind: 'newer'; readonly version: number }
 
-/** The entries to propose, in order. Refused when the command is longer than any may be. */
+/** The entries to propose, in order. Fails if the command exceeds the size limit. */
 export function encodeCommand(
   command: Command,
 ): Outcome<readonly [Uint8Array, ...Uint8Array[]], { readonly kind: 'too-long' }> {
@@ -65,7 +65,7 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
   return command === null ? malformed('not a command') : ok({ kind: 'command', command })
 }
 
-/** The command of a whole series. */
+/** Decodes the concatenated parts of a series. */
 export function decodeLongForm(bytes: Uint8Array): Outcome<NoteCommand, EntryRefused> {
   const end = bytes.indexOf(newline)
   if (end < 0) return malformed('no end of the header')
@@ -77,7 +77,7 @@ export function decodeLongForm(bytes: Uint8Array): Outcome<NoteCommand, EntryRef
   return ok(command)
 }
 
-/** The name of the series that a long form travels as. */
+/** The series id of a long form. */
 export function seriesOf(long: Uint8Array): string {
   return sha256Hex(long).slice(0, 32)
 }
@@ -144,7 +144,7 @@ function toLongForm(command: NoteCommand): Uint8Array {
   return joined([toUtf8(`${JSON.stringify(tuple)}\n`), toUtf8(text)])
 }
 
-/** Where a tuple has the body or the changes. */
+/** Tuple index of the body or the changes. */
 const textPlace = 6
 
 function longTuple(command: NoteCommand): {
@@ -167,7 +167,7 @@ function longTuple(command: NoteCommand): {
   return { tuple, text: texts.join('') }
 }
 
-/** The tuple with its texts put back; what does not fit together is left for the tuple's parser to refuse. */
+/** Puts the texts back into the tuple. Inconsistent input gives a value that `commandFromTuple` refuses. */
 function withTexts(value: unknown, text: string): unknown {
   if (!Array.isArray(value)) return null
   const place: unknown = value[textPlace]

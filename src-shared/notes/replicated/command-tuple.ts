@@ -1,6 +1,6 @@
 /**
- * A command as a JSON array: short enough that a burst of typing makes an entry of some 120 bytes, and readable in a dump.
- * Part of the format and of the notes' hash chains: a tuple that was ever written keeps its meaning for good.
+ * A command as a JSON array: compact (about 120 bytes for a burst of typing) and readable in a dump. Part of the format and of
+ * the hash chains, so the meaning of a tuple must never change.
  */
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../../base/ids.ts'
 import { isCount, isWallTime } from '../../base/json.ts'
@@ -88,12 +88,12 @@ export function originToTuple({ path, bom, taken }: Origin): readonly unknown[] 
 
 type Dates = Pick<CreateNote, 'createdAt' | 'updatedAt'>
 
-/** Nothing where neither is said. */
+/** Empty if neither date is given. */
 function datesOf({ createdAt, updatedAt }: Dates): readonly unknown[] {
   return (createdAt ?? updatedAt) === undefined ? [] : [createdAt ?? null, updatedAt ?? null]
 }
 
-/** What a change says beside the change: mostly nothing. */
+/** The optional receipt and resolution; usually empty. */
 function addedTo({ receipt, resolves }: ChangeNote): readonly unknown[] {
   if (receipt === undefined && resolves === undefined) return []
   return [
@@ -102,7 +102,7 @@ function addedTo({ receipt, resolves }: ChangeNote): readonly unknown[] {
   ]
 }
 
-/** Null: it is none. */
+/** Null if malformed. */
 export function commandFromTuple(value: unknown): Command | null {
   if (!Array.isArray(value)) return null
   const [kind, ...fields] = value as readonly unknown[]
@@ -226,7 +226,7 @@ function isTime(value: unknown): value is string | null {
   return value === null || isWallTime(value)
 }
 
-/** Undefined: it is none. */
+/** Undefined if malformed; null means that the note has no origin. */
 export function originFrom(value: unknown): Origin | null | undefined {
   if (value === null) return null
   if (!Array.isArray(value) || value.length < 5 || value.length > 6) return undefined

@@ -3,7 +3,7 @@ import type { FieldMap, FieldSetting, MergeRule } from './field-map.ts'
 import type { Origin } from './note.ts'
 import type { Changes } from './splice.ts'
 
-/** Who says it: seq counts 1, 2, 3 … per (client, note), over commands of every kind; `at` is wall time, shown and never compared. */
+/** The header of a note command. `seq` counts from 1 per (client, note), across all kinds. `at` is never used for ordering. */
 interface Said {
   readonly noteId: NoteId
   readonly client: DeviceId
@@ -19,25 +19,25 @@ export interface CreateNote extends Said {
   readonly tags: readonly string[]
   readonly fields: FieldMap
   readonly origin: Origin | null
-  /** Where it was written elsewhere before; absent: `at`. ISO 8601 UTC. */
+  /** Original dates of a note that was written elsewhere; default: `at`. ISO 8601 UTC. */
   readonly createdAt?: string
   readonly updatedAt?: string
 }
 
-/** The note's file was taken in again. */
+/** The note's file was imported again. */
 export interface SetOrigin extends Said {
   readonly kind: 'note.origin'
   readonly origin: Origin
 }
 
-/** What a change was before it was mapped over changes of others that it touches: `TextReceipt` says what each is. */
+/** The original form of a change that was merged with conflicting changes. See `TextReceipt` for the fields. */
 export interface MergedFrom {
   readonly base: number
   readonly changes: Changes | null
   readonly over: readonly [number, number]
 }
 
-/** Mine is whose edit came later and was mapped, theirs what it was mapped over; both and done leave the text as it is. */
+/** `mine` is the later, merged edit; `theirs` is the edit committed first. `both` and `done` keep the text. */
 export type ReviewChoice = 'mine' | 'theirs' | 'both' | 'done'
 
 /** Ends the review of a receipt, named by the log index of the command that made it. */
@@ -52,29 +52,29 @@ export interface ChangeNote extends Said {
   readonly base: number
   readonly changes: Changes
   readonly receipt?: MergedFrom
-  /** The text that was chosen and the end of the review are one: both are applied, or none. */
+  /** Makes the text change and the end of the review atomic. */
   readonly resolves?: Resolution
 }
 
 export interface SetTitle extends Said {
   readonly kind: 'note.title'
   readonly title: string | null
-  /** The title that its author saw: where the note has another by then, that one gets a receipt. */
+  /** The title that the author saw. If the note has another title by then, that one is saved in a receipt. */
   readonly before: string | null
 }
 
-/** Ends a review without a change of the text. A title that gave way comes back as `theirs`. */
+/** Ends a review without a text change. For a title receipt, `theirs` restores the overwritten title. */
 export interface ResolveReceipt extends Said, Resolution {
   readonly kind: 'note.resolve'
 }
 
-/** Any field of the note, also one that only newer apps know: what its value means is theirs. */
+/** Sets any field, including fields that only newer app versions know. */
 export interface SetField extends Said, FieldSetting {
   readonly kind: 'note.set'
   readonly merge: MergeRule
 }
 
-/** The note is as old as somebody says: it was written elsewhere before. What is absent stays. ISO 8601 UTC. */
+/** Sets the original dates of a note that was written elsewhere. An absent date is unchanged. ISO 8601 UTC. */
 export interface DateNote extends Said {
   readonly kind: 'note.dates'
   readonly createdAt?: string
@@ -100,7 +100,7 @@ export interface PurgeNote extends Said {
   readonly kind: 'note.purge'
 }
 
-/** Every device forgets the versions before `before`. `text` is the hash of the text at it, which its proposer has seen. */
+/** Every device deletes the revisions before `before`. `text` is the hash of the text at that revision, from the proposer. */
 export interface ForgetPast extends Said {
   readonly kind: 'note.forget'
   readonly before: number
@@ -121,7 +121,7 @@ export type NoteCommand =
   | RestoreNote
   | PurgeNote
 
-/** What applying a command came to: the same on every member, and never an exception. Everything but `applied` consumes nothing. */
+/** The same on every member. Only `applied` consumes the command's seq. */
 export type Result =
   | { readonly kind: 'applied'; readonly rev: number; readonly index: number }
   | { readonly kind: 'duplicate'; readonly rev: number; readonly index: number }

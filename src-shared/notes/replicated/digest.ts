@@ -1,8 +1,7 @@
 /**
- * A running hash of the whole state: the sum, word by word, of one SHA-256 for each record. Adding is the same in any
- * order, so an apply takes out the old record's hash and puts in the new one's, however many notes there are, and two
- * devices at one index can compare. A note's text is not read for it, for a note may have megabytes: its chain stands for
- * it, which covers all that ever changed it. `deepDigest` (snapshot-codec.ts) reads everything.
+ * An incremental hash of the state: the sum, in 32-bit words, of one SHA-256 per record. Addition is commutative, so an apply
+ * subtracts the old record's hash and adds the new one. Devices at the same index can compare digests. A note's chain hash is
+ * used in place of its text, which may have megabytes. `deepDigest` (snapshot-codec.ts) hashes the texts too.
  */
 import { recordToTuple } from '../../files/codec.ts'
 import type { FileRecord } from '../../files/file.ts'
@@ -12,7 +11,7 @@ import { originToTuple } from './command-tuple.ts'
 import type { Purged, Series } from './note.ts'
 import { type Hashed, sha256Hex, toHex } from './sha256.ts'
 
-/** Eight words; owned and changed by its state. */
+/** Eight 32-bit words, mutated in place with the state. */
 export type Digest = Uint32Array
 
 export function newDigest(): Digest {
@@ -53,7 +52,7 @@ export function wordsOf(record: Hashed): Digest {
   return digestFromHex(sha256Hex(record))
 }
 
-/** Sums wrap at 2^32, both ways. */
+/** Addition and subtraction are modulo 2^32. */
 export function addWords(digest: Digest, words: Digest): void {
   for (let at = 0; at < digest.length; at++) {
     digest[at] = (digest[at] as number) + (words[at] as number)

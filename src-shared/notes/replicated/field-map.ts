@@ -1,15 +1,15 @@
 /**
- * The fields of a note as every member holds them, whether its app knows them or not: names and flat values. What a value has to
- * look like is not asked here (fields.ts says it), or members of two versions would part.
+ * A note's fields as names and scalar values, whether or not this app version knows them. Values are validated in ../fields.ts
+ * and not here, because members with different app versions would diverge.
  */
 import { isFields } from '../../base/json.ts'
 
 export type FieldValue = string | number | boolean
 
-/** In order of their names; what is not set is not there. */
+/** Sorted by name. Unset fields are absent. */
 export type FieldMap = Readonly<Record<string, FieldValue>>
 
-/** How a value meets the one that is there. last: the later in the log stays. One more takes a new version of the format. */
+/** How a new value combines with the old one. `last`: the later in the log wins. A new rule needs a new format version. */
 export type MergeRule = 'last'
 
 export function isMergeRule(value: unknown): value is MergeRule {
@@ -26,7 +26,7 @@ export function isFieldValue(value: unknown): value is FieldValue {
   return typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)
 }
 
-/** A field that is set: null takes it away. */
+/** A null value unsets the field. */
 export interface FieldSetting {
   readonly field: string
   readonly value: FieldValue | null
@@ -44,7 +44,7 @@ export function inOrder(fields: FieldMap): FieldMap {
   return Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** Null: these are none. */
+/** Null if malformed. */
 export function readFieldMap(value: unknown): FieldMap | null {
   if (!isFields(value)) return null
   const all = Object.entries(value)

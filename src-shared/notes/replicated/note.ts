@@ -6,7 +6,7 @@ import type { Changes } from './splice.ts'
 export interface AppliedChange {
   /** The revision that it made: base + 1. */
   readonly rev: number
-  /** Where in the log. */
+  /** Log position. */
   readonly index: number
   readonly term: number
   readonly client: DeviceId
@@ -14,22 +14,22 @@ export interface AppliedChange {
   /** Its author's wall clock, ISO 8601 UTC. */
   readonly at: string
   readonly changes: Changes
-  /** All it took out, in order: with it the change leads back as well. */
+  /** The removed text, concatenated, so that the change can be inverted. */
   readonly removed: string
 }
 
-/** What a client's last accepted command on this note was and what it got. */
+/** A client's last applied command on this note, and its result. */
 export interface LastSeq {
   readonly seq: number
-  /** The command's own `at`: with the seq it tells the client whether this is really the command it thinks of. */
+  /** The command's `at`. It lets the client distinguish two commands that used the same seq. */
   readonly at: string
   readonly rev: number
   readonly index: number
 }
 
 /**
- * A merge that a person may want to look at: an edit of one device, made without knowing what another had committed, met
- * that on the same line. Both are in the text; nothing waits for the review.
+ * Records a merge for the user to review: an offline edit and a committed edit changed the same line. The text contains both, and
+ * the open review blocks no editing.
  */
 export interface TextReceipt {
   readonly kind: 'text'
@@ -46,7 +46,7 @@ export interface TextReceipt {
   readonly over: readonly [number, number]
 }
 
-/** A title that was given by somebody who had not seen the one before it. A note has one at most: the newest. */
+/** Records a title that was overwritten by a device that had not seen it. A note keeps only the newest such receipt. */
 export interface TitleReceipt {
   readonly kind: 'title'
   /** The note's revision at that time; a title does not raise it. */
@@ -54,7 +54,7 @@ export interface TitleReceipt {
   readonly index: number
   readonly client: DeviceId
   readonly at: string
-  /** The one that gave way. */
+  /** The overwritten title. */
   readonly lost: string
 }
 
@@ -77,7 +77,7 @@ export interface NoteWith<Text> {
   readonly tags: readonly string[]
   readonly fields: FieldMap
   readonly trashed: boolean
-  /** Absent: its whole past is kept. */
+  /** Absent: the whole history is kept. */
   readonly kept?: Kept
   /** ISO 8601 UTC with milliseconds. */
   readonly createdAt: string
@@ -93,14 +93,14 @@ export interface NoteWith<Text> {
   readonly chain: string
 }
 
-/** With its text. */
+/** A note whose text is in memory. */
 export type Note = NoteWith<string>
 
-/** What was before was forgotten by command, on every device. */
+/** The start of the history after a `note.forget`. */
 export interface Kept {
   /** The first version that is kept: 2 or later. */
   readonly rev: number
-  /** SHA-256 (hex) of the text at it, in UTF-8: the chain covers changes only, and a history may begin with this text. */
+  /** SHA-256 (hex) of that revision's text in UTF-8. It verifies the start of a history, because the chain covers only changes. */
   readonly text: string
 }
 
@@ -111,19 +111,19 @@ export interface Origin {
   readonly taken: Taken
 }
 
-/** The file as it was taken in last, so that a later import brings only what changed in it since. */
+/** The file's state at its last import, so that the next import applies only later changes. */
 export interface Taken {
-  /** The folder or zip that `path` lies in, by name; "" when it has none. */
+  /** Name of the imported folder or zip; "" if there was none. */
   readonly source: string
   /** SHA-256 (hex) of the file's text, in UTF-8. */
   readonly text: string
-  /** The note's text at this revision is the file's… */
+  /** The note revision from which the file's text can be rebuilt. */
   readonly rev: number
-  /** …with these changes; absent: as it is; null: they are too long to be kept. */
+  /** The changes from the text at `rev` to the file's text. Absent: the texts are equal. Null: too long to keep. */
   readonly changes?: Changes | null
 }
 
-/** A note that was deleted for ever. Its id is remembered, so that nothing late brings it back. */
+/** The tombstone of a purged note. It keeps late commands from recreating the note. */
 export interface Purged {
   readonly id: NoteId
   /** Log index of the purge, and whose command it was. */
@@ -132,13 +132,13 @@ export interface Purged {
   readonly seq: number
 }
 
-/** A long command of which not all parts have come; at most one for each client. */
+/** A long command whose parts have not all arrived. At most one per client. */
 export interface Series {
   readonly client: DeviceId
   readonly noteId: NoteId
   readonly seq: number
   readonly series: string
   readonly of: number
-  /** The first ones, in order. */
+  /** The parts received so far, in order. */
   readonly parts: readonly Uint8Array[]
 }

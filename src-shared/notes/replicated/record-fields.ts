@@ -1,4 +1,4 @@
-/** Parses what a snapshot's records say into the types that cannot be wrong. Null: it is none. */
+/** Validates and parses the fields of snapshot records. Each reader returns null for malformed input. */
 import { isDeviceId, isNoteId } from '../../base/ids.ts'
 import { isCount, isFields, isWallTime } from '../../base/json.ts'
 import { isWellFormed } from '../../base/utf8.ts'

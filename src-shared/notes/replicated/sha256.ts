@@ -12,7 +12,7 @@ interface NodeProcess {
   getBuiltinModule?(name: 'node:crypto'): NodeCrypto
 }
 
-/** Node has its own, which is twenty times faster for a long text. A page has none that answers at once. */
+/** Node's SHA-256 is twenty times faster for long texts. Browsers have no synchronous one. */
 const native = (globalThis as { process?: NodeProcess }).process?.getBuiltinModule?.('node:crypto')
 
 export function sha256Hex(data: Hashed): string {

@@ -1,11 +1,10 @@
 /**
- * The state as records and back. A record is one byte of version, one of kind, four (big-endian) with the length of its
- * header, the header as JSON in UTF-8, then raw bytes: a note's text as UTF-8, a series' parts one after the other.
- * The first record is the head: it counts the others and carries the digest, so that what was lost or changed is noticed.
+ * Encodes and decodes snapshots. A record is a version byte, a kind byte, the header length (4 bytes, big-endian), the header as
+ * JSON, then raw bytes: a note's text in UTF-8, or a series' parts. The first record, the head, holds the record counts and the
+ * digest, so that loss or corruption is detected.
  *
- * [S1] Each record has a key that never changes for what it records, so that a later snapshot may carry only records whose
- *      bytes are new, and the keys that went.
- * [S2] What is read back gives the same records and the same digest.
+ * [S1] Each record has a stable key, so that an incremental snapshot needs only changed records and deleted keys.
+ * [S2] Decoding gives the same records and the same digest.
  */
 import { joined } from '../../base/bytes.ts'
 import type { NoteId } from '../../base/ids.ts'
@@ -32,7 +31,6 @@ import {
   putSeries,
 } from './state.ts'
 
-/** What this app reads and writes. */
 export const snapshotVersion = 1
 
 export interface KeyedRecord {
@@ -49,7 +47,7 @@ export type SnapshotRefused =
 const kinds = ['head', 'members', 'purged', 'note', 'series', 'files'] as const
 type RecordKind = (typeof kinds)[number]
 
-/** The records one by one, as they are asked for: nothing of this touches the state that goes on being changed. */
+/** Yields the records lazily. Later applies do not affect the frozen state. */
 export function* encodeState(state: FrozenNotesState): Generator<KeyedRecord> {
   yield* encodeHead(state)
   for (const note of state.notes) yield encodeNote(awake(note))
@@ -57,7 +55,7 @@ export function* encodeState(state: FrozenNotesState): Generator<KeyedRecord> {
   yield* encodeFiles(state.files)
 }
 
-/** Head, members and purged: small, and the head counts and sums up everything. */
+/** The three small records: head, members and purged. */
 export function* encodeHead({
   notes,
   purged,
@@ -74,7 +72,7 @@ export function* encodeHead({
   yield keyed('purged', 'purged', { purged: buried.map((p) => [p.id, p.index, p.client, p.seq]) })
 }
 
-/** What was said later stands behind, whichever was said first: equal tables make equal bytes. */
+/** Fixes the order of the optional keys, so that equal tables give equal bytes. */
 function inOneOrder({ reads, wish, ...facts }: MemberEntry): MemberEntry {
   return {
     ...facts,
@@ -88,17 +86,17 @@ export function encodeSeries({ parts, ...header }: Series): KeyedRecord {
   return keyed('series', `series/${header.client}`, { ...header, lengths }, joined(parts))
 }
 
-/** Files share so many records: a start reads ten thousand of them in a few milliseconds. */
+/** Files are grouped into this many records (hash buckets), so that startup reads ten thousand in a few milliseconds. */
 const shelves = 256
 
-/** By its name, which never changes. */
+/** A file's bucket depends only on its name, so it never changes. */
 function shelfOf(file: FileRecord): number {
   let shelf = 0
   for (const letter of fileKey(file)) shelf = (shelf * 31 + letter.charCodeAt(0)) % shelves
   return shelf
 }
 
-/** Of the records only those in which a file changed after this place in the log. */
+/** Yields only the buckets in which a file changed after log index `since`. */
 export function* encodeFiles(files: readonly FileRecord[], since = 0): Generator<KeyedRecord> {
   const groups = new Map<number, FileRecord[]>()
   const changed = new Set<number>()
@@ -111,7 +109,7 @@ export function* encodeFiles(files: readonly FileRecord[], since = 0): Generator
   }
   for (const shelf of changed) {
     const group = groups.get(shelf) ?? []
-    // In one order on every device.
+    // Sorted, so that every device writes the same bytes.
     const sorted = group.map((file) => ({ key: fileKey(file), file }))
     sorted.sort((a, b) => (a.key < b.key ? -1 : 1))
     const header = { files: sorted.map(({ file }) => recordToTuple(file)) }
@@ -123,7 +121,7 @@ export function noteKey(id: NoteId): string {
   return `note/${id}`
 }
 
-/** Also one note's record on its own: `encodeState` gives the same bytes. Fields in one order, so equal notes make equal bytes. */
+/** The key order is fixed, so that equal notes give equal bytes. */
 export function encodeNote(note: Note): KeyedRecord {
   const { id, rev, index, title, tags, fields, trashed, createdAt, updatedAt, receipts, kept } =
     note
@@ -136,9 +134,9 @@ export function encodeNote(note: Note): KeyedRecord {
 }
 
 /**
- * Reads a whole snapshot; `finishReading` gives the state only when every record came and the digest is the same. With
- * `isOwn` the digest is taken at its word, for hashing ten thousand notes takes a good part of a start: every byte had its
- * checksum, and whoever reads so has it counted again later (`recount`).
+ * Starts reading a snapshot. `finishReading` succeeds only if all records arrived and the digest matches.
+ * With `isOwn` the stored digest is trusted, because hashing ten thousand notes slows startup and the bytes had checksums. The
+ * caller then verifies it later with `recount`.
  */
 export function snapshotReader(isOwn = false): SnapshotReading {
   return { state: newState(), isOwn, head: null, seen: new Set() }
@@ -184,8 +182,8 @@ export function finishReading(reading: SnapshotReading): Outcome<NotesState, Sna
 }
 
 /**
- * The text in a note's record, where it is the one that this chain speaks of; else null. The header is looked through and not
- * parsed, for it is most of the work: within its strings every quotation mark has a backslash before it.
+ * The text of a note record, or null if its chain hash differs. The header is searched, because parsing would take most of the
+ * time. That is safe: quotation marks inside JSON strings are escaped.
  */
 export function textIn(record: Uint8Array, chain: string): string | null {
   const end = 6 + new DataView(record.buffer, record.byteOffset).getUint32(2)
@@ -202,7 +200,7 @@ export function deepDigest(state: FrozenNotesState): string {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** Puts what the record says into the state; answers its key, or null when it says nothing that can be. */
+/** Adds the record to the state. Returns its key, or null if it is malformed. */
 function take(
   reading: SnapshotReading,
   kind: RecordKind,

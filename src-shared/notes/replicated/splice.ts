@@ -1,8 +1,8 @@
 /**
  * Change sets as the state machine sees them: checked, then spliced, never merged. This is all the code for text that
- * runs on every member, so it is ours alone and small. Positions are UTF-16 units; CR is a unit like any other.
+ * runs on every member, so it is small and uses no library. Positions are UTF-16 units; CR is a unit like any other.
  *
- * [T1] A change set has one form: kept lengths are at least 1 and never adjacent, a replaced section takes out or puts in
+ * [T1] A change set is canonical: kept lengths are at least 1 and never adjacent, a replaced section removes or inserts
  *      something, no inserted line holds "\n".
  * [T2] No boundary splits a surrogate pair and every inserted line is well-formed, so a well-formed text stays so.
  */
@@ -18,7 +18,7 @@ export type Changes = readonly (number | readonly [number, ...string[]])[]
 
 export type Section = Changes[number]
 
-/** Parses what came from outside: null when it is not a change set in the one form [T1], or has over `sectionsMax` sections. */
+/** Parses untrusted input. Null unless it is a canonical change set [T1] with at most `sectionsMax` sections. */
 export function parseChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > sectionsMax) return null
   let afterKept = false
@@ -46,7 +46,7 @@ function isLine(line: unknown): boolean {
   return typeof line === 'string' && !line.includes('\n') && isWellFormed(line)
 }
 
-/** Parses what a window or a script sent, in any form that says the same; null when it is not a change set. */
+/** Parses and normalises a change set from a window or script. Null if malformed. */
 export function readChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > 2 * sectionsMax) return null
   const isReadable = value.every(
@@ -59,7 +59,7 @@ export function readChanges(value: unknown): Changes | null {
   return isReadable ? parseChanges(normalise(value as unknown as Changes)) : null
 }
 
-/** The one form [T1] of a change set that says the same in another: zero lengths, adjacent kept sections, lines with "\n". */
+/** The canonical form [T1]: drops empty sections, joins adjacent kept sections, and splits lines at "\n". */
 export function normalise(changes: Changes): Changes {
   const sections: Section[] = []
   for (const section of changes) {
@@ -81,7 +81,7 @@ function replace(sections: Section[], length: number, text: string): void {
   sections.push(text === '' ? [length] : [length, ...text.split('\n')])
 }
 
-/** Replaces [from, to) of a text of `length` units; the one form, also when it changes nothing. */
+/** A canonical change set that replaces [from, to) in a text of `length` units. */
 export function replacing(length: number, from: number, to: number, text: string): Changes {
   assert(0 <= from && from <= to && to <= length, 'a replaced range lies inside its text')
   const sections: Section[] = []
@@ -91,12 +91,11 @@ export function replacing(length: number, from: number, to: number, text: string
   return sections
 }
 
-/** The text that a replaced section puts in. */
 export function insertedBy(section: readonly [number, ...string[]]): string {
   return section.length === 2 ? (section[1] as string) : section.slice(1).join('\n')
 }
 
-/** True when it only keeps: a write that changes nothing. */
+/** Whether the change set changes nothing. */
 export function isIdle(changes: Changes): boolean {
   return changes.every((section) => typeof section === 'number')
 }
@@ -135,7 +134,7 @@ export function insertedLength(section: readonly [number, ...string[]]): number 
   return length
 }
 
-/** Whether a well-formed change set puts in at most so many bytes of UTF-8. */
+/** Whether a well-formed change set inserts at most `bytesMax` bytes of UTF-8. */
 export function insertsWithin(changes: Changes, bytesMax: number): boolean {
   const inserted = changes.filter((section) => typeof section !== 'number')
   const length = inserted.reduce((sum, section) => sum + insertedLength(section), 0)
@@ -143,7 +142,7 @@ export function insertsWithin(changes: Changes, bytesMax: number): boolean {
   return inserted.reduce((sum, section) => sum + utf8Length(insertedBy(section)), 0) <= bytesMax
 }
 
-/** What it costs to keep: the text it puts in, and one unit a section. */
+/** Estimates the storage cost: the inserted length plus one per section. */
 export function weightOf(changes: Changes): number {
   let weight = changes.length
   for (const section of changes) {
@@ -163,13 +162,13 @@ export function misfit(changes: Changes, text: string): string | null {
   return null
 }
 
-/** True between the halves of a surrogate pair. In a well-formed text a low half never starts anything. */
+/** Whether `at` is inside a surrogate pair. In a well-formed text, a low surrogate always follows a high one. */
 export function isInsidePair(text: string, at: number): boolean {
   const unit = text.charCodeAt(at)
   return unit >= 0xdc00 && unit <= 0xdfff
 }
 
-/** The text after a change set that fits. */
+/** Applies a change set, which must fit the text. */
 export function splice(text: string, changes: Changes): string {
   let at = 0
   let out = ''
@@ -186,7 +185,7 @@ export function splice(text: string, changes: Changes): string {
   return out
 }
 
-/** All that a change set takes out of the text, in order, as one string: with it the change can be undone. */
+/** The removed text, concatenated. `invert` needs it. */
 export function removedBy(text: string, changes: Changes): string {
   let at = 0
   let removed = ''
@@ -200,7 +199,7 @@ export function removedBy(text: string, changes: Changes): string {
   return removed
 }
 
-/** The change set that leads back, given what was removed. */
+/** `removed` comes from `removedBy`. */
 export function invert(changes: Changes, removed: string): Changes {
   const sections: Section[] = []
   let at = 0
@@ -215,7 +214,7 @@ export function invert(changes: Changes, removed: string): Changes {
   return sections
 }
 
-/** A change set of many sections as several, one after the other, each of at most `max` sections beside its last kept one. */
+/** Splits a change set into consecutive change sets of at most `max` sections each. */
 export function split(changes: Changes, max: number): readonly Changes[] {
   if (changes.length <= max) return [changes]
   const pieces: Changes[] = []

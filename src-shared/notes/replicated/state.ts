@@ -20,18 +20,18 @@ import {
 import type { Note, Purged, Series } from './note.ts'
 
 /**
- * All that the log amounts to. Owned and changed in place by whoever applies; the values in it are never changed, so a
- * shallow copy of the maps (`freeze`) is a snapshot that later applies leave alone.
+ * The replicated state. The maps are mutated in place but their values are immutable, so a shallow copy (`freeze`) is a
+ * consistent snapshot.
  */
 export interface NotesState {
   readonly notes: Map<NoteId, HeldNote>
   readonly purged: Map<NoteId, Purged>
   readonly series: Map<DeviceId, Series>
   members: MemberTable
-  /** Names of files, by `fileKey`. */
+  /** Keyed by `fileKey`. */
   readonly files: Map<string, FileRecord>
   readonly digest: Digest
-  /** What each note has added to the digest, so that taking it out again costs no second hash. */
+  /** Caches each note's hash, so that subtracting it from the digest needs no second hash. */
   readonly words: WeakMap<HeldNote, Digest>
 }
 
@@ -56,7 +56,7 @@ export function newState(): NotesState {
   }
 }
 
-/** Takes time by the number of notes, not by their length. */
+/** Linear in the number of notes; texts are not copied. */
 export function freeze(state: NotesState): FrozenNotesState {
   return {
     notes: [...state.notes.values()],
@@ -76,13 +76,13 @@ export function putNote(state: NotesState, note: Note): void {
   state.notes.set(note.id, note)
 }
 
-/** The note with its text, for whoever has seen to it that it is awake. */
+/** The caller must have loaded the note's text. */
 export function awakeNote({ notes }: Pick<NotesState, 'notes'>, id: NoteId): Note | undefined {
   const note = notes.get(id)
   return note === undefined ? undefined : awake(note)
 }
 
-/** Puts the same note there with its text, or without. Nothing that the log amounts to changes. */
+/** Swaps a note between its loaded and resting forms. The digest does not change. */
 export function exchangeNote(state: NotesState, note: HeldNote): void {
   const before = state.notes.get(note.id)
   assert(
@@ -99,7 +99,7 @@ function takeOut(state: NotesState, note: HeldNote | undefined): void {
   takeWords(state.digest, state.words.get(note) ?? wordsOf(noteImprint(note)))
 }
 
-/** Takes the note away and remembers that it was purged. */
+/** Replaces the note by a tombstone. */
 export function putPurged(state: NotesState, purged: Purged): void {
   takeOut(state, state.notes.get(purged.id))
   state.notes.delete(purged.id)
@@ -107,7 +107,7 @@ export function putPurged(state: NotesState, purged: Purged): void {
   state.purged.set(purged.id, purged)
 }
 
-/** Null takes the client's series away. */
+/** Null deletes the client's series. */
 export function putSeries(state: NotesState, client: DeviceId, series: Series | null): void {
   const before = state.series.get(client)
   if (before !== undefined) takeFromDigest(state.digest, seriesImprint(before))
@@ -136,10 +136,7 @@ export function putMembers(state: NotesState, members: MemberTable): void {
   state.members = members
 }
 
-/**
- * Sums the state up anew, a record at each step, and answers whether its digest says the same: what changed in memory or on
- * the disk without an apply shows.
- */
+/** Recomputes the digest, yielding between records, and returns whether it matches. Detects corruption in memory or on disk. */
 export function* recount(frozen: FrozenNotesState): Generator<undefined, boolean> {
   const digest = newDigest()
   for (const note of frozen.notes) {

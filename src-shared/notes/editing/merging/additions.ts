@@ -1,4 +1,4 @@
-/** What both sides put in at one point: equal units once, all others one after the other. */
+/** Combines the insertions of both sides at one point. Equal units appear once, the others one after the other. */
 import { type Item, match, type Pair } from './matching.ts'
 import type { Piece, TextVersion } from './pieces.ts'
 import { sharesLineWith, textOfRange } from './pieces.ts'
@@ -7,22 +7,19 @@ import { isListed, keyOf, levelOf, type Unit } from './units.ts'
 
 export interface Addition {
   readonly pieces: readonly Piece[]
-  /** How much of what stands before it it closes: a sub-item leaves its list open, a heading ends the section. */
+  /** Ranks how much preceding structure the unit ends: a sub-item leaves its list open, a heading ends the section. */
   readonly closes: number
-  /** Of a field in front matter; null: it is none, or continues the one before. */
+  /** The front matter key; null for other units and for continuation lines. */
   readonly key: string | null
-  /**
-   * What a line says that hangs from no other: an item of a list, ticked or not, in small letters, or a line of prose;
-   * null: it is none of these.
-   */
+  /** Comparison key of an unindented list item (ignoring tick and case) or a one-sentence line; otherwise null. */
   readonly line: string | null
   /** An item or a row. */
   readonly isLine: boolean
-  /** It hangs from what stands before it. */
+  /** The unit is indented under the previous one. */
   readonly isContinued: boolean
-  /** It is within a table, a block of code or an item. */
+  /** The unit is inside a table, a code block or a list item. */
   readonly isInside: boolean
-  /** Of a new block of code all that it holds; two are the same only if all is. */
+  /** The whole code block, if the unit opens one. Two blocks are equal only if all their lines are. */
   readonly code: string
   /** Moved here, and changed by both sides. */
   readonly isShared: boolean
@@ -67,7 +64,7 @@ function codeFrom(version: TextVersion, from: number): string {
 
 function closedBy(version: TextVersion, at: number): number {
   const unit = version.units[at] as Unit
-  // The beginning of a line that was there must not lose it.
+  // Sort last, so that the start of a line stays next to the rest of that line.
   if (sharesLineWith(version, at, at + 1)) return 1000
   if (sharesLineWith(version, at, at - 1)) return 0
   switch (unit.form) {
@@ -85,7 +82,7 @@ function closedBy(version: TextVersion, at: number): number {
   }
 }
 
-/** The committed ones first; `areVersions`: whole versions of the same units are among them, so neither is cut into. */
+/** Committed additions come first. `areVersions`: the lists hold conflicting versions, which must not be interleaved. */
 export function together(
   committed: readonly Addition[],
   all: readonly Addition[],
@@ -111,7 +108,7 @@ export function together(
   return found
 }
 
-/** New rows and items that both put before one that is there in two versions stand before both of these. */
+/** New rows and items that precede a conflicting unit are placed before both of its versions. */
 function beforeVersions(
   committed: readonly Addition[],
   own: readonly Addition[],
@@ -127,7 +124,7 @@ function beforeVersions(
   return [...before, ...committed.slice(end), ...own.slice(ownEnd)]
 }
 
-/** Two are the same only if they say the same under the same new heading, and in the same new item or table. */
+/** Two additions match only if they have the same text, under the same new heading and in the same new item or table. */
 function itemsFor(names: Map<string, number>, additions: readonly Addition[]): readonly Item[] {
   const headings: { readonly closes: number; readonly name: number }[] = []
   let head = -1
@@ -135,13 +132,13 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
     const { closes, code, isInside } = addition
     const said = addition.line ?? addition.pieces.map(({ text }) => saidByItem(text)).join('\n')
     const isNew = addition.pieces.every(({ isVersion }) => !isVersion)
-    // What was there before is no part of a new section, on whichever side that came before it.
+    // A version of an existing unit does not belong to a new section that one side inserted before it.
     if (!isNew && !isHeading(addition)) headings.length = 0
     while (isHeading(addition) && (headings.at(-1)?.closes ?? Infinity) <= closes) headings.pop()
     const key = `${headings.at(-1)?.name} ${isInside ? head : ''} ${said}${code}`
     const name = names.get(key) ?? names.size
     names.set(key, name)
-    // Two versions of one heading stand over the same text.
+    // Two versions of one heading do not start different sections.
     if (isHeading(addition) && isNew) headings.push({ closes, name })
     if (!isInside) head = name
     return { name, weight: said.length + 1 }
@@ -152,7 +149,7 @@ function isHeading({ closes }: Addition): boolean {
   return closes > 300 && closes < 310
 }
 
-/** Null in place of own ones that the others have as well, only in another order. */
+/** Replaces by null the own additions that the committed side has too, in another order. */
 function withoutStrays(
   own: readonly Addition[],
   items: readonly Item[],
@@ -174,7 +171,7 @@ function withoutStrays(
   })
 }
 
-/** What either has done is done. */
+/** A task is ticked if either side ticked it. */
 function asOne(one: Addition, other: Addition): readonly Piece[] {
   return one.pieces.map((piece, at) => {
     const same = other.pieces[at] ?? piece
@@ -183,22 +180,22 @@ function asOne(one: Addition, other: Addition): readonly Piece[] {
   })
 }
 
-/** Where in the common text a place is. */
+/** The context of a position in the base text. */
 export interface Lists {
-  /** Index of the first unit of the list; -1: it is in none. */
+  /** Index of the first unit of the enclosing list; -1: none. */
   readonly list: number
-  /** Equal for all places with no line between that nobody touched. */
+  /** Equal for positions that have no unchanged line or heading between them. */
   readonly stretch: number
 }
 
 export interface Placed extends Addition {
-  /** Twice the index of the block that it stands before, and one more if it is a version of that block. */
+  /** Twice the index of the following block, plus one if the addition is a version of that block. */
   readonly place: number
 }
 
 /**
- * Items that both put into one list, and lines that one put before a changed line and the other after it: those that go, so
- * that each is there once. `lists` says where each block begins.
+ * Finds duplicates to drop: items that both sides added to one list, and lines that one side added before a changed line and the
+ * other after it. `lists` gives the context before each block.
  */
 export function putInTwice(
   points: readonly Readonly<Record<'committed' | 'own', readonly Placed[]>>[],
@@ -226,7 +223,7 @@ export function putInTwice(
   if (known.size === 0) return twice
   for (const { addition, name } of lines('own')) {
     const same = known.get(name) ?? []
-    // Those at one place are found where both are joined.
+    // `together` removes duplicates at the same position.
     if (same.some(({ place }) => place === addition.place)) continue
     const other = same.shift()
     if (other === undefined) continue
@@ -236,7 +233,7 @@ export function putInTwice(
   return twice
 }
 
-/** What continues the list or the line before it stands before what ends it. */
+/** Additions that continue the preceding list or line come before additions that end it. */
 function inOrder(committed: readonly Addition[], own: readonly Addition[]): readonly Addition[] {
   if (committed.length === 1 && isBegunBy(own[0], committed[0])) return own
   if (own.length === 1 && isBegunBy(committed[0], own[0])) return committed
@@ -258,7 +255,7 @@ function inOrder(committed: readonly Addition[], own: readonly Addition[]): read
   return [...found, ...committed.slice(at), ...own.slice(ownAt)]
 }
 
-/** The one goes on where the other ends; a row ends where only empty cells follow. */
+/** Whether `other` is a prefix of `one`, ignoring its final punctuation and empty cells. */
 function isBegunBy(one: Addition | undefined, other: Addition | undefined): boolean {
   const [text, begun] = [one?.pieces[0]?.text, other?.pieces[0]?.text]
   if (text === undefined || begun === undefined) return false

@@ -1,4 +1,4 @@
-/** Units of the common text, each with what became of it on either side. */
+/** Groups the units of the base text into blocks, and finds each block's counterpart on both sides. */
 import { linksBetween, type UnitLink } from './correspondence.ts'
 import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
 import { isWord, tokensOf } from './tokens.ts'
@@ -11,13 +11,12 @@ export interface Range {
 
 /** Units of one side, by index. */
 export interface Became extends Range {
-  /** It was taken out where it stood and put in elsewhere. */
   readonly isMoved: boolean
 }
 
-/** Units of the base that stay together: a side joined or split them, or nobody touched them. Else it is a single one. */
+/** One base unit, or several that stay together because a side joined them or neither side changed them. */
 export interface Block extends Range {
-  /** Null: it is gone. */
+  /** Null: that side deleted the block. */
   readonly committed: Became | null
   readonly own: Became | null
 }
@@ -38,7 +37,7 @@ export function blocksOf(versions: TextVersions): readonly Block[] {
   return withRuns(versions, blocks)
 }
 
-/** Blocks that nobody touched, one after the other on all sides, as one: most of a long text costs next to nothing. */
+/** Joins unchanged blocks that are adjacent in all three versions, so that most of a long text costs almost nothing. */
 function withRuns(versions: TextVersions, blocks: readonly Block[]): readonly Block[] {
   const found: Block[] = []
   let isRun = false
@@ -80,8 +79,8 @@ function together(last: Block, next: Block): Block {
 }
 
 /**
- * Units that one side joined, and between which the other moved something: what they became stands for the first of them.
- * Else all that was moved would be a part of their block.
+ * If one side joined units and the other moved text between them, links the joined text only to the units before the moved text.
+ * Otherwise the moved text would become part of their block.
  */
 function withoutMovesBetween(
   base: readonly Unit[],
@@ -105,7 +104,7 @@ function withoutMovesBetween(
   })
 }
 
-/** The base cut so that no link is cut. */
+/** Splits the base into the smallest ranges that split no link. */
 function joined(length: number, links: readonly UnitLink[]): readonly Range[] {
   const isInside = new Uint8Array(length + 1)
   for (const { from, to } of links) isInside.fill(1, from + 1, to)
@@ -119,7 +118,7 @@ function joined(length: number, links: readonly UnitLink[]): readonly Range[] {
   return ranges
 }
 
-/** Links come in order, and none reaches out of its range. */
+/** Links are sorted, and each lies within one range. */
 function becameIn(ranges: readonly Range[], links: readonly UnitLink[]): (Became | null)[] {
   let next = 0
   return ranges.map(({ to }) => {
@@ -131,7 +130,7 @@ function becameIn(ranges: readonly Range[], links: readonly UnitLink[]): (Became
   })
 }
 
-/** Units that are gone here and new there, with the same words: they were moved. */
+/** Detects moves: deleted units whose words reappear as new units. */
 function withMoves(
   base: readonly Unit[],
   side: readonly Unit[],
@@ -163,7 +162,7 @@ function withMoves(
   })
 }
 
-/** A row is nothing else than a row, whatever it says. */
+/** A row gets a prefix, so that it matches only other rows. */
 function wordsIn({ form, text }: Unit): string {
   const words = tokensOf(text).flatMap((token) => (isWord(token) ? [token.text] : []))
   return words.length > 0 && form === 'row' ? `| ${words.join(' ')}` : words.join(' ')

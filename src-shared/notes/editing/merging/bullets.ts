@@ -1,4 +1,4 @@
-/** Who makes tasks of a list, or numbers it, means the items as well that the other is putting into it. */
+/** If one side changes a list's bullets to tasks or numbers, the items that the other side adds get the same bullets. */
 import type { Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './pieces.ts'
 
@@ -15,7 +15,7 @@ function withBullets(
   const rival = side === 'own' ? 'committed' : 'own'
   const { units } = versions[side]
   const isKnown = new Uint8Array(units.length)
-  /** What the other made of the bullet of each item. */
+  /** The other side's new bullet, by unit index. */
   const changed = new Map<number, string>()
   for (const { from, [side]: became, [rival]: other } of blocks) {
     if (became === null) continue
@@ -37,7 +37,7 @@ function withBullets(
   return { ...versions[side], units: found }
 }
 
-/** With its box, not ticked; '': it is no item. */
+/** The bullet with its checkbox, unticked; '' if the text is not a list item. */
 function bulletOf(text = ''): string {
   const bullet = /^(?:[-*+]|[\d\ufdd0]+[.)])\s+(?:\[[ xX]\]\s+)?/.exec(text.trimStart())?.[0] ?? ''
   return bullet.replace(/\[[xX]\]/, '[ ]')

@@ -1,6 +1,6 @@
 /**
- * Tables of which somebody added, moved or took out a column. All three versions get the columns of the merged table, with
- * empty cells where they had none; then rows are merged like any others.
+ * Handles tables in which a side added, moved or deleted a column. All three versions get the columns of the merged table, with
+ * empty cells where needed. Then the rows are merged as usual.
  */
 import { linksBetween } from './correspondence.ts'
 import { mergeWords } from './merge-words.ts'
@@ -17,7 +17,7 @@ interface Table {
   readonly cells: readonly (readonly string[])[]
 }
 
-/** A column of the base by its place there; else a new one, by its name. */
+/** A base column is identified by its index, a new column by its name. */
 type Column = number | string
 
 interface Version {
@@ -56,8 +56,8 @@ export function withSameColumns(versions: TextVersions): TextVersions {
 }
 
 /**
- * Cell by cell; null: one cannot be had both ways. But the head of a table stands once, as a key in front matter does: where
- * both gave a column another name, it has the later one.
+ * Merges cell by cell; null on a conflict. A table can have only one header, so a conflict there is resolved in favour of `own`,
+ * the later edit.
  */
 export function mergeRows(
   base: string,
@@ -78,7 +78,7 @@ export function mergeRows(
   return cells.length < merged.length ? null : textOf({ ...here, cells })
 }
 
-/** Of the line under the names. */
+/** Whether the cell belongs to the delimiter row under the header. */
 function isRule(cell: string): boolean {
   return /^\s*:?-+:?\s*$/.test(cell)
 }
@@ -95,7 +95,7 @@ function tablesIn(units: readonly Unit[]): readonly Table[] {
   return tables
 }
 
-/** What became of each table, by its index. */
+/** Maps the index of each base table to its counterpart in `others`. */
 function tablesFrom(
   tables: readonly Table[],
   others: readonly Table[],
@@ -117,7 +117,7 @@ function isSame(one: Table, other: Table): boolean {
   )
 }
 
-/** A column with another name that stands where the old one stood is the old one. */
+/** A new name at the position of a missing base column counts as a rename. */
 function versionOf(base: Table, table: Table): Version {
   const [names, newNames] = [base, table].map(({ cells }) => (cells[0] ?? []).map(trimmed))
   const left = new Map((names ?? []).map((name, column) => [column, name]))
@@ -136,7 +136,7 @@ function versionOf(base: Table, table: Table): Version {
   return { table, columns }
 }
 
-/** Those of the one who moved any, else the committed ones; each of the other's stands after the one that it stood after. */
+/** Uses the committed order, unless only the own side moved columns. The other side's extra columns follow their predecessors. */
 function columnsOfBoth(base: Version, committed: Version, own: Version): readonly Column[] {
   const isKept = (column: Column) =>
     typeof column === 'string' ||
@@ -158,7 +158,7 @@ function columnsOfBoth(base: Version, committed: Version, own: Version): readonl
       all.splice(place++, 0, column)
     }
   }
-  // Each took out what the other left: a table without columns is none.
+  // Together the sides deleted every column, but a table needs at least one.
   return all.length > 0 ? all : base.columns
 }
 
@@ -167,7 +167,7 @@ function isInOrder({ columns }: Version): boolean {
   return old.every((column, at) => at === 0 || column > (old[at - 1] as number))
 }
 
-/** An edit wins over a deletion: somebody wrote what was not there into a column that the other took out. */
+/** Whether `side` wrote new content into the column. Such an edit wins over the other side's deletion. */
 function isWrittenIn(column: number, base: Version, side: Version): boolean {
   const cellsOf = ({ table, columns }: Version) => {
     const at = columns.indexOf(column)
@@ -182,7 +182,7 @@ function isWrittenIn(column: number, base: Version, side: Version): boolean {
   })
 }
 
-/** The rows with these columns. What a column that is kept held comes back from the base. */
+/** Rewrites the rows with the columns `all`. A deleted column that is kept gets its cells from the base. */
 function rowsWith(
   all: readonly Column[],
   side: Version,

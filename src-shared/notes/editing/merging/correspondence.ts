@@ -1,4 +1,4 @@
-/** What became of each unit of a text in a later version of it. */
+/** Finds the counterpart of each unit in a later version of the text. */
 import { type Item, match, type Pair } from './matching.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
@@ -11,7 +11,7 @@ export interface UnitLink {
   readonly otherTo: number
 }
 
-/** In order. What no link names is gone from the old text, or new in the other. */
+/** In order. Units without a link were deleted from the old text or added to the new one. */
 export function linksBetween(old: readonly Unit[], other: readonly Unit[]): readonly UnitLink[] {
   const names = new Map<string, number>()
   const items = (units: readonly Unit[]) =>
@@ -39,7 +39,7 @@ function itemFor(names: Map<string, number>, text: string, weight: number): Item
   return { name, weight }
 }
 
-/** Units that stand elsewhere just as they were: they became nothing else, and nothing else became them. */
+/** Units that were moved unchanged. They are excluded from similarity matching. */
 interface Moved {
   readonly old: ReadonlySet<number>
   readonly other: ReadonlySet<number>
@@ -104,7 +104,7 @@ function reworded(
       return isEnough(both.letters, fewest, both)
     }),
   )
-  // Who splits a unit may write on in each part, so that none of them is like it, but all together.
+  // A unit may be split and each part extended. Then only the parts together are similar to it.
   const known = new Set([...alike].map(({ unit }) => unit))
   const parts = new Map<number, number>()
   for (const { unit, letters } of pairs) parts.set(unit, (parts.get(unit) ?? 0) + letters)
@@ -117,7 +117,7 @@ function reworded(
   return withRows(old, other, range, links)
 }
 
-/** A row becomes one row: nobody splits or joins any, and rows of numbers are all alike. Those with most in common are the same. */
+/** Rows match one to one, best match first: users do not split or join rows, and rows of numbers all look similar. */
 function withOneRowEach(
   pairs: readonly Both[],
   old: readonly Unit[],
@@ -135,14 +135,14 @@ function withOneRowEach(
   return pairs.filter((both) => !isRows(both) || chosen.has(both))
 }
 
-/** How much of the shorter of two units the other has to have. */
+/** The fraction of the shorter unit's letters that two units must share to be linked. */
 function shareOf(unit: Unit, other: Unit): number {
   if (unit.form === 'row' && other.form === 'row') return 0
   if (unit.form === 'row' || other.form === 'row') return Infinity
   return unit.form === 'task' && other.form === 'task' ? 0.7 : 0.5
 }
 
-/** Links come in order; two that share a unit are one. */
+/** Links are added in order. Two links that share a unit are joined. */
 function add(links: UnitLink[], unit: number, other: number): void {
   const last = links.at(-1)
   if (last !== undefined && (unit < last.to || other < last.otherTo)) {
@@ -151,7 +151,7 @@ function add(links: UnitLink[], unit: number, other: number): void {
   } else links.push({ from: unit, to: unit + 1, otherFrom: other, otherTo: other + 1 })
 }
 
-/** Rows without a word in common, as many on either side: the cells of the one were written into the other. */
+/** If both sides have the same number of rows and none are similar, links the rows by position. */
 function withRows(
   old: readonly Unit[],
   other: readonly Unit[],
@@ -188,8 +188,8 @@ function lettersIn(words: readonly Word[]): ReadonlyMap<number, number> {
 }
 
 /**
- * Equal words, capital letters aside; and where between two equal ones both texts have as many words, corrected ones, and
- * numbers: another price is a price of the same thing.
+ * Pairs equal words, ignoring case. In gaps with the same number of words on both sides, it also pairs corrected words and
+ * numbers: a changed price is still the price of the same thing.
  */
 function samePlaces(
   words: readonly Word[],
@@ -202,7 +202,7 @@ function samePlaces(
   const places: (readonly [number, number])[] = []
   let [at, otherAt] = [0, 0]
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {
-    // Else at least to the ends of the units that they are in.
+    // If the gaps differ in length, compare them only up to the end of the current unit.
     const isWhole = next - at === otherNext - otherAt
     const end = isWhole ? next : endOfUnit(words, at, next)
     const otherEnd = isWhole ? otherNext : endOfUnit(others, otherAt, otherNext)
@@ -228,11 +228,11 @@ export function isNumber(word: string): boolean {
   return /^\p{N}[\p{N}.,:]*$/u.test(word)
 }
 
-/** One goes on where the other ends, or begins; or their common beginning and end make at least half of the longer one. */
+/** Whether one word is a prefix or suffix of the other, or their common prefix and suffix cover half of the longer word. */
 export function isCorrection(one: string, other: string): boolean {
   const [short, long] = one.length < other.length ? [one, other] : [other, one]
   if (long.startsWith(short) || long.endsWith(short)) return true
-  // By whole characters: most pictures have half of their code in common.
+  // Compare code points: most emoji share their high surrogate.
   const [letters, others] = [[...one], [...other]]
   const shorter = Math.min(letters.length, others.length)
   let start = 0

@@ -1,4 +1,4 @@
-/** An edit wins over a deletion, and what it needs to make sense comes back with it. */
+/** An edit wins over a deletion. The context that the edit needs (parent item, table, heading) is restored with it. */
 import type { Became, Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './pieces.ts'
 import { textOfRange } from './pieces.ts'
@@ -7,7 +7,7 @@ import { isListed, levelOf, type Unit } from './units.ts'
 
 type Side = 'committed' | 'own'
 
-/** Indexes of the blocks that one side took out and that stay all the same. */
+/** Indexes of the blocks that are kept although one side deleted them. */
 export function keptBlocks(versions: TextVersions, blocks: readonly Block[]): ReadonlySet<number> {
   return new Set([
     ...keptFor('own', 'committed', versions, blocks),
@@ -15,7 +15,7 @@ export function keptBlocks(versions: TextVersions, blocks: readonly Block[]): Re
   ])
 }
 
-/** What the editor keeps of all that the deleter took out. */
+/** The blocks that `deleter` deleted and that the edits of `editor` need. */
 function keptFor(
   editor: Side,
   deleter: Side,
@@ -30,7 +30,7 @@ function keptFor(
     blockOf.fill(at, from, to)
   })
   const isGone = (unit: number) => blocks[blockOf[unit] as number]?.[deleter] === null
-  // How many are gone before each: whole ranges are asked for.
+  // Prefix sums of deleted units, for range queries.
   const gone = new Int32Array(base.length + 1)
   for (let at = 0; at < base.length; at++)
     gone[at + 1] = (gone[at] as number) + (isGone(at) ? 1 : 0)
@@ -81,8 +81,8 @@ function keptFor(
 }
 
 /**
- * Whether a side put a block under another heading, or into another list. Another order within one is no wish to keep
- * what the other side deletes; and who takes a heading away, or puts one in, has moved nothing.
+ * Whether a side moved a block under another heading or into another list. Reordering within a list does not count, and neither
+ * does adding or removing a heading.
  */
 function movesOf(
   versions: TextVersions,
@@ -110,7 +110,7 @@ function movesOf(
   }
 }
 
-/** Who makes a heading of a line, or an item of it, or indents it, moved nothing of what stands under it. */
+/** Changing a line's role (to a heading, an item or an indented line) does not count as moving the units under it. */
 function roleOf(unit: Unit | undefined): 'item' | 'heading' | 'part' | 'text' {
   if (unit === undefined) return 'text'
   if (isListed(unit)) return 'item'
@@ -118,7 +118,7 @@ function roleOf(unit: Unit | undefined): 'item' | 'heading' | 'part' | 'text' {
   return unit.head >= 0 ? 'part' : 'text'
 }
 
-/** What each unit hangs from or, if from nothing, the line that its list stands under, or its heading; -1: none. */
+/** For each unit its parent, else the line above its list, else its heading; -1: none. */
 function leadsOf(units: readonly Unit[]): Int32Array {
   const { heading } = outlineOf(units)
   let last = -1
@@ -131,11 +131,11 @@ function leadsOf(units: readonly Unit[]): Int32Array {
 }
 
 interface Outline {
-  /** The first unit after a unit and all that hangs from it. */
+  /** The first unit after a unit and its descendants. */
   readonly end: Int32Array
-  /** The first unit after what stands under a heading. */
+  /** The first unit after a heading's section. */
   readonly sectionEnd: Int32Array
-  /** The heading that a unit stands under; -1: none. */
+  /** The heading of the unit's section; -1: none. */
   readonly heading: Int32Array
 }
 
@@ -160,15 +160,15 @@ function outlineOf(units: readonly Unit[]): Outline {
   return { end, sectionEnd, heading }
 }
 
-/** Where a new unit stands, by index in the base; -1: nowhere. */
+/** The position of a new unit, as base indexes; -1: none. */
 interface Addition {
-  /** What it hangs from. */
+  /** The parent unit. */
   readonly head: number
-  /** What it stands after. */
+  /** The preceding unit. */
   readonly above: number
 }
 
-/** New units, and those that came from elsewhere, that are no headings. */
+/** New and moved units, except headings. */
 function additionsOf(
   { units }: TextVersion,
   side: Side,

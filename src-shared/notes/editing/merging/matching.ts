@@ -1,4 +1,4 @@
-/** Which items of two lists correspond: those that weigh most, in one order. */
+/** The heaviest common subsequence of two lists. */
 import { align } from '../align.ts'
 
 export interface Item {
@@ -7,15 +7,15 @@ export interface Item {
   readonly weight: number
 }
 
-/** Larger tables are not filled: then a bounded search takes over, for which every item weighs the same. */
+/** Limit on the dynamic programming table. Above it a bounded search is used, which ignores weights. */
 export const cellsMax = 250_000
 const effortMax = 500
-/** More than all single steps in a table together, so that they only decide between answers of equal weight. */
+/** Scales weights above the sum of all substitution bonuses, so that those only break ties. */
 const unit = 2 * cellsMax
 
 export type Pair = readonly [number, number]
 
-/** Pairs of equal items; where several answers weigh the same, the one that leaves as many items over on either side. */
+/** Pairs of equal items. Ties prefer the matching whose gaps have the same length on both sides. */
 export function match(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   let start = 0
   const shorter = Math.min(one.length, other.length)
@@ -35,7 +35,7 @@ export function match(one: readonly Item[], other: readonly Item[]): readonly Pa
 
 function heaviest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {
   const width = other.length + 1
-  // What the rests of both lists from here on can reach at most.
+  // The best score for each pair of suffixes.
   const best = new Float64Array((one.length + 1) * width)
   for (let at = one.length - 1; at >= 0; at--) {
     for (let otherAt = other.length - 1; otherAt >= 0; otherAt--) {

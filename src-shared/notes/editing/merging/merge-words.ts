@@ -1,4 +1,4 @@
-/** Two edits of the same units, put together word by word. */
+/** Merges two edits of the same units word by word. */
 import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, match } from './matching.ts'
 import {
@@ -13,17 +13,17 @@ import {
   withoutEnd,
 } from './tokens.ts'
 
-/** Tokens [from, to) of the base became others. */
+/** Replaces tokens [from, to) of the base by `put`. */
 interface Edit {
   readonly from: number
   readonly to: number
   readonly put: readonly Token[]
-  /** No word went without another one in its place. */
+  /** Every removed word was replaced by another word. */
   readonly isWordForWord: boolean
   readonly isCommitted: boolean
 }
 
-/** Null when both cannot be had: then each is kept whole. */
+/** Null on a conflict. The caller then keeps both versions whole. */
 export function mergeWords(base: string, committed: string, own: string): string | null {
   const texts = { base: tokensOf(base), committed: tokensOf(committed), own: tokensOf(own) }
   const old = texts.base
@@ -42,7 +42,7 @@ export function mergeWords(base: string, committed: string, own: string): string
   return isDoubled(out, texts) ? null : textOf(out)
 }
 
-/** A word is there more often than the two put it in: one moved it, and the other wrote beside it. */
+/** Whether the merge duplicated a word. That happens when one side moves a word and the other edits next to it. */
 function isDoubled(
   merged: readonly Token[],
   { base, committed, own }: Readonly<Record<'base' | 'committed' | 'own', readonly Token[]>>,
@@ -70,7 +70,7 @@ function append(out: Token[], tokens: readonly Token[]): void {
   for (const token of tokens) out.push(token)
 }
 
-// What one side did
+// The edits of one side
 
 function editsOf(
   old: readonly Token[],
@@ -112,7 +112,7 @@ function editsOf(
 type Range = Pick<Edit, 'from' | 'to'>
 type Stretch = Pick<Edit, 'from' | 'to' | 'put'>
 
-/** A stretch between two equal words. Where both have as many words, each stands for the one in its place. */
+/** The edits between two matched words. If old and new text have the same number of words, they are paired by position. */
 function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): readonly Edit[] {
   const { from, to, put } = trimmed(old, whole)
   if (from === to && put.length === 0) return []
@@ -152,7 +152,7 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
   return edits
 }
 
-/** Who takes out several lines takes out each: one that the other changed stays, and brings back no other. */
+/** Splits a deletion into lines, so that the other side's edit of one line restores only that line. */
 function byLine(old: readonly Token[], from: number, to: number): readonly Range[] {
   const lines: Range[] = []
   let start = from
@@ -171,13 +171,13 @@ function placesOf(tokens: readonly Token[]): readonly number[] {
 function trimmed(old: readonly Token[], { from, to, put }: Stretch): Stretch {
   let [start, end] = [0, 0]
   const shorter = Math.min(to - from, put.length)
-  // The end first: who took one of two names out took it with the comma before it.
+  // Trim the suffix first, so that a name deleted from a list takes the comma before it.
   while (end < shorter && old[to - 1 - end]?.text === put.at(-1 - end)?.text) end++
   while (start < shorter - end && old[from + start]?.text === put[start]?.text) start++
   return { from: from + start, to: to - end, put: put.slice(start, put.length - end) }
 }
 
-// Which edits meet
+// Grouping edits that collide
 
 interface Group {
   readonly from: number
@@ -185,7 +185,7 @@ interface Group {
   readonly edits: readonly Edit[]
 }
 
-/** In order; edits that meet are in one. */
+/** In order. Edits that collide are in one group. */
 function groupsOf(old: readonly Token[], edits: readonly Edit[]): readonly Group[] {
   const groups: Group[] = []
   for (const edit of edits) {
@@ -214,7 +214,7 @@ function meet(old: readonly Token[], one: Edit, other: Edit): boolean {
   return marksWhatWent(one, other) || marksWhatWent(other, one)
 }
 
-/** One wrote at the end of a line, or at its start, and the other took out from there on, over the line end. */
+/** One side inserted at the end or start of a line, and the other deleted from there across the line break. */
 function endsLineBetween(old: readonly Token[], first: Edit, second: Edit): boolean {
   if (isInsertion(first)) return old[second.from]?.kind === 'line-end'
   return isInsertion(second) && old[first.to - 1]?.kind === 'line-end'
@@ -222,7 +222,7 @@ function endsLineBetween(old: readonly Token[], first: Edit, second: Edit): bool
 
 const month = /^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/i
 
-/** A number and what it counts: who has six eggs for two, and who has two apples, have no six apples. Or the day of a month. */
+/** A number and its noun or month belong together: "6 eggs" and "2 apples" must not merge into "6 apples". */
 function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean {
   const isOther = ({ from, to, put }: Edit) => {
     const [word, other] = [old[from], put[0]]
@@ -238,7 +238,7 @@ function areOneThing(old: readonly Token[], first: Edit, second: Edit): boolean 
   return isNumber(one.text) ? !isNumber(other.text) : isNumber(other.text) && month.test(one.text)
 }
 
-/** It puts marks around what the other took out; where another word stands in its place they go around that. */
+/** The first edit adds markup around words that the second deleted. Markup around a replaced word is no conflict. */
 function marksWhatWent({ put }: Edit, { isWordForWord }: Edit): boolean {
   return !isWordForWord && put.some(({ kind }) => kind === 'mark')
 }
@@ -251,7 +251,7 @@ function touchesWords(old: readonly Token[], { from, to, put }: Edit): boolean {
   return put.some(isWord) || old.slice(from, to).some(isWord)
 }
 
-/** A word that was corrected, and words that were added after it; or another one in a list that was made longer. */
+/** Whether `first` corrects a word and `second` adds words after it, or `first` replaces a list element and `second` adds one. */
 function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): boolean {
   const [word, corrected] = [old[first.from], first.put[0]]
   if (first.to - first.from !== 1 || first.put.length !== 1) return false
@@ -261,7 +261,7 @@ function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): bo
   return isCorrection(word.text, corrected.text) && second.put[0]?.kind === 'space'
 }
 
-// What becomes of those that meet
+// Resolving a group
 
 function settle(old: readonly Token[], group: Group): readonly Token[] | null {
   const committed = after(old, group, true)
@@ -293,7 +293,7 @@ function after(old: readonly Token[], group: Group, isCommitted: boolean): reado
   return [...out, ...old.slice(at, group.to)]
 }
 
-/** Spaces aside, and whether a box is ticked with x or X. */
+/** Ignores white space and the case of the x in a checkbox. */
 function isSame(one: readonly Token[], other: readonly Token[]): boolean {
   return saidBy(one) === saidBy(other)
 }
@@ -304,7 +304,7 @@ function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonl
     .filter((_, at) => !edits.some((edit) => edit.from <= from + at && from + at < edit.to))
 }
 
-/** The one that goes on where the other ends. Signs that only end the other do not count: both cannot end there. */
+/** If one version is a prefix of the other, ignoring its final punctuation, returns the longer version. */
 function longer(committed: readonly Token[], own: readonly Token[]): readonly Token[] | null {
   if (begins(committed, own)) return own
   if (begins(own, committed)) return committed
@@ -313,7 +313,7 @@ function longer(committed: readonly Token[], own: readonly Token[]): readonly To
   return null
 }
 
-/** Both added to a list within a line: names after commas, tags. */
+/** Combines the additions of both sides to an inline list: comma-separated names, or tags. */
 function listOfBoth(
   { edits }: Group,
   committed: readonly Token[],
@@ -326,7 +326,7 @@ function listOfBoth(
   return [...parts, ...ownParts.filter((part) => !said.has(saidBy(part)))].flat()
 }
 
-/** Null: it is no part of a list. */
+/** Splits the tokens into inline list elements; null if they do not start with a separator or tag. */
 function partsOf(tokens: readonly Token[]): readonly (readonly Token[])[] | null {
   const isComma = (at: number) => /^[,;、，；]$/.test(tokens[at]?.text ?? '')
   const isTag = (at: number) => tokens[at]?.kind === 'space' && tokens[at + 1]?.text === '#'
@@ -340,7 +340,7 @@ function partsOf(tokens: readonly Token[]): readonly (readonly Token[])[] | null
   return parts
 }
 
-/** One put in marks and the other words: marks first where the line begins, else words first. */
+/** One side inserted markup and the other words. Markup comes first at the start of a line, words come first elsewhere. */
 function marksAndWords(
   old: readonly Token[],
   { from, edits }: Group,

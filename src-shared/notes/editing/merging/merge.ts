@@ -1,4 +1,4 @@
-/** Two edits of one text, made apart, as one text: the rules are in README.md. */
+/** Three-way merge of Markdown text. The rules are in README.md. */
 import {
   type Addition,
   additionOf,
@@ -26,11 +26,11 @@ import { isHeadOfTable, isListed, levelOf, type Unit, unitsOf } from './units.ts
 
 export interface MergedText {
   readonly text: string
-  /** Where both sides changed one sentence, item, row or line and the result is neither's; in order. */
+  /** The conflicts, in order: both sides changed one sentence, item, row or line, and the result equals neither version. */
   readonly places: readonly MergedPlace[]
 }
 
-/** One place in the three texts and in what became of them. */
+/** The range of one conflict in the three inputs and in the result. */
 export interface MergedPlace {
   readonly base: Span
   readonly committed: Span
@@ -45,11 +45,11 @@ export interface Span {
 }
 
 /**
- * Merges two texts that were written apart from one common text, as a person would: by words and whole units, never by
- * letters. `committed` is what everybody has already and comes first where both stay; `own` is what one device adds to it.
+ * Merges by words and whole units, never by letters. `committed` is the group's text and comes first where both versions are
+ * kept; `own` is this device's text.
  *
- * Pure and total: any three strings give an answer, nothing is thrown, and every word of the answer is one of theirs. With
- * `committed` equal to `base` the answer is `own`, and the other way round. Where the common text is not known, pass ''.
+ * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
+ * other side. If the base is unknown, pass ''.
  */
 export function merge(base: string, committed: string, own: string): MergedText {
   if (committed === base || committed === own) return { text: own, places: [] }
@@ -63,20 +63,20 @@ export function merge(base: string, committed: string, own: string): MergedText 
   return written(versions, settle(versions))
 }
 
-/** Pieces that follow each other, and the place that they make up; null: only one side was at work there. */
+/** Consecutive pieces of the result. `place` is null if they are not a conflict. */
 interface Stretch {
   readonly pieces: readonly Piece[]
   readonly place: Omit<MergedPlace, 'merged'> | null
 }
 
-/** What stands at one point of the common text, and all that was put in there. */
+/** The insertions and conflicting versions at one position of the base. */
 interface Point {
   readonly committed: Placed[]
   readonly own: Placed[]
-  /** Blocks that both sides wrote anew, or that are there in two versions. */
+  /** Blocks that both sides replaced, or that are kept in two versions. */
   readonly blocks: Block[]
   areVersions: boolean
-  /** A committed value of front matter gave way to an own one. */
+  /** An own front matter value replaced a committed one. */
   isShortened: boolean
 }
 
@@ -96,7 +96,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   const committed = additionsOf(versions, 'committed', { blocks, results, followers })
   const own = additionsOf(versions, 'own', { blocks, results, followers })
   const outdated = outdatedFields(committed.flat(), own.flat())
-  // What both left, or changed so that one text came of it, stands between two points.
+  // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
   const [points, standing]: [Point[], Stretch[]] = [[], []]
   let point = newPoint()
   for (let at = 0; at <= blocks.length; at++) {
@@ -121,7 +121,7 @@ function settle(given: TextVersions): readonly Stretch[] {
       point = newPoint()
     } else if (block.committed === null && block.own === null) {
       point.blocks.push(block)
-      // Renamed by both, it is two versions of one heading, whatever their levels are.
+      // If both sides renamed a heading, the results are two versions of it, even at different levels.
       point.areVersions ||= isHeading(versions.base, block.from)
     }
   }
@@ -134,7 +134,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   })
 }
 
-/** The side that still has a block in whose place the other wrote something else: then both are versions of it. */
+/** The side that kept a block which the other side replaced. Both texts then count as versions of the block. */
 function rivalTo(point: Point, { committed, own }: Block): 'committed' | 'own' | null {
   if (committed === null && own !== null && point.committed.length > 0) return 'own'
   return own === null && committed !== null && point.own.length > 0 ? 'committed' : null
@@ -144,11 +144,11 @@ function isMoved({ committed, own }: Block): boolean {
   return committed?.isMoved === true || own?.isMoved === true
 }
 
-/** What becomes of a block. */
+/** The merge result of one block. */
 type Result =
   | { readonly kind: 'gone' }
   | ({ readonly kind: 'stands' } & Stretch)
-  /** Both are kept whole. */
+  /** Both versions are kept whole. */
   | { readonly kind: 'versions' }
 
 function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result {
@@ -183,16 +183,16 @@ function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result
     ? mergeRows(before, text, ownText, isNamed)
     : mergeWords(before, text, ownText)
   if (merged !== null) {
-    // The committed name of a column may have given way to an own one.
+    // A header is always reported, because an own column name may have replaced the committed one.
     const isOfOne = !isNamed && (merged === text || merged === ownText)
     return stands(merged, isOfOne ? null : place)
   }
-  // A key stands once in front matter: the later value.
+  // Front matter keys are unique, so the later value wins.
   if (versions.base.units[block.from]?.form === 'field') return stands(ownText, place)
   return { kind: 'versions' }
 }
 
-/** What a side made of a block, without units that it left as they were and that the other took out or wrote into another. */
+/** One side's version of a block, without the units that it left unchanged and the other side deleted or rewrote. */
 function versionsIn(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -219,7 +219,7 @@ function spanOf({ text, units }: TextVersion, { from, to }: Range): Span {
   return { from: start, to: units[to - 1]?.to ?? start }
 }
 
-/** For each place before a block, and after the last one, what it is in. */
+/** The context of the position before each block, and after the last. */
 function listsOf(versions: TextVersions, blocks: readonly Block[]): readonly Lists[] {
   let open = -1
   const listAt = versions.base.units.map((unit, at) => {
@@ -236,7 +236,7 @@ function listsOf(versions: TextVersions, blocks: readonly Block[]): readonly Lis
   })
 }
 
-/** Nobody touched it, or it is a heading: what stands before it and after it are two things. */
+/** Whether the block separates its neighbours: it is unchanged, or a heading. */
 function isLeft(versions: TextVersions, block: Block): boolean {
   const { committed, own } = block
   if (isHeading(versions.base, block.from)) return true
@@ -248,7 +248,7 @@ function isLeft(versions: TextVersions, block: Block): boolean {
   )
 }
 
-/** The names of a table's columns, or the line under them. */
+/** Whether the range is a table's header row or delimiter row. */
 function isHead(units: readonly Unit[], { from, to }: Range): boolean {
   return to - from === 1 && (isHeadOfTable(units, from) || isHeadOfTable(units, from - 1))
 }
@@ -258,7 +258,7 @@ function isHeading({ units }: TextVersion, at: number): boolean {
   return unit !== undefined && levelOf(unit) > 0
 }
 
-/** For each unit of a side the block that it is of; -1: it is new. */
+/** The block index of each unit of a side; -1 for a new unit. */
 function blocksBySide(
   { units }: TextVersion,
   side: 'committed' | 'own',
@@ -272,7 +272,7 @@ function blocksBySide(
   return blockOf
 }
 
-/** New units of one side in a section or a line that the other moved, by the block that they stand after: they go along. */
+/** Units that one side added to a section or line that the other side moved. They move too. Keyed by the preceding block. */
 function followersOf(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -303,7 +303,7 @@ interface Settled {
   readonly followers: ReadonlyMap<number, readonly Addition[]>
 }
 
-/** What one side put in before each block, and after the last one: new units, and blocks that it moved there. */
+/** One side's insertions before each block, and after the last: new units and moved blocks. */
 function additionsOf(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -321,7 +321,7 @@ function additionsOf(
     if (block === undefined) {
       if (!isGone.has(at)) found[point]?.push(additionOf(side, versions[side], at))
     } else if (block[side]?.isMoved !== true) point = index + 1
-    // All of it stands where its first unit does; and where both moved it, it stands there already.
+    // A moved block goes to the position of its first unit. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
       const place = additionOf(side, versions[side], at)
       const moved = movedTo(versions, place, block, results[index] as Result)
@@ -332,7 +332,7 @@ function additionsOf(
   return found
 }
 
-/** A key stands once in front matter: committed lines whose key has another value of this device's. */
+/** The committed front matter lines whose key has a different own value. They are dropped because keys are unique. */
 function outdatedFields(
   committed: readonly Addition[],
   own: readonly Addition[],
@@ -349,7 +349,7 @@ function outdatedFields(
   return outdated
 }
 
-/** What became of a block that was moved, with all that it is now. */
+/** The merge result of a moved block, as an addition at its new position. */
 function movedTo(versions: TextVersions, place: Addition, block: Block, result: Result): Addition {
   switch (result.kind) {
     case 'gone':
@@ -369,7 +369,7 @@ function stretchAt(versions: TextVersions, point: Point): Stretch {
   return { pieces, place: placeAt(versions, point, pieces) }
 }
 
-/** Null: what was put in by both met nothing that both changed, or is the same as one side has it. */
+/** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
 function placeAt(versions: TextVersions, point: Point, pieces: readonly Piece[]): Stretch['place'] {
   const isMoved = [...point.committed, ...point.own].some(({ isShared }) => isShared)
   const isShared = point.blocks.length > 0 || versions.base.units.length === 0
@@ -421,7 +421,7 @@ function written(versions: TextVersions, stretches: readonly Stretch[]): MergedT
   return { text: before.length === 0 ? '' : text + spaceAt('end', versions), places }
 }
 
-/** A line of the one directly under the same line of the other: both put it in, though not at the same point. */
+/** Whether both sides inserted the same line, at different points that end up adjacent. */
 function isSameLine(versions: TextVersions, last: Piece, next: Piece): boolean {
   const [own, committed] = last.own === null ? [next, last] : [last, next]
   if (last.text !== next.text || own.committed !== null || committed.own !== null) return false
@@ -432,7 +432,7 @@ function isSameLine(versions: TextVersions, last: Piece, next: Piece): boolean {
   return line !== null && line.indent === other?.indent
 }
 
-/** Null: it shares its line with others, or is one of a block of code, where equal lines are none the less two. */
+/** The unit, if it fills its line. Null in a code block, where equal lines are not duplicates. */
 function lineAt(version: TextVersion, range: Range | null): Unit | null {
   const unit = version.units[range?.from ?? -1]
   if (range === null || unit === undefined || unit.form === 'code') return null

@@ -1,10 +1,10 @@
 /**
- * The numbers of a list that counts up say where an item stands, not what it is. Such a list is merged without them and then
- * counted anew: a number that only moved on is no edit, and two items that both call the third are the third and the fourth.
+ * The numbers of an ascending list are positions, not content. The list is merged without them and then renumbered. So a shifted
+ * number is not an edit, and two new third items become the third and the fourth.
  */
 import { indentOf, isListed, type Unit } from './units.ts'
 
-/** Stands for the next number. Unicode keeps it for use inside a program; no text has it. */
+/** Placeholder for the next number: a Unicode noncharacter, reserved for internal use. */
 const next = '\ufdd0'
 
 interface Count {
@@ -17,7 +17,7 @@ interface Count {
 /** The last numbers of the lists that are open, the outermost first. */
 type Counts = Count[]
 
-/** The number before this line's in its list; undefined: a list begins here. Closes all lists that hang deeper. */
+/** Pops the previous number of this line's list; undefined if a list starts here. Closes all deeper lists. */
 function countBefore(open: Counts, indent: number): Count | undefined {
   while ((open.at(-1)?.indent ?? 0) > indent) open.pop()
   return open.at(-1)?.indent === indent ? open.pop() : undefined
@@ -34,14 +34,14 @@ export function withoutNumbers(units: readonly Unit[]): readonly Unit[] {
     if (isListed(unit) && number === String((before?.number ?? 0) + 1)) {
       found[at] = { ...unit, text: unit.text.replace(number, next) }
     } else if (before !== undefined && before.number === Number(number)) {
-      // Every item is a 1: the list does not count.
+      // The list repeats one number (1. 1. 1.), so its numbers are kept.
       found[before.at] = units[before.at] as Unit
     }
   })
   return found
 }
 
-/** Puts the numbers back: takes all pieces of a text in order. `isLine`: the piece begins a line. */
+/** Returns a function that restores the numbers. Call it for every piece in order. `isLine`: the piece starts a line. */
 export function numbering(): (piece: string, isLine: boolean) => string {
   const open: Counts = []
   const numbered = (line: string) => {
@@ -53,7 +53,7 @@ export function numbering(): (piece: string, isLine: boolean) => string {
     return number === next ? line.replace(next, String(count)) : line
   }
   return (piece, isLine) => {
-    // A sentence within a line may begin with a number, and is no item.
+    // A sentence inside a line may start with a number without being a list item.
     if (!isLine) open.length = 0
     const lines = piece.split('\n')
     return lines
@@ -62,7 +62,7 @@ export function numbering(): (piece: string, isLine: boolean) => string {
   }
 }
 
-/** One column more or less hangs nothing from the line above. */
+/** An indent of one column does not nest a line. */
 function numberIn(line: string): { readonly indent: number; readonly number: string | null } {
   const indent = indentOf(line)
   const number = /^\s*(\d{1,9}|\ufdd0)[.)](?:\s|$)/.exec(line)?.[1] ?? null

@@ -1,4 +1,4 @@
-/** What the merged text is made of, and the white space between. */
+/** The pieces of the merged text, and the white space between them. */
 import { assert } from '../../../base/assert.ts'
 import type { Range } from './blocks.ts'
 import { isListed, type Unit } from './units.ts'
@@ -14,17 +14,17 @@ export interface TextVersions {
   readonly own: TextVersion
 }
 
-/** One or more units of the merged text, and which units of each version they are or stand for; null: it has none of them. */
+/** One or more units of the merged text, with the corresponding units of each version (null: none). */
 export interface Piece {
   readonly text: string
   readonly base: Range | null
   readonly committed: Range | null
   readonly own: Range | null
-  /** It is one of two versions of the same units, both kept. */
+  /** The piece is one of two conflicting versions that are both kept. */
   readonly isVersion: boolean
 }
 
-/** What stands between two pieces that follow each other; `before` are all up to the first of them. */
+/** The white space between the last piece of `before` and `next`. */
 export function spaceBetween(
   versions: TextVersions,
   before: readonly Piece[],
@@ -49,13 +49,13 @@ export function spaceBetween(
   return fitting(versions, last, next, known)
 }
 
-/** What stands before the first piece, or after the last one. */
+/** The white space before the first piece or after the last. */
 export function spaceAt(end: 'start' | 'end', { base, committed, own }: TextVersions): string {
   const at = ({ text, units }: TextVersion) => {
     if (end === 'start') return text.slice(0, units[0]?.from ?? 0)
     return text.slice(units.at(-1)?.to ?? 0)
   }
-  // Who took everything out says nothing about how the rest begins and ends.
+  // A side that deleted all text does not decide the outer white space.
   if (committed.units.length === 0) return at(own)
   return at(committed) === at(base) && own.units.length > 0 ? at(own) : at(committed)
 }
@@ -69,7 +69,7 @@ function isOtherVersion(last: Piece, next: Piece): boolean {
   return last.isVersion && next.isVersion && last.own === null && next.committed === null
 }
 
-/** What stands between two items of the list of either; null: these are not two items. */
+/** The item spacing of either piece's list; null unless both pieces are list items. */
 function inOneList(versions: TextVersions, last: Piece, next: Piece): string | null {
   const [one, other] = [placeIn(last), placeIn(next)]
   const [above, below] = [versions[one.side], versions[other.side]]
@@ -82,7 +82,7 @@ function inOneList(versions: TextVersions, last: Piece, next: Piece): string | n
   return isItem(above, one.to) ? spaceBefore(above, one.to) : ''
 }
 
-/** The widest space that a version has between the piece and the nearest one before it that it has as well. */
+/** The widest white space that either side has between `next` and the nearest earlier piece from that side. */
 function widest(versions: TextVersions, before: readonly Piece[], next: Piece): string {
   let found = ''
   for (const side of ['committed', 'own'] as const) {
@@ -101,7 +101,7 @@ function widthOf(space: string): number {
   return space.split('\n').length * 1000 + Math.min(space.length, 999)
 }
 
-/** Only sentences may share a line; two that never did share one where either did before. */
+/** Only sentences may share a line. Two newly adjacent sentences do so if either shared a line before. */
 function fitting(versions: TextVersions, last: Piece, next: Piece, space: string): string {
   if (space.includes('\n')) return space
   const [one, other] = [placeIn(last), placeIn(next)]
@@ -111,7 +111,7 @@ function fitting(versions: TextVersions, last: Piece, next: Piece, space: string
     isBeforeOldEnd(versions[one.side], end) || isBeforeOldEnd(versions[other.side], start)
       ? '\r\n'
       : '\n'
-  // Without a blank line between, what stands at a table would be read as a row of it.
+  // Without a blank line, text next to a table would be parsed as a row.
   if ((units[0]?.form === 'row') !== (units[1]?.form === 'row')) return lineEnd + lineEnd
   if (units.some((unit) => unit?.form !== 'sentence')) return lineEnd
   if (space !== '') return space
@@ -120,7 +120,7 @@ function fitting(versions: TextVersions, last: Piece, next: Piece, space: string
   return /[。！？．｡」』）”’》】]$/.test(last.text) ? '' : ' '
 }
 
-/** Its line ends as on Windows. */
+/** Whether CRLF follows the unit. */
 function isBeforeOldEnd({ text, units }: TextVersion, at: number): boolean {
   return text.startsWith('\r\n', units[at]?.to)
 }

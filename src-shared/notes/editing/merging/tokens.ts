@@ -1,4 +1,4 @@
-/** A text cut into what a person would call one thing: a word, a date, a price, an address, a box to tick. */
+/** Splits text into tokens that a reader sees as one thing: a word, a date, a price, a URL, a checkbox. */
 
 export type Kind = 'line-end' | 'space' | 'box' | 'address' | 'mark' | 'picture' | 'sign' | 'word'
 
@@ -16,7 +16,7 @@ const inNumber = '(?<=\\p{N})(?:[,年月時时点](?=\\p{N})|[年月日時时分
 
 const patterns: readonly (readonly [Kind, string])[] = [
   ['line-end', '\\r?\\n'],
-  // A lone carriage return ends no line, and says nothing either.
+  // A lone carriage return counts as a space.
   ['space', '(?:[^\\S\\r\\n]|\\r(?!\\n))+'],
   ['box', '\\[[ xX]\\](?!\\()'],
   ['address', '[a-z][a-z0-9+.-]*://[^\\s<>()\\[\\]"]*[^\\s<>()\\[\\]".,;:!?\']'],
@@ -47,12 +47,12 @@ export function textOf(tokens: readonly Token[]): string {
 
 const isAloneWord = new RegExp(`^[${alone}]`, 'u')
 
-/** What a token weighs where texts are compared. A picture is one letter, whatever its code is: else a family of emoji outweighs a word. */
+/** A token's weight in comparisons. An emoji counts as one letter, or a long emoji sequence would outweigh a word. */
 export function lettersOf({ kind, text }: Token): number {
   return kind === 'picture' ? 1 : text.length
 }
 
-/** Two words that would read as one if nothing stood between them. */
+/** Whether two tokens need a space between them to stay two words. */
 export function runTogether(one: Token | undefined, next: Token | undefined): boolean {
   if (one === undefined || next === undefined) return false
   const isWord = ({ kind }: Token) => kind === 'word' || kind === 'address'
@@ -63,12 +63,12 @@ export function isBlank({ kind }: Token): boolean {
   return kind === 'space' || kind === 'line-end'
 }
 
-/** What carries meaning of its own: a word, a number, an address, a picture. */
+/** Words include numbers, URLs and emoji. */
 export function isWord({ kind }: Token): boolean {
   return kind === 'word' || kind === 'address' || kind === 'picture'
 }
 
-/** The same for two texts that differ in spaces only, or in whether a box is ticked with x or X. */
+/** A comparison key that ignores white space and the case of the x in a checkbox. */
 export function saidBy(tokens: readonly Token[]): string {
   return tokens
     .filter((token) => !isBlank(token))
@@ -76,7 +76,7 @@ export function saidBy(tokens: readonly Token[]): string {
     .join('\0')
 }
 
-/** The same for two items of which one is ticked. */
+/** Like `saidBy`, but also ignores whether a checkbox is ticked. */
 export function saidByItem(text: string): string {
   return saidBy(tokensOf(text)).replaceAll('[x]', '[ ]')
 }
@@ -89,7 +89,7 @@ export function begins(one: readonly Token[], other: readonly Token[]): boolean 
   return one.length <= other.length && one.every(({ text }, at) => text === other[at]?.text)
 }
 
-/** Without the signs that end a sentence or a part of one. */
+/** Removes trailing punctuation and white space. */
 export function withoutEnd(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.findLastIndex(
     (token) => !isBlank(token) && !/^[.,;:!?…。，；：！？]$/.test(token.text),

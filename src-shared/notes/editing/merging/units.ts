@@ -1,19 +1,19 @@
 /**
- * A text cut into units, the least that is kept whole when two edits clash: a sentence in prose; else a line, be it an item,
- * a task, a heading, a row of a table or a line of code. White space between units belongs to none of them.
+ * Splits text into units, the smallest parts that are kept whole in a conflict: a sentence in prose, otherwise a line (item,
+ * task, heading, table row, line of code). White space between units belongs to no unit.
  */
 
 export type Form = 'sentence' | 'line' | 'item' | 'task' | 'heading' | 'row' | 'code' | 'field'
 
 export interface Unit {
   readonly form: Form
-  /** Where it is: from its indentation to its last sign. UTF-16 units. */
+  /** From the start of the indentation to the last visible character. UTF-16 units. */
   readonly from: number
   readonly to: number
   readonly text: string
-  /** Columns before its first sign. */
+  /** In columns. */
   readonly indent: number
-  /** Index of the unit that it hangs from and is nothing without: the item above a sub-item, the head of a table; -1: none. */
+  /** Index of the parent unit, such as the item above a sub-item or the header of a table; -1: none. */
   readonly head: number
 }
 
@@ -52,7 +52,7 @@ export function unitsOf(text: string): readonly Unit[] {
   return units
 }
 
-/** Those that are not blank. */
+/** Skips blank lines. */
 function linesOf(text: string): readonly Line[] {
   const lines: Line[] = []
   let from = 0
@@ -64,7 +64,7 @@ function linesOf(text: string): readonly Line[] {
   return lines
 }
 
-/** Columns before the first sign. */
+/** In columns; a tab counts as four. */
 export function indentOf(line: string): number {
   const space = /^[ \t]*/.exec(line)?.[0] ?? ''
   return space.replaceAll('\t', '    ').length
@@ -98,7 +98,7 @@ function isRow({ text }: Line, above: Unit | undefined, below: Line | undefined)
   return above !== undefined || (below?.text.includes('|') === true && underHead.test(below.text))
 }
 
-/** The row that the line stands right under. */
+/** The table row directly above the line. */
 function rowAbove(units: readonly Unit[], line: Line, text: string): Unit | undefined {
   const last = units.at(-1)
   if (last?.form !== 'row') return undefined
@@ -110,7 +110,7 @@ function headOfTable(units: readonly Unit[], row: Unit): number {
   return units[row.head]?.form === 'row' ? row.head : units.length - 1
 }
 
-/** An indented line hangs from the nearest one before it that is indented less. */
+/** The parent of an indented line is the nearest earlier line with less indentation. */
 function headAbove(units: readonly Unit[], { indent }: Line): number {
   if (indent < 2) return -1
   let at = units.length - 1
@@ -157,7 +157,7 @@ function isEnd(before: string, after: string): boolean {
   return word.length >= 5 || (word.length >= 3 && !/^\p{Lu}/u.test(word))
 }
 
-/** Whether the first row of a table is here: the line under it says so. */
+/** Whether the unit is a table's header: a row followed by a delimiter row. */
 export function isHeadOfTable(units: readonly Unit[], at: number): boolean {
   const [unit, below] = [units[at], units[at + 1]]
   return unit?.form === 'row' && below?.head === at && underHead.test(below.text)
@@ -167,12 +167,12 @@ export function isListed({ form }: Unit): boolean {
   return form === 'item' || form === 'task'
 }
 
-/** 1 to 6; 0: it is no heading. */
+/** 1 to 6; 0 if the unit is not a heading. */
 export function levelOf({ form, text }: Unit): number {
   return form === 'heading' ? text.trimStart().search(/[^#]|$/) : 0
 }
 
-/** The key of a line of front matter; null: it is none, or continues the one before. */
+/** The front matter key; null for other units and for continuation lines. */
 export function keyOf({ form, text }: Unit): string | null {
   return form === 'field' ? (/^([^\s:#-][^:]*):/.exec(text)?.[1] ?? null) : null
 }
