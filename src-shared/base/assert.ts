@@ -1,9 +1,9 @@
-/** A rule of ours was broken: a bug. Nobody catches it; the member stops, for stale beats wrong. */
+/** A bug. It is not recovered from: the member stops, because a stale state is better than a wrong one. */
 export class InvariantBroken extends Error {
   override readonly name = 'InvariantBroken'
 }
 
-/** Holds the code to a claim. The claim is the message, so write it as the sentence that must be true. */
+/** `claim` becomes the error message. Write it as the sentence that must be true. */
 export function assert(holds: boolean, claim: string): asserts holds {
   if (!holds) throw new InvariantBroken(claim)
 }

@@ -1,4 +1,4 @@
-/** One after the other, in a buffer of their own. */
+/** Concatenates into a new buffer. */
 export function joined(parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
   let at = 0

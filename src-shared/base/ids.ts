@@ -23,7 +23,7 @@ export function newClusterId(random: Random): ClusterId {
   return hex(random.bytes(16))
 }
 
-/** Names one life of a main process: 64 random bits. */
+/** Identifies one run of the main process: 64 random bits. */
 export function newEpoch(random: Random): string {
   return hex(random.bytes(8))
 }

@@ -1,8 +1,8 @@
 import { fromUtf8, toUtf8 } from './utf8.ts'
 
-/** Undefined, which JSON cannot say, when the bytes are not JSON in UTF-8. */
+/** Returns undefined if the bytes are not JSON in UTF-8. */
 export function readJson(bytes: Uint8Array): unknown {
-  // The parser would throw, which takes ten times as long as to read a command; an entry that says nothing is nothing rare.
+  // Empty entries are common, and the parser's exception costs ten times as much as parsing a command.
   if (bytes.length === 0) return undefined
   const text = fromUtf8(bytes)
   if (text === null) return undefined

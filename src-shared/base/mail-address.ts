@@ -1,8 +1,8 @@
 const passed: ReadonlySet<string> = new Set(['to', 'cc', 'bcc', 'subject', 'body'])
 
 /**
- * A `mailto:` address with nothing in it but whom and what to write. Some mail programs take files of this machine along when
- * a field says so, and a note may have come from anywhere. Other addresses stay as they are.
+ * Keeps only recipients, subject and body of a `mailto:` URL. Other fields make some mail programs attach local files, and a note
+ * is untrusted input. Other URLs are returned unchanged.
  */
 export function withoutAttachments(address: string): string {
   const mark = address.indexOf('?')

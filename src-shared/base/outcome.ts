@@ -1,4 +1,4 @@
-/** What an operation that may fail by nature returns. The caller must look before it can use the value. */
+/** The result of an operation whose failure is expected. The caller must check `ok` before it can use the value. */
 export type Outcome<T, E> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: E }

@@ -1,7 +1,7 @@
-/** Dice, passed in so that a test can own them. host/ has the real ones. */
+/** Injected so that tests control randomness. The real source is in src-main/host. */
 export interface Random {
   /** A uniform integer in [0, bound); bound is 1 to 2^48 − 1, both inclusive. */
   below(bound: number): number
-  /** `length` bytes from a source fit for keys. */
+  /** Cryptographically secure. */
   bytes(length: number): Uint8Array
 }

@@ -1,10 +1,10 @@
 /**
- * Text to bytes and back. Every platform we run on has these two; the pure rooms are compiled without any platform's
- * names, so they are named here and nowhere else.
+ * UTF-8 encoding and decoding. Every platform has TextEncoder and TextDecoder, but the pure modules are compiled without platform
+ * types, so both are declared here.
  */
 declare const TextEncoder: new () => {
   encode(text: string): Uint8Array
-  /** `into` has room for all of it. */
+  /** `into` must be large enough for the whole text. */
   encodeInto(text: string, into: Uint8Array): { readonly written: number }
 }
 declare const TextDecoder: new (
@@ -28,14 +28,14 @@ export function fromUtf8(bytes: Uint8Array): string | null {
   }
 }
 
-/** Whether a well-formed text has at most so many bytes in UTF-8. Counts only when the length leaves room for doubt. */
+/** Whether a well-formed text has at most `bytesMax` bytes in UTF-8. Counts only if the length does not decide it. */
 export function fitsInBytes(text: string, bytesMax: number): boolean {
   if (text.length * 3 <= bytesMax) return true
   if (text.length > bytesMax) return false
   return utf8Length(text) <= bytesMax
 }
 
-/** Units that are counted one by one; in a longer text the platform counts ten times as fast. */
+/** Up to this many UTF-16 units a loop counts the bytes. For longer texts TextEncoder is ten times as fast. */
 const countedUnitsMax = 16_384
 
 /** UTF-8 bytes of a well-formed text. */
@@ -56,7 +56,7 @@ function lengthInPieces(text: string): number {
   let bytes = 0
   for (let at = 0; at < text.length; ) {
     let end = Math.min(text.length, at + countedUnitsMax)
-    // No pair is cut.
+    // Do not split a surrogate pair.
     if (end < text.length && (text.charCodeAt(end) & 0xfc00) === 0xdc00) end--
     bytes += encoder.encodeInto(text.slice(at, end), into).written
     at = end
@@ -64,7 +64,7 @@ function lengthInPieces(text: string): number {
   return bytes
 }
 
-/** The beginning of a text that has at most so many bytes in UTF-8, cut between characters. */
+/** The longest prefix of whole characters that has at most `bytesMax` bytes in UTF-8. */
 export function withinBytes(text: string, bytesMax: number): string {
   let [bytes, units] = [0, 0]
   for (const letter of text) {
@@ -77,7 +77,7 @@ export function withinBytes(text: string, bytesMax: number): string {
 
 const loneSurrogate = /\p{Surrogate}/u
 
-/** True when no half of a surrogate pair stands alone: only such a text survives the way through UTF-8. */
+/** True if the text has no lone surrogate. Only such a text survives a round trip through UTF-8. */
 export function isWellFormed(text: string): boolean {
   return !loneSurrogate.test(text)
 }

@@ -1,6 +1,6 @@
 /**
- * Every call that a window may make, one row each: its name, the shape of what is asked, the type of what is answered.
- * Preload, main process, headless device and window all take theirs from here.
+ * Every call that a window may make: its name, request schema and response type. Preload, main process, headless device and
+ * window all use this table.
  */
 import { z } from 'zod'
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../base/ids.ts'
@@ -68,15 +68,15 @@ const noteId = z.string().refine(isNoteId)
 const deviceId = z.string().refine(isDeviceId)
 const nothing = z.null()
 const title = z.string().max(titleLengthMax)
-/** The limit is in UTF-8 bytes; a unit is never less than one, so the count of units is a safe first gate. */
+/** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check refuses no valid text. */
 const body = z.string().max(bodyBytesMax)
 const importRun = z.strictObject({
   run: z.string().min(1).max(windowClientLengthMax),
   source: sourceShape,
 })
-/** Of something that is too long for one call, in order. */
+/** One chunk of an upload that is too large for one call. Chunks are sent in order. */
 const piece = {
-  /** So many bytes came before. */
+  /** Byte offset of the chunk. */
   from: z.int().min(0).max(fileBytesMax),
   bytes: z.base64(),
   isLast: z.boolean(),
@@ -111,9 +111,9 @@ const oneDevice = z.strictObject({ id: deviceId })
 
 interface Call<Ask, Answer> {
   readonly ask: z.ZodType<Ask>
-  /** The answer is an Outcome: an ask of the wrong shape is a refusal like others. Else it is a fault of the window. */
+  /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
   readonly mayRefuse: boolean
-  /** Of type only. */
+  /** Carries the type only; never set. */
   readonly answer?: Answer
 }
 
@@ -130,24 +130,23 @@ function call<Ask>(ask: z.ZodType<Ask>) {
 export const calls = {
   'status/get': call(nothing).answers<Status>(),
   /**
-   * Answered at once by whoever is not stuck: how a window notices that the main process is. `install` is this device's own
-   * for ever, whatever group it joins and however it is called there; `window` is the asker, and the client of steps that
-   * come of its wishes (an import, a review).
+   * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
+   * in another group. `window` identifies the caller; it is the client id of text steps made for it (an import, a review).
    */
   'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
-  /** The caution was read: it is not shown again. */
+  /** Dismisses `Status.caution`, so that it is not shown again. */
   'status/dismiss': call(nothing).answers<null>(),
   /**
-   * The rows at the top of the list, at once: while the device is still reading its log, as it wrote them down last. All other
-   * calls but `status/alive` wait until it has.
+   * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
+   * except `status/alive` wait for the replay.
    */
   'notes/first': call(nothing).answers<readonly FirstRow[]>(),
   'notes/list': call(nothing).answers<readonly NoteSummary[]>(),
   'notes/open': call(oneNote).tries<OpenedNote>(),
   'notes/close': call(oneNote).answers<null>(),
   /**
-   * Takes steps made at `version` and answers when they are durable: until then the window keeps them. Behind: the window
-   * must first take in what it missed (it is in the answer) and try again.
+   * Takes steps made at `version` and answers when they are durable; the window keeps them until then.
+   * `behind`: the window must apply the steps in `missed` and try again.
    */
   'notes/push': call(
     z.strictObject({
@@ -179,11 +178,11 @@ export const calls = {
     }),
   ).tries<{ id: NoteId }>(),
   'notes/edit': call(noteEdit).tries<null>(),
-  /** All are tried. */
+  /** Every edit is attempted, even if one fails. */
   'notes/edit-all': call(
     z.strictObject({ edits: z.array(noteEdit).max(notesPerAskMax) }),
   ).tries<null>(),
-  /** More than `bulkAskMin` at once only `confirmed`: the person was asked. */
+  /** More than `bulkAskMin` notes need `confirmed`: the window has asked the user. */
   'notes/trash': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
   'notes/restore': call(noteIds).tries<null>(),
   'notes/purge': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
@@ -225,17 +224,17 @@ export const calls = {
     }),
   ).tries<ImportReport>(),
   /**
-   * A zip in pieces (base64), in order. Null: go on. One that unpacks to far more than its size is refused as `to-confirm`, and
-   * taken when it comes again with `confirmed`.
+   * A zip in base64 chunks, in order. Null: send the next chunk. A zip that expands to far more than its size is refused as
+   * `to-confirm`, and accepted when it is sent again with `confirmed`.
    */
   'files/zip': call(
     importRun.extend({ ...piece, confirmed: z.boolean().optional() }),
   ).tries<ImportReport | null>(),
-  /** A picture or an attachment of such an import that is too large for one call, in pieces. Null: go on. */
+  /** An imported picture or attachment that is too large for one call, in chunks. Null: send the next chunk. */
   'files/attach': call(
     importRun.extend({ path: z.string().min(1).max(pathLengthMax), ...piece }),
   ).tries<ImportReport | null>(),
-  /** A file for a note, in pieces. Null: go on. Answered last when its bytes and its name are durable here. */
+  /** A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here. */
   'files/add': call(
     z.strictObject({
       run: z.string().min(1).max(windowClientLengthMax),
@@ -244,22 +243,22 @@ export const calls = {
       ...piece,
     }),
   ).tries<AddedFile | null>(),
-  /** Which files the links of a note mean, each in its place; null: none. */
+  /** Resolves each link to a file, in order; null where there is none. */
   'files/look': call(
     z.strictObject({
       note: noteId,
       links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerAskMax),
     }),
   ).answers<readonly (FileFacts | null)[]>(),
-  /** A picture of the web becomes a file of the note. */
+  /** Downloads a picture from the web and adds it as a file of the note. */
   'files/keep': call(
     z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),
   ).tries<AddedFile>(),
   /** The largest first. */
   'files/list': call(nothing).answers<readonly ListedFile[]>(),
-  /** How many older versions of notes show each file that no note shows any more, by path. Reads every note's history. */
+  /** For each file that no note links to any more: how many older versions do, by path. Reads every note's history. */
   'files/past': call(nothing).answers<Readonly<Record<string, number>>>(),
-  /** To the trash, back from it, or for ever. */
+  /** Trashes, restores or purges a file. */
   'files/mark': call(
     z.strictObject({
       path: z.string().max(2 * filePathLengthMax + 1),
@@ -267,7 +266,7 @@ export const calls = {
     }),
   ).tries<null>(),
   'presence/get': call(nothing).answers<Presence>(),
-  /** Where this window is, its cursors in the text at `version`; null: it has nothing open any more. */
+  /** The note that this window has open and its cursors at `version`; null: no note is open. */
   'presence/tell': call(
     z.strictObject({ id: noteId, version, cursors }).nullable(),
   ).answers<null>(),
@@ -280,29 +279,29 @@ export const calls = {
       bring: z.boolean(),
     }),
   ).tries<{ id: DeviceId }>(),
-  /** A member is at this address; the answer says what came of it. */
+  /** Tries to reach a member at this address. `detail` describes the result. */
   'devices/reach': call(
     z.strictObject({ id: deviceId, address: z.string().trim().min(1).max(addressLengthMax) }),
   ).tries<{ detail: string }>(),
   'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameShape })).tries<null>(),
-  /** What removing would mean, to be shown before it is asked. */
+  /** The consequences of removing a device, shown before the user confirms. */
   'devices/consequences': call(oneDevice).answers<Consequences>(),
-  /** `successor`: the copy that takes its place; null: whichever can. */
+  /** `successor`: the learner that replaces the removed voter; null: any suitable one. */
   'devices/remove': call(
     z.strictObject({ id: deviceId, successor: deviceId.nullable() }),
   ).tries<null>(),
-  /** What was tried to reach the other devices, and what answered. Takes some seconds. */
+  /** Diagnoses the connections to the other devices. Takes some seconds. */
   'devices/doctor': call(nothing).answers<DoctorReport>(),
   'devices/lead': call(oneDevice).tries<null>(),
-  /** A copy votes from now on, where all places are taken in that of the voter that is on least. */
+  /** Promotes a learner. If the voter limit is reached, it replaces the voter that is online least. */
   'devices/vote': call(oneDevice).tries<null>(),
-  /** How many may vote at most. */
+  /** Sets the maximum number of voters. */
   'devices/voters': call(votersShape).tries<null>(),
-  /** What recovering with this copy would mean, and what has to be typed for it. */
+  /** The consequences of `devices/recover`, and the confirmation that the user must type. */
   'devices/recovering': call(nothing).answers<Drastic>(),
   /** Founds a new group with what this device holds; the old files lie at `backup`, in the data directory. */
   'devices/recover': call(confirmShape).tries<{ backup: string }>(),
-  /** The same for wiping a removed device. */
+  /** The consequences of erasing a removed device, and the confirmation that the user must type. */
   'devices/erasing': call(nothing).answers<Drastic>(),
   'devices/erase': call(confirmShape).tries<null>(),
   /** Notes with edits that never reached the others. */
@@ -312,7 +311,7 @@ export const calls = {
   'pairing/close': call(nothing).answers<PairingState>(),
   /** A member shows the code, and the new device types it. */
   'pairing/host': call(nothing).tries<PairingState>(),
-  /** Whether who asks is let in. */
+  /** Accepts or rejects the device that asks to join. */
   'pairing/answer': call(z.strictObject({ welcome: z.boolean() })).answers<PairingState>(),
 } as const
 
@@ -330,7 +329,7 @@ export type Calls = {
     : never
 }
 
-/** What is asked is only read. */
+/** Deep readonly. */
 type Frozen<T> = T extends string | number | boolean | null | undefined
   ? T
   : { readonly [K in keyof T]: Frozen<T[K]> }

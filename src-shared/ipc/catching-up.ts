@@ -1,8 +1,8 @@
 import type { MemberStatus } from './contract.ts'
 
 /**
- * It does not hold all notes yet, as far as is known. Of four devices one stays a copy for good, with every note on it: that
- * is not somebody who is late.
+ * Whether a learner is not known to hold all notes yet. The role alone does not tell: in a group of four, one device stays a
+ * learner although it holds every note.
  */
 export function isCatchingUp({ role, holds }: Pick<MemberStatus, 'role' | 'holds'>, notes: number) {
   return role === 'learner' && (holds === null || holds < notes)

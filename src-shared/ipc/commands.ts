@@ -1,6 +1,6 @@
 /**
- * What a person can do by name: one table for the window's keys and palette and for the native menu, so that both say the
- * same words. Accelerators are written as Electron writes them; `CmdOrCtrl` is Command on macOS and Control elsewhere.
+ * The user's commands. Shortcuts, command palette and native menu share this table, so their labels agree. Accelerators use
+ * Electron's syntax; `CmdOrCtrl` is Command on macOS and Control elsewhere.
  */
 export interface CommandEntry {
   readonly id: string
@@ -8,13 +8,13 @@ export interface CommandEntry {
   readonly menu: 'file' | 'edit' | 'note' | 'format' | 'view' | 'devices'
   readonly accelerator: string | null
   /**
-   * `not-typing`: the keys mean something else in a text field (Ctrl-Backspace deletes a word), so the native menu shows
-   * them without claiming them (`registerAccelerator: false`). `editor`: the editor's own keymap answers, likewise.
+   * `not-typing`: the keys have another meaning in a text field (Ctrl-Backspace deletes a word). `editor`: the editor's keymap
+   * handles them. In both cases the native menu only displays them (`registerAccelerator: false`).
    */
   readonly keys: 'everywhere' | 'not-typing' | 'editor'
-  /** It is about the note that is open: without one it cannot be run. */
+  /** The command can run only while a note is open. */
   readonly needsNote: boolean
-  /** A browser tab keeps some keys to itself; there these work instead. */
+  /** The shortcut to use in a browser, where `accelerator` is reserved. */
   readonly inBrowser: string | null
 }
 
@@ -30,7 +30,7 @@ function entry<const Id extends string>(
   return { id, label, menu, accelerator, keys, inBrowser, needsNote }
 }
 
-/** Of the note that is open. */
+/** A command that needs an open note. */
 function ofNote<const Id extends string>(
   menu: CommandEntry['menu'],
   id: Id,

@@ -1,7 +1,7 @@
 /**
- * What a window may ask and hear. One table: preload, main, the headless shell and the window are all typed from it.
+ * The types of the data and events that a device and its windows exchange. The calls are listed in calls.ts.
  *
- * Over 300 lines, for it is names and types alone, and to be read in one place.
+ * Over 300 lines, because it holds only declarations, which are easier to read in one place.
  */
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { VotersMost } from '../members/member.ts'
@@ -26,36 +26,36 @@ export interface NoteSummary extends FieldValues {
   readonly updatedAt: string
   /** Commands of this note that this device still holds in its outbox. */
   readonly pending: number
-  /** Merges that nobody has looked at yet. */
+  /** Number of unreviewed merges. */
   readonly reviews: number
   readonly durability: Durability
 }
 
-/** A row of the list as it stood some seconds before a start, perhaps: where the note is safe is not known of it. */
+/** A list row that may have been saved before the last restart, so its durability is unknown. */
 export type FirstRow = Omit<NoteSummary, 'durability'>
 
 export interface Durability {
-  /** unsaved: the disk of this device takes nothing, and the last change is in memory only. */
+  /** `unsaved`: this device cannot write to its disk, and the last change is in memory only. */
   readonly state: 'unsaved' | 'saved' | 'safe' | 'all'
   /** Members that durably hold the last change, and the bytes of all files that the note shows; unknown is null. */
   readonly holders: number | null
   readonly members: number
-  /** So many have the files, and more have the text; absent: it is not the files that are waited for. */
+  /** How many members hold the note's files. Present only if more members hold the text. */
   readonly filesOn?: number
 }
 
-/** The text of an open note; `version` is the device's local version, which the collaboration runs on (not the rev). */
+/** An open note. `version` is the device's local step counter, which windows synchronise on; it is not the revision. */
 export interface OpenedNote {
   readonly summary: NoteSummary
-  /** New with each life of the main process: versions of another one say nothing. */
+  /** Changes with each run of the main process. Versions from different epochs are not comparable. */
   readonly epoch: string
   readonly version: number
   readonly text: string
 }
 
-/** One step of the device's text from `version` on: what a window sends and gets back. */
+/** One change of the device's text, as a window sends and receives it. */
 export interface WindowStep {
-  /** The window's own client id, so that it knows its own steps again. */
+  /** Lets a window recognise its own steps. */
   readonly client: string
   readonly changes: Changes
 }
@@ -72,19 +72,19 @@ export interface NewNote extends Partial<FieldValues> {
   readonly title?: string
   readonly body?: string
   readonly tags?: readonly string[]
-  /** Where it was written elsewhere before. ISO 8601 UTC. */
+  /** Original dates of a note that was written elsewhere. ISO 8601 UTC. */
   readonly createdAt?: string
   readonly updatedAt?: string
 }
 
 export interface NoteEdit extends Partial<FieldValues> {
   readonly id: NoteId
-  /** Null takes the given title away: it is derived again. */
+  /** Null removes the explicit title, so that the title is derived again. */
   readonly title?: string | null
   readonly tags?: TagsEdit
 }
 
-/** What a person did: a list of all that the window showed would undo what others tag meanwhile. */
+/** A delta, because sending the whole list would undo concurrent tag edits of other devices. */
 export interface TagsEdit {
   readonly add: readonly string[]
   readonly remove: readonly string[]
@@ -107,16 +107,16 @@ export interface HistoryPage {
   readonly versions: readonly NoteVersion[]
   /** Null: this was the last page. */
   readonly cursor: string | null
-  /** False: some are on other devices only, so far. */
+  /** False: some versions are still only on other devices. */
   readonly isComplete: boolean
   readonly kept: KeptPast
 }
 
 /** What every device keeps of a note's versions. */
 export interface KeptPast {
-  /** The oldest. */
+  /** The oldest kept revision. */
   readonly from: number
-  /** When that was made; null: not known here. */
+  /** The time of that revision; null if this device does not know it. */
   readonly at: string | null
   readonly policy: 'everything' | 'since'
 }
@@ -125,7 +125,7 @@ export interface PastText extends NoteVersion {
   readonly text: string
 }
 
-/** One place of a merge. `before` and `after` are what stands around it on its lines. */
+/** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
 export interface MergedPlace {
   readonly mine: string
   readonly theirs: string
@@ -134,20 +134,20 @@ export interface MergedPlace {
   readonly after: string
 }
 
-/** What shall stand in one place of a merge; `both` leaves what is there. */
+/** The user's choice for one conflict; `both` keeps the merged text. */
 export type PlaceChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
 
 interface Reviewable {
-  /** What it is called in `notes/resolve`: the revision, or "title". */
+  /** The id for `notes/resolve`: the revision, or "title". */
   readonly id: string
   /** The revision that the merge made. */
   readonly rev: number
-  /** Whose edit was merged into what the others had done: "mine". */
+  /** The device whose edit was merged into the committed text: the "mine" side. */
   readonly deviceId: DeviceId
   readonly at: string
 }
 
-/** Something that was edited on two devices while they were apart. */
+/** A text or title that two devices edited while they were disconnected. */
 export type Review =
   | (Reviewable & {
       readonly kind: 'text'
@@ -156,7 +156,7 @@ export type Review =
       /** First and last revision that it was merged with. */
       readonly over: readonly [number, number]
       readonly others: readonly DeviceId[]
-      /** Null: it cannot be shown side by side here; both are in the text. */
+      /** Null: this device cannot show the two edits side by side. The text contains both. */
       readonly places: readonly MergedPlace[] | null
     })
   | (Reviewable & {
@@ -167,19 +167,18 @@ export type Review =
 
 export interface SearchHit {
   readonly id: NoteId
-  /** What the title does not show of why it was found, with words of the text, on one line; "" where it shows all. */
+  /** One line of context for matches that the title does not show; "" if the title shows them all. */
   readonly excerpt: string
 }
 
-/** The answer of the one search that there is. */
 export interface SearchAnswer {
-  /** Those named like it first. */
+  /** Title matches first. */
   readonly hits: readonly SearchHit[]
-  /** In the place that was searched, whether they are among the hits or not. */
+  /** All matches in the searched scope, including those beyond the limit. */
   readonly total: number
-  /** In other places; the trash is searched only where it is asked for. */
+  /** Matches outside the scope. The trash is searched only when it is the scope. */
   readonly elsewhere: number
-  /** False: it took too long, and there may be more. */
+  /** False: the search ran out of time, and there may be more matches. */
   readonly isComplete: boolean
 }
 
@@ -187,16 +186,16 @@ export interface ImportFile {
   readonly path: string
   /** Base64 of the file's bytes. */
   readonly bytes: string
-  /** The file's own time, for a note that does not say its dates. ISO 8601 UTC. */
+  /** The file's modification time, used if the note states no dates. ISO 8601 UTC. */
   readonly modifiedAt?: string | undefined
 }
 
 export interface ImportReport {
-  /** New and changed ones. */
+  /** Number of created or changed notes. */
   readonly imported: number
   readonly unchanged: number
   readonly refused: readonly { readonly path: string; readonly reason: string }[]
-  /** Which ones, by their paths. */
+  /** File paths, by result. */
   readonly files: {
     readonly created: readonly string[]
     readonly changed: readonly string[]
@@ -206,50 +205,50 @@ export interface ImportReport {
   }
 }
 
-/** Of something that is too long for one call. */
+/** One chunk of an upload that is too large for one call. */
 export interface FilePiece {
-  /** So many bytes came before. */
+  /** Byte offset of the chunk. */
   readonly from: number
   /** Base64. */
   readonly bytes: string
   readonly isLast: boolean
 }
 
-/** What one import takes in may come in several calls. */
+/** Identifies an import, which may span several calls. */
 export interface ImportRun {
   readonly run: string
-  /** The folder or zip by name; "" for files by themselves. */
+  /** Name of the folder or zip; "" for single files. */
   readonly source: string
 }
 
 // ---- files -------------------------------------------------------------------------------------------------------
 
-/** A picture or an attachment, as it stands on the devices. */
+/** A picture or an attachment, and which devices hold it. */
 export interface FileFacts {
-  /** The folder or zip that it was brought in with, if any, and its path there: its address in the local API. */
+  /** The import source, if any, and the path in it. This is the file's address in the local API. */
   readonly path: string
   /** SHA-256 of its bytes, hex. */
   readonly hash: string
   readonly size: number
-  /** Found out from its bytes. */
+  /** Media type, detected from the bytes. */
   readonly type: string
   readonly isTrashed: boolean
   /** Its bytes are on this device. */
   readonly isHere: boolean
-  /** Members that said that they have its bytes, by number and by name, and how many there are. */
+  /** `holders` of the `members` have reported that they hold the bytes; `on` lists their names. */
   readonly holders: number
   readonly members: number
   readonly on: readonly string[]
 }
 
-/** A file in the list of all, and the notes that mention it, those in the trash too. */
+/** A file and the notes that link to it, including trashed notes. */
 export interface ListedFile extends FileFacts {
   readonly notes: readonly NoteId[]
 }
 
-/** What is to be written into a text for a file that was just taken in. */
+/** The data needed to link to a file that was just added. */
 export interface AddedFile {
-  /** As it stands in a Markdown link. */
+  /** Escaped for use as a Markdown link target. */
   readonly link: string
   readonly name: string
   readonly type: string
@@ -270,25 +269,24 @@ export interface MemberStatus {
   readonly name: string
   readonly role: 'voter' | 'learner'
   readonly online: boolean | null
-  /** Highest log index it durably holds; null when nobody who knows has been heard. */
+  /** Highest log index that the member durably holds; null if unknown. */
   readonly matchIndex: number | null
   /** Notes it holds completely, of `notes.total`; null when unknown. */
   readonly holds: number | null
   readonly isLeader: boolean
   readonly isSelf: boolean
   readonly removed: boolean
-  /** It is awake, for it is heard in the network, and cannot be reached: a firewall is in between. */
+  /** The member announces itself on the network but cannot be reached, as behind a firewall. */
   readonly isApart?: boolean
   readonly addresses: readonly string[]
-  /** ISO 8601 UTC of the last time it was heard by this device; null when never since the start. */
+  /** When this device last heard from the member, ISO 8601 UTC; null if not since startup. */
   readonly lastSeen: string | null
 }
 
-/** Who agrees on what is written, where not all devices have to. */
 export interface Voting {
-  /** How many may vote at most. */
+  /** Maximum number of voters. */
   readonly most: VotersMost
-  /** Who does, and why; null: there are so few devices that all do. */
+  /** Tells the user which devices vote and why; null if the group is so small that all vote. */
   readonly sentence: string | null
 }
 
@@ -305,21 +303,21 @@ export interface Status {
   readonly voting: Voting
   readonly notes: { readonly total: number }
   readonly outbox: { readonly pending: number; readonly oldest: string | null }
-  /** Null while all is well; otherwise why nothing is acknowledged here, in plain words. */
+  /** Tells the user why this device acknowledges no writes; null if it works normally. */
   readonly trouble: string | null
-  /** Something about this machine that is worth knowing, until the person puts it away; null: nothing. */
+  /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
-  /** Edits of this device that could not be read when it started, in plain words; null when none are missed. */
+  /** Tells the user about local edits that could not be read at startup; null if none were lost. */
   readonly loss: string | null
   readonly sentence: string
   readonly steady: SteadyStatus
   readonly version: string
-  /** What engineers like to see: log size, addresses, paths' names; label and value, in order. */
+  /** Technical details (log size, addresses, paths), in display order. */
   readonly details: readonly { readonly label: string; readonly value: string }[]
   readonly diagnostics: Diagnostics
 }
 
-/** For people to read: how that stands which is older than a second, while the rest of the status is as of this moment. */
+/** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */
 export interface SteadyStatus {
   readonly sentence: string
   /** Edits have waited on this device alone for a second. */
@@ -328,18 +326,18 @@ export interface SteadyStatus {
   readonly whole: readonly DeviceId[]
 }
 
-/** How the files of this device are doing. Counts are entries of the log, commands and notes; indexes are the log's. */
+/** The state of this device's storage. Counts are log entries, commands and notes; indexes are log indexes. */
 export interface Diagnostics {
-  /** failed: this device stopped for good. */
+  /** `failed`: this device has stopped and does not retry. */
   readonly disk: 'fine' | 'full' | 'read-only' | 'failed'
   readonly log: { readonly first: number; readonly last: number; readonly entries: number }
-  /** `entriesMax`: the next one is due by then. */
+  /** The next snapshot is due when `entriesSince` reaches `entriesMax`, at the latest. */
   readonly snapshot: {
     readonly index: number
     readonly entriesSince: number
     readonly entriesMax: number
   }
-  /** The notes' files: written behind, and up to `index` nothing is missing. */
+  /** The note files are written in the background and are complete up to `index`. */
   readonly store: { readonly index: number; readonly behind: number; readonly waiting: number }
   readonly outbox: { readonly commands: number; readonly oldest: string | null }
   readonly stateHash: {
@@ -355,7 +353,7 @@ export interface Diagnostics {
   }
 }
 
-/** One thing that was looked at, in plain words. */
+/** The result of one diagnostic check, worded for the user. */
 export interface Finding {
   readonly what: string
   readonly state: 'good' | 'warn' | 'bad'
@@ -385,22 +383,22 @@ export interface PairingState {
     | 'burnt'
     | 'expired'
     | 'failed'
-  /** This device is in a group and shows the code to let another one in; `asking`: shall it? */
+  /** This device is a member and shows the code for a new device. In state `asking` the user must accept or reject. */
   readonly isHost?: true
   readonly code: string | null
   readonly expiresAt: string | null
   readonly address: string | null
-  /** Where else a neighbour may reach it, best first. */
+  /** Other addresses of this device, best first. */
   readonly otherAddresses?: readonly string[]
-  /** The command that lets others in, where a firewall is known to be on here. */
+  /** The shell command that opens the firewall, if one is known to be active on this machine. */
   readonly opening?: string
   /** What happened last, in plain words. */
   readonly detail: string | null
-  /** How much of the group's notes is here; null: none are coming in, or nothing has come yet. */
+  /** Null if no transfer is running or nothing has arrived yet. */
   readonly progress: JoiningProgress | null
 }
 
-/** A snapshot comes first and is counted in bytes, what was written since in changes. */
+/** The snapshot comes first and is counted in bytes. The log entries after it are counted in changes. */
 export interface JoiningProgress {
   readonly unit: 'bytes' | 'changes'
   readonly done: number
@@ -413,7 +411,7 @@ export interface Refusal {
   readonly message: string
 }
 
-// ---- who is here -------------------------------------------------------------------------------------------------
+// ---- presence ----------------------------------------------------------------------------------------------------
 
 /** A note that another device has open. */
 export interface Present {
@@ -426,21 +424,21 @@ export interface Present {
 }
 
 export interface Presence {
-  /** Off: nobody is told what is open here, and nobody is shown. */
+  /** False: this device neither sends nor shows presence. */
   readonly on: boolean
   readonly present: readonly Present[]
 }
 
-/** So many notes are deleted without a question; more are asked about first, and come back as one. */
+/** Up to this many notes are deleted without confirmation. More need confirmation, and are restored together. */
 export const bulkAskMin = 20
 
 export interface Consequences {
   readonly allowed: boolean
-  /** Sentences, in order: what will be, what is held nowhere else, why it is refused. */
+  /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
   readonly lines: readonly string[]
 }
 
-/** What cannot be undone: done only when `confirm` was typed. */
+/** An irreversible action. The user must type `confirm` first. */
 export interface Drastic extends Consequences {
   readonly confirm: string
 }
@@ -448,27 +446,27 @@ export interface Drastic extends Consequences {
 export interface Unsent {
   readonly id: NoteId
   readonly title: string
-  /** Edits of it that only this device has. */
+  /** Number of edits that only this device holds. */
   readonly pending: number
   readonly updatedAt: string
 }
 
-/** What a window hears without asking. `hear` first, then ask: no change falls between. */
+/** Events pushed to a window. Subscribe with `hear` before fetching the state, so that no change is missed. */
 export interface Events {
   status: Status
-  /** Summaries that changed since the last one, and notes that are gone for ever. */
+  /** Summaries that changed since the last event, and purged notes. */
   notes: { readonly changed: readonly NoteSummary[]; readonly gone: readonly NoteId[] }
-  /** Steps of an open note, own ones included. */
+  /** Steps of an open note, including the window's own. */
   note: UpdatesFrom
   pairing: PairingState
   presence: Presence
-  /** Files came, went or were named: whoever shows some looks again. */
+  /** Files arrived, were removed or were named. A window that shows files must fetch them again. */
   files: null
 }
 
 export type EventName = keyof Events
 
-/** Which window or page asks: notes it has open are its own. */
+/** Identifies the calling window or page. Open notes are tracked per window. */
 export type WindowId = string
 
 export const eventNames = {

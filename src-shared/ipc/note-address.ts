@@ -1,6 +1,6 @@
 import { isNoteId, type NoteId } from '../base/ids.ts'
 
-/** Behind the # of a window's address stands what it shows: a note, or a fresh page. */
+/** The fragment of a window's URL selects what it shows: a note, or (this value) an empty page. */
 export const freshPage = '#new'
 
 export function noteHash(id: NoteId | null): string {

@@ -20,8 +20,8 @@ import {
 } from '../notes/replicated/limits.ts'
 
 /**
- * Shapes of what may be asked, with their limits, for windows and for the local API. What passes cannot be wrong in shape;
- * whether it makes sense (a note that exists, changes that fit) is judged further in.
+ * Request schemas and limits, for windows and the local API. They check only the structure; the handlers check the meaning (that
+ * a note exists, that changes fit).
  */
 
 export const notesPerAskMax = 10_000
@@ -34,7 +34,7 @@ export const linksPerAskMax = 1_000
 export const codeUnitsMax = 32
 export const cursorsPerTellMax = 100
 export const confirmUnitsMax = 256
-/** For the local API, which is asked the same things in its own manner. */
+/** Exported for the local API, which has its own schemas for the same requests. */
 export const addressUnitsMax = addressLengthMax
 export const titleUnitsMax = titleLengthMax
 export { bodyBytesMax, fieldsIn, mergedBodyBytesMax }
@@ -47,22 +47,22 @@ const fieldShapes: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Ob
     return { [name]: z.custom(isSound, { error: ({ input }) => fieldFault(name, input) }) }
   }),
 )
-/** Whichever fields of a note are said. */
+/** The fields of a note, each optional. */
 export const someFields = z.object(fieldShapes).partial().shape
 export const sourceShape = z.string().max(pathLengthMax)
-/** Any ISO 8601 time with its zone, as this app writes it. */
+/** Accepts an ISO 8601 time with any offset and converts it to UTC with milliseconds. */
 export const timeShape = z.iso
   .datetime({ offset: true })
   .transform((written) => new Date(written).toISOString())
 export const deviceNameShape = z.string().trim().min(1).max(deviceNameLengthMax)
 
-/** What the window has the shell save or open outside. */
+/** A file that the window asks the shell to save or open. */
 export const outsideFileShape = z.strictObject({
   hash: z.string().refine(isHash),
   name: z.string().max(filePathLengthMax),
 })
 
-/** What is exported where it is not everything; each once. */
+/** The notes of a partial export, without duplicates. */
 export const chosenNotesShape = z.strictObject({
   ids: z
     .array(z.string().refine(isNoteId))
@@ -71,7 +71,7 @@ export const chosenNotesShape = z.strictObject({
     .transform((ids) => [...new Set(ids)]),
 })
 
-/** The name of the device; anything else is refused further in, with what was expected. */
+/** Must be the device's name. The handler checks that, so that its refusal can state the expected text. */
 export const confirmShape = z.strictObject({ confirm: z.string().max(confirmUnitsMax) })
 
 /** How many devices may vote. */
@@ -85,7 +85,7 @@ export const changesShape = z
 /** A revision, or "title". */
 export const reviewShape = z.string().regex(/^([0-9]{1,15}|title)$/)
 export const choiceShape = z.enum(['mine', 'theirs', 'both', 'done'])
-/** One for each place of a merge. */
+/** One choice for each conflict of a merge. */
 export const placesShape = z
   .array(
     z.union([
@@ -96,7 +96,7 @@ export const placesShape = z
   .max(sectionsMax)
   .optional()
 
-/** What was wrong with an ask, as one line that names the place: `updates.0.client: …`. */
+/** The first validation error, as one line with its path: `updates.0.client: …`. */
 export function describeIssues(error: z.ZodError): string {
   const first = error.issues[0]
   if (first === undefined) return 'it does not have the right shape'
