@@ -1,16 +1,16 @@
 import type { AddFiles, FileCommand, FileResult, MarkFile } from './command.ts'
 import { type FileRecord, fileFault, fileKey } from './file.ts'
 
-/** The names by `fileKey`. */
+/** Keyed by `fileKey`. */
 export type FileTable = ReadonlyMap<string, FileRecord>
 
 /**
- * What a command makes of the names: deterministic, and never an exception. The caller has seen to it that its device is
- * still a member, and puts what changed into the state.
+ * Applies a command to the file table. Deterministic, and never throws. The caller checks that the proposing device is still a
+ * member, and stores the changed records in the state.
  *
- * [F1] A name belongs to one content until it is purged: other content never takes it.
- * [F2] Nothing is deleted or brought back but by a command that says so, of somebody who saw the record as it was.
- * [F3] A late copy of an addition changes nothing, also where the file was purged since.
+ * [F1] A name refers to the same content until it is purged.
+ * [F2] A file is deleted or restored only by an explicit command whose proposer saw the current record.
+ * [F3] A late duplicate of an addition changes nothing, even if the file was purged since.
  */
 export function applyToFiles(table: FileTable, command: FileCommand, index: number): FileResult {
   return command.kind === 'files.add' ? add(table, command, index) : mark(table, command, index)

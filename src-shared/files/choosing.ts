@@ -1,14 +1,14 @@
-/** A name for a file that somebody adds: one that every system takes, and that nobody else's picture has. */
+/** Chooses a name for an added file: valid on every operating system, and different from the names of other files. */
 import { utf8Length, withinBytes } from '../base/utf8.ts'
 
-/** Of a name, in UTF-8 bytes: within every file system's 255, with a number or a piece of a hash in it too. */
+/** In UTF-8 bytes. Leaves space for a number or a hash suffix within the 255 bytes that file systems allow. */
 const chosenBytesMax = 200
-/** Of the hash, in hexadecimal digits: two pictures that people called alike do not meet in it. */
+/** Hex digits of the hash suffix: enough that two different files with the same name do not collide. */
 const hashDigits = 10
 
 const deviceName = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])$/i
 
-/** The name as it is, as far as every system takes it. */
+/** Sanitises a name so that every operating system accepts it. */
 export function takenEverywhere(name: string): string {
   const plain = name
     .normalize()
@@ -34,7 +34,7 @@ export function numbered(name: string, isTaken: (name: string) => boolean): stri
   }
 }
 
-/** For a device that cannot ask the others: what another one adds meanwhile has another name, or is the same picture. */
+/** Adds a hash suffix, for a device that is offline: a concurrent addition then has another name or the same content. */
 export function marked(name: string, hash: string): string {
   const { stem, ending } = parted(name)
   return `${stem}-${hash.slice(0, hashDigits)}${ending}`

@@ -1,4 +1,4 @@
-/** Commands about files as JSON arrays, and records as they stand in a snapshot: part of the format. */
+/** Encodes file commands and snapshot records as JSON arrays. Part of the replicated format. */
 import { type DeviceId, isDeviceId } from '../base/ids.ts'
 import { isCount, isWallTime } from '../base/json.ts'
 import { type FileCommand, filesPerCommandMax } from './command.ts'
@@ -11,7 +11,7 @@ export function fileCommandToTuple(command: FileCommand): readonly [string, ...u
   return ['file', client, at, source, path, base, as]
 }
 
-/** Null: it is none. */
+/** Null if malformed. */
 export function fileCommandFrom(kind: unknown, fields: readonly unknown[]): FileCommand | null {
   const [client, at, ...rest] = fields
   if (!isClient(client) || !isWallTime(at)) return null
@@ -29,20 +29,20 @@ export function fileCommandFrom(kind: unknown, fields: readonly unknown[]): File
     : null
 }
 
-/** What a record adds to the digest of the state, and what stands in a snapshot. */
+/** Used both for the state digest and for snapshots. */
 export function recordToTuple(record: FileRecord): readonly unknown[] {
   const { state, client, at, changedAt } = record
   return [...namedToTuple(record), state, client, at, changedAt]
 }
 
-/** `isOwn`: this device wrote it and the bytes had their checksum, so its name was looked at before. */
+/** `isOwn`: this device wrote the record and its checksum matched, so the name is not validated again. */
 export function recordFrom(value: unknown, isOwn = false): FileRecord | null {
   if (!Array.isArray(value) || value.length !== 9) return null
   const named = namedFrom(value.slice(0, 5))
   const [state, client, at, changedAt] = value.slice(5) as readonly unknown[]
   if (named === null || !isState(state) || (!isOwn && fileFault(named) !== null)) return null
   if (!isClient(client) || !isWallTime(at) || !isCount(changedAt)) return null
-  // Ten thousand of them are read at a start, and a spread object makes that take four times as long.
+  // Startup may read ten thousand records, and an object spread makes that four times slower.
   const { source, path, hash, size, type } = named
   return { source, path, hash, size, type, state, client, at, changedAt }
 }
@@ -51,7 +51,7 @@ function namedToTuple({ source, path, hash, size, type }: NamedFile): readonly u
   return [source, path, hash, size, type]
 }
 
-/** Of the right shape; whether it can be a file's name is for `fileFault`. */
+/** Checks only the types; `fileFault` validates the values. */
 function namedFrom(value: unknown): NamedFile | null {
   if (!Array.isArray(value) || value.length !== 5) return null
   const [source, path, hash, size, type] = value as readonly unknown[]

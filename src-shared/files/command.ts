@@ -1,16 +1,16 @@
 import type { DeviceId } from '../base/ids.ts'
 import type { FileRecord, NamedFile } from './file.ts'
 
-/** Gives names to contents. A name that is there stays as it is; the rest of the command is applied all the same. */
+/** Assigns names to contents. Names that exist already are skipped; the others are still added. */
 export interface AddFiles {
   readonly kind: 'files.add'
   readonly client: DeviceId
-  /** ISO 8601 UTC. With the client it names the addition: a copy that arrives late is known by it. */
+  /** ISO 8601 UTC. Together with `client` it identifies the addition, so that a late duplicate is recognised. */
   readonly at: string
   readonly files: readonly NamedFile[]
 }
 
-/** To the trash, back from it, or for ever. Compare-and-set on the record's `changedAt`. */
+/** Trashes, restores or purges a file. Compare-and-set on the record's `changedAt`. */
 export interface MarkFile {
   readonly kind: 'files.mark'
   readonly client: DeviceId
@@ -30,12 +30,11 @@ export type FileResult =
       /** The records that the command changed. */
       readonly changed: readonly FileRecord[]
     }
-  /** The record changed since `base`; also what a repeat of an applied one gets. */
+  /** The record changed since `base`. A duplicate of an applied command also gets this result. */
   | { readonly kind: 'stale' }
   | { readonly kind: 'invalid'; readonly reason: string }
   /** The asking device is tombstoned. */
   | { readonly kind: 'removed' }
   | { readonly kind: 'no-file' }
 
-/** What one command names at most. */
 export const filesPerCommandMax = 100

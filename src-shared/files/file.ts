@@ -2,48 +2,47 @@ import type { DeviceId } from '../base/ids.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
 import { folded } from './fold.ts'
 
-/** What a file is called, and what it holds. The log carries this and never the bytes. */
+/** A file's metadata. The log carries this and never the bytes. */
 export interface NamedFile {
-  /** The folder or zip that it was brought in with; "" for what was added here. Two of them may use one path for two pictures. */
+  /** The folder or zip that the file was imported from; "" if it was added in the app. Two sources may use the same path. */
   readonly source: string
-  /** In its source, with `/`, as texts name it. */
+  /** Relative to the source, separated by `/`. */
   readonly path: string
   /** SHA-256 of its bytes, hex. */
   readonly hash: string
   /** In bytes. */
   readonly size: number
-  /** A media type, found out from the bytes and never from the name. */
+  /** Media type, detected from the bytes and never from the name. */
   readonly type: string
 }
 
 /**
- * A name as every member has it after the same log. One that was purged stays as a record that holds nothing, so that a late
- * copy of its addition is told from a new one.
+ * A record of the replicated file table. A purged file stays as a tombstone, so that a late duplicate of its addition can be
+ * distinguished from a new addition.
  */
 export interface FileRecord extends NamedFile {
   readonly state: 'kept' | 'trashed' | 'purged'
-  /** Of its addition: who, and the wall time there. ISO 8601 UTC, shown and never compared but for being the same. */
+  /** The device that added the file, and its wall time (ISO 8601 UTC; compared only for equality). */
   readonly client: DeviceId
   readonly at: string
   /** Log index of the last command that changed this record. */
   readonly changedAt: number
 }
 
-/** Of source and path each, in UTF-16 units. */
+/** In UTF-16 units. */
 export const filePathLengthMax = 1024
-/** Of one name between two slashes, in UTF-8 bytes: what file systems allow. */
+/** Limit for one path segment, in UTF-8 bytes, as in common file systems. */
 export const fileNameBytesMax = 255
-/** Of one file. */
 export const fileBytesMax = 4 * 1024 * 1024 * 1024
 const typeLengthMax = 100
 
-/** The name of a folder or zip as a file's name has it; "" where it says nothing. */
+/** Turns the name of a folder or zip into a valid `source`; "" if that is not possible. */
 export function sourceOf(given: string): string {
   const name = given.replace(/[/\\\p{Cc}]+/gu, ' ').trim()
   return nameFault(name) === null ? name : ''
 }
 
-/** One string for source and path: the file's address, and with `fileKey` what makes it unique. */
+/** Source and path as one string. Its case-folded form, `fileKey`, is unique. */
 export function addressOf({ source, path }: Pick<NamedFile, 'source' | 'path'>): string {
   return source === '' ? path : `${source}/${path}`
 }
@@ -53,7 +52,7 @@ export function fileKey(named: Pick<NamedFile, 'source' | 'path'>): string {
   return folded(addressOf(named))
 }
 
-/** What is wrong with a name, whatever the state; null: nothing. Part of the format: every version answers alike. */
+/** Why the metadata is invalid, or null. Part of the replicated format: every app version must give the same result. */
 export function fileFault({ source, path, hash, size, type }: NamedFile): string | null {
   if (source !== '' && (source.includes('/') || nameFault(source) !== null)) {
     return 'the name of the source is none of a folder'
@@ -70,7 +69,7 @@ export function isHash(text: string): boolean {
   return /^[0-9a-f]{64}$/.test(text)
 }
 
-/** What is wrong with the path of a file, in words; null: nothing. */
+/** Why the path is invalid, or null. */
 export function pathFault(path: string): string | null {
   if (path.length > filePathLengthMax) {
     return `the path is longer than ${filePathLengthMax} characters`
@@ -82,7 +81,7 @@ export function pathFault(path: string): string | null {
   return null
 }
 
-// Only what Unicode has promised never to change.
+// Unicode guarantees that this category never changes, so all members agree on it.
 const controls = /\p{Cc}/u
 
 function nameFault(name: string): string | null {

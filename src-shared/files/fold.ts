@@ -1,10 +1,9 @@
 /**
- * Names that differ only in upper and lower case are one name, on every member alike. The runtime's own idea of case grows
- * with each version of Unicode, and members run different ones, so the table is written down here: part of the format, and
- * never changed without a new version of it. It is what Unicode 17 maps one to one.
+ * Case folding for file names, identical on every member. The runtime's case mapping changes with its Unicode version, so the
+ * table is fixed here: the one-to-one mappings of Unicode 17. Changing it needs a new format version.
  */
 
-/** First letter, last letter, how far apart they are, and what is added: letter by letter. Sorted. */
+/** Sorted groups of four: first code point, last code point, step, offset to the folded code point. */
 const runs: readonly number[] = [
   0x41, 0x5a, 1, 32, 0xb5, 0xb5, 1, 775, 0xc0, 0xd6, 1, 32, 0xd8, 0xde, 1, 32, 0x100, 0x12e, 2, 1,
   0x131, 0x131, 1, -200, 0x132, 0x136, 2, 1, 0x139, 0x147, 2, 1, 0x14a, 0x176, 2, 1, 0x178, 0x178,

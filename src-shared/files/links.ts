@@ -1,22 +1,22 @@
 /**
- * Which file a text means. A link is read from where its note came from and not from where it lies now, so that moving a note
- * never changes what it shows.
+ * Resolves links in a note to files. A link is relative to the folder that the note was imported from, not to its current
+ * notebook, so moving a note never changes which files it shows.
  */
 import { type FileRecord, type NamedFile, sourceOf } from './file.ts'
 import { folded } from './fold.ts'
 
-/** Where a note's links begin: what it was brought in with, and the folder that it had there. Both "" for one written here. */
+/** The base of a note's links: its import source and its folder there. Both are "" for a note created in the app. */
 export interface LinkHome {
   readonly source: string
   readonly folder: string
 }
 
-/** `source` and `path` as the note remembers them of its file. */
+/** `source` and `path` come from the note's origin. */
 export function homeOf(source: string, path: string): LinkHome {
   return { source: sourceOf(source), folder: path.slice(0, Math.max(0, path.lastIndexOf('/'))) }
 }
 
-/** Of what a text says in one link, in UTF-16 units. */
+/** In UTF-16 units. */
 const linkLengthMax = 2048
 
 const marks = [
@@ -30,12 +30,12 @@ const marks = [
   /^ {0,3}\[[^\]\n]{1,200}\]:[ \t]{0,9}(?:<([^<>\n]{1,2048})>|([^\s<>]{1,2048}))/gm,
 ]
 
-/** All that the links in a text say, as it stands there, each once. Whether it means a file is for `FileNames.find`. */
+/** The distinct link targets in a text, as written. `FileNames.find` resolves them to files. */
 export function linksIn(text: string): readonly string[] {
   return [...new Set(saidIn(text).map(({ said }) => said))]
 }
 
-/** The text with other links in it; `change` answers null for those that stay. */
+/** Replaces link targets. `change` returns null to keep a target. */
 export function relinked(text: string, change: (link: string) => string | null): string {
   let [after, at] = ['', 0]
   for (const { said, from } of saidIn(text).sort((a, b) => a.from - b.from)) {
@@ -53,14 +53,14 @@ function saidIn(text: string): { readonly said: string; readonly from: number }[
     [...text.matchAll(mark)].flatMap((match) => {
       const [whole, angled, plain = ''] = match
       const said = angled ?? withoutRest(plain)
-      // What is said stands at the end of all that matched.
+      // The target is at the end of the match.
       const from = match.index + whole.lastIndexOf(angled ?? plain)
       return said === '' ? [] : [{ said, from }]
     }),
   )
 }
 
-/** A path ends at the bracket that closes the link; brackets of its own come in pairs. */
+/** A path ends at the parenthesis that closes the link. Parentheses inside the path are balanced. */
 function withoutRest(said: string): string {
   let open = 0
   for (let at = 0; at < said.length; at++) {
@@ -72,7 +72,7 @@ function withoutRest(said: string): string {
   return said
 }
 
-/** The path that a link says, with `/`; null: it leads to a page, a place in the note, or nowhere. */
+/** The decoded path of a link target; null for a URL, an anchor, or an empty or overlong target. */
 export function pathIn(link: string): string | null {
   const said = link.trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
   if (said === '' || said.length > linkLengthMax) return null
@@ -88,7 +88,7 @@ function decoded(said: string): string {
   }
 }
 
-/** What stands in a Markdown link for this path: only what would end it or be read as something else is escaped. */
+/** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */
 export function linkTo(path: string): string {
   return path.replace(/[\s()<>[\]\\%#?"*_`|]/gu, (letter) =>
     letter < '\x7f'
@@ -97,7 +97,7 @@ export function linkTo(path: string): string {
   )
 }
 
-/** From a folder to a path: what a link in a note of that folder says. */
+/** Resolves `path` against `folder`. Null if the result is empty or above the root. */
 export function joinedPath(folder: string, path: string): string | null {
   const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
   for (const name of path.split('/')) {
@@ -108,7 +108,7 @@ export function joinedPath(folder: string, path: string): string | null {
   return names.length === 0 ? null : names.join('/')
 }
 
-/** The names that there are, to be asked for by what a text says. */
+/** An index of the files, for resolving links. */
 export class FileNames {
   readonly #byPath = new Map<string, FileRecord>()
   readonly #byName = new Map<string, FileRecord[]>()
@@ -125,8 +125,8 @@ export class FileNames {
   }
 
   /**
-   * The file that a link of such a note means: from the note's folder, from the top, then wherever there is one of that name,
-   * which is how people write who never think of folders. First what came with the note, then what was added here.
+   * Resolves a link relative to the note's folder, then to the root, then by file name in any folder. Files from the note's
+   * import source are tried before files added in the app.
    */
   find(link: string, { source, folder }: LinkHome): FileRecord | null {
     const path = pathIn(link)
@@ -150,7 +150,7 @@ export class FileNames {
     return null
   }
 
-  /** The one with the shortest path, then the first. */
+  /** Among files whose path ends with `path`, the shortest path wins; ties go by sort order. */
   #named(path: string, source: string): FileRecord | null {
     const end = joinedPath('', path.replace(/^(?:\.\.?\/)+/, ''))
     if (end === null) return null
@@ -167,7 +167,7 @@ function placed({ source, path }: Pick<NamedFile, 'source' | 'path'>): string {
   return `${alike(source)}\n${alike(path)}`
 }
 
-/** Programs write one letter in two ways, and mean the same file. */
+/** Programs differ in case and Unicode normalisation when they name the same file. */
 function alike(name: string): string {
   return folded(name.normalize())
 }

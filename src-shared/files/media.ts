@@ -1,9 +1,9 @@
 /**
- * What a file is, by its first bytes: a name can say anything, and what is opened by what it claims to be is how pages get
- * into a window. What is not in this list is only kept and saved, never shown.
+ * Detects a file's type from its first bytes. The name is not trusted: an HTML page named like a picture could otherwise be
+ * loaded into a window. Types not listed here are stored and can be saved, but are never displayed.
  */
 
-/** So much of a file's beginning is enough. */
+/** How many leading bytes `typeOf` needs. */
 export const kindBytes = 1024
 
 export const unknownType = 'application/octet-stream'
@@ -27,21 +27,21 @@ const shownTypes: Readonly<Record<string, Shown>> = {
   'video/webm': 'film',
 }
 
-/** Null: it is a card with a name. */
+/** Null: the window shows only a card with the file's name. */
 export function shownAs(type: string): Shown | null {
   return shownTypes[type] ?? null
 }
 
-/** Endings of what people read and write in other programs. Nothing among them is a program itself, or a page. */
+/** Extensions of documents and media. No executables and no web pages. */
 const documents =
   /\.(?:pdf|txt|md|csv|tsv|rtf|docx?|xlsx?|pptx?|od[tspg]|pages|numbers|key|epub|png|jpe?g|gif|webp|avif|bmp|heic|tiff?|mp3|m4a|ogg|wav|flac|mp4|m4v|mov|webm|mkv)$/i
 
-/** Whether a click may hand it to the program that the system has for it. */
+/** Whether a click may open the file in the system's default program. */
 export function mayBeOpened(name: string): boolean {
   return documents.test(name)
 }
 
-/** Where in the file which bytes stand, as Latin-1. The first that fits counts. */
+/** Magic numbers: offsets and bytes, as Latin-1. The first match wins. */
 const marks: readonly (readonly [type: string, ...places: (readonly [number, string])[]])[] = [
   ['image/png', [0, '\x89PNG\r\n\x1a\n']],
   ['image/jpeg', [0, '\xff\xd8\xff']],
@@ -75,7 +75,7 @@ export function typeOf(head: Uint8Array): string {
   return isSvg(text) ? 'image/svg+xml' : unknownType
 }
 
-/** Its root, behind whatever XML allows before it. */
+/** Looks for the root element, after an optional XML prolog. */
 function isSvg(text: string): boolean {
   const start = text.replace(/^\xef\xbb\xbf/, '').trimStart()
   return start.startsWith('<svg') || (/^<[?!]/.test(start) && /<svg[\s>]/.test(start))

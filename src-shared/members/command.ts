@@ -1,10 +1,7 @@
 import type { DeviceId } from '../base/ids.ts'
 import type { VotersMost } from './member.ts'
 
-/**
- * Gives a device another name. Compare-and-set on the record's `changedAt`: a repeat that arrives late, after somebody
- * chose yet another name, changes nothing.
- */
+/** Compare-and-set on the record's `changedAt`, so that a late duplicate cannot undo a later rename. */
 export interface RenameDevice {
   readonly kind: 'device.rename'
   readonly id: DeviceId
@@ -17,7 +14,7 @@ export interface RenameDevice {
   readonly at: string
 }
 
-/** A device says which version of the commands' format it reads: what is newer is not said until every member reads it. */
+/** Announces the command format version that a device reads. A newer format is not used until every member reads it. */
 export interface DeviceReads {
   readonly kind: 'device.reads'
   /** The device itself. */
@@ -27,11 +24,11 @@ export interface DeviceReads {
   readonly at: string
 }
 
-/** A person says how many devices may vote. Compare-and-set on the wish before: a repeat that arrives late changes nothing. */
+/** Sets the maximum number of voters. Compare-and-set on the previous setting, so that a late duplicate changes nothing. */
 export interface WishVoters {
   readonly kind: 'device.voters'
   readonly most: VotersMost
-  /** Index of the wish as its proposer saw it; 0: there was none. */
+  /** Log index of the previous setting as the proposer saw it; 0 if there was none. */
   readonly base: number
   /** The device that asks. */
   readonly client: DeviceId
@@ -43,7 +40,7 @@ export type DeviceCommand = RenameDevice | DeviceReads | WishVoters
 
 export type DeviceResult =
   | { readonly kind: 'applied'; readonly index: number }
-  /** The record changed since `base`; also what a repeat of an applied one gets. */
+  /** The record changed since `base`. A duplicate of an applied command also gets this result. */
   | { readonly kind: 'stale' }
   | { readonly kind: 'invalid'; readonly reason: string }
   /** The asking device is tombstoned. */

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { isWellFormed } from '../base/utf8.ts'
 import { addressesMax, addressLengthMax, deviceNameLengthMax, type VotersMost } from './member.ts'
 
-/** What a configuration change carries about the device it names. What a removal or a promotion does not say is null. */
+/** Device data attached to a configuration change. Fields that a removal or promotion does not need are null. */
 export interface MemberContext {
   /** The device that name, addresses and pin belong to: one change may name several. */
   readonly id: DeviceId
@@ -13,18 +13,18 @@ export interface MemberContext {
   readonly pin: string | null
   /** The device that asked for the change. */
   readonly by: DeviceId
-  /** The version of the commands' format that the device reads, where it says so itself. */
+  /** The command format version that the device reads, if the device itself states it. */
   readonly reads?: number
 }
 
 export type ContextRefused =
   | { readonly kind: 'malformed'; readonly reason: string }
-  /** Written by an app that is newer than this one: stop applying and say so. */
+  /** Written by a newer app version: the member must stop applying and tell the user. */
   | { readonly kind: 'newer'; readonly version: number }
 
 const contextVersion = 1
 
-/** One byte of version, then JSON: [id, name, addresses, pin, by], and reads where it is said. */
+/** One version byte, then JSON: [id, name, addresses, pin, by], with `reads` appended if present. */
 export function encodeMemberContext(context: MemberContext): Uint8Array {
   const { id, name, addresses, pin, by, reads } = context
   const json = writeJson([id, name, addresses, pin, by, ...(reads === undefined ? [] : [reads])])
@@ -57,7 +57,7 @@ function malformed(reason: string): { readonly ok: false; readonly error: Contex
   return fail({ kind: 'malformed', reason })
 }
 
-/** A version of the commands' format: one byte of an entry. */
+/** A command format version must fit in the first byte of an entry. */
 export function isFormat(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 255
 }

@@ -6,7 +6,7 @@ export interface MemberRecord {
   readonly name: string
   /** Hints where it may be reached, "HOST:PORT", best first. */
   readonly addresses: readonly string[]
-  /** SHA-256 of its key's DER SubjectPublicKeyInfo, hex; null: none was ever told, and nobody can speak as it. */
+  /** SHA-256 of its key's DER SubjectPublicKeyInfo, hex. Null: no key is known, so no peer can authenticate as this device. */
   readonly pin: string | null
   /** Log index of the change that added it. */
   readonly addedAt: number
@@ -19,18 +19,18 @@ export interface MemberRecord {
 export interface MemberEntry extends MemberRecord {
   /** Log index of the last entry that changed this record. */
   readonly changedAt: number
-  /** The newest version of the commands' format that it said it reads; absent: it said nothing yet, so the first. */
+  /** The newest command format version that the device has announced; absent means version 1. */
   readonly reads?: number
-  /** What a person said on this device of how many may vote: of all these the last one counts. */
+  /** The voter limit last set on this device. Among all members, the setting with the highest index applies. */
   readonly wish?: VotersWish
 }
 
-/** How many devices may vote on what is agreed. */
+/** Maximum number of voters. */
 export type VotersMost = 3 | 5 | 'all'
 
 export interface VotersWish {
   readonly most: VotersMost
-  /** Of the entry that said it. */
+  /** Log index of the command that set it. */
   readonly index: number
 }
 

@@ -4,17 +4,15 @@ import type { DeviceCommand, DeviceResult } from './command.ts'
 import { isDeviceName, isFormat, type MemberContext } from './context.ts'
 import type { MemberEntry, MemberRecord, MemberTable, VotersWish } from './member.ts'
 
-/** A configuration change that took effect: who came in and who left. A promotion or a demotion names nobody here. */
+/** An applied configuration change. A promotion or demotion neither adds nor removes a device. */
 export interface MemberChange {
   readonly added: readonly DeviceId[]
   readonly removed: readonly DeviceId[]
-  /** Known devices whose entry was repeated, e.g. promoted: they may bring newer addresses. */
+  /** Existing members that the change names, e.g. in a promotion. Their addresses may be updated. */
   readonly kept: readonly DeviceId[]
 }
 
-/**
- * What a configuration change does to the table. A device that was removed never comes back under its id: its tombstone stays.
- */
+/** A removed device never returns under the same id: its tombstone stays. */
 export function applyMemberChange(
   table: MemberTable,
   change: MemberChange,
@@ -59,7 +57,7 @@ function refreshed(known: MemberEntry, context: MemberContext, index: number): M
   return { ...known, addresses: context.addresses, changedAt: index }
 }
 
-/** Deterministic, and never an exception: what a command can get wrong is an answer, equal everywhere. */
+/** Deterministic, and never throws: an invalid command gives the same result on every member. */
 export function applyDeviceCommand(
   table: MemberTable,
   command: DeviceCommand,
@@ -87,7 +85,7 @@ export function applyDeviceCommand(
   return { table: next, result: { kind: 'applied', index } }
 }
 
-/** How many may vote, as a person wants it; null: nobody has said. It stays when the device that said it is removed. */
+/** The latest voter limit, or null if none was set. It stays valid when the device that set it is removed. */
 export function votersWish(table: MemberTable): VotersWish | null {
   let last: VotersWish | null = null
   for (const { wish } of table.values()) {
@@ -101,25 +99,24 @@ export function isTombstoned(table: MemberTable, id: DeviceId): boolean {
   return known !== undefined && known.removedAt !== null
 }
 
-/** It said something as a member: what it reads is the first thing. A founder says so as it founds. */
+/** Whether the member has announced its format version, which is its first command. A founder does so when it founds. */
 export function hasSpoken(member: MemberEntry | undefined): boolean {
   return member?.reads !== undefined
 }
 
-/** Those who are in the group now, by id. */
+/** Members that are not removed, sorted by id. */
 export function currentMembers(table: MemberTable): readonly MemberEntry[] {
   return sortedMembers(table).filter((member) => member.removedAt === null)
 }
 
-/** All, tombstones included, by id: one order on every device. */
+/** Includes tombstones. Sorted by id, so that the order is the same on every device. */
 export function sortedMembers(table: MemberTable): readonly MemberEntry[] {
   return [...table.values()].sort((a, b) => Number(a.id) - Number(b.id))
 }
 
 /**
- * Two tables from two devices of one group, the first known at `index` of the log, the other at `otherIndex`: newcomers and
- * tombstones of either are kept, and what both know is taken from the one that is further. Never applied to the replicated
- * table; it is what a device that was away goes by until the log reaches it.
+ * Merges the member lists of two devices, each known at a log `index`. Additions and tombstones of both are kept; otherwise the
+ * higher index wins. Never applied to the replicated table: a device that was offline uses the result until its log catches up.
  */
 export function mergeTables(
   one: { readonly members: readonly MemberRecord[]; readonly index: number },
@@ -131,7 +128,7 @@ export function mergeTables(
   for (const member of newer.members) {
     const before = merged.get(member.id)
     const isBuried = member.removedAt === null && before !== undefined && before.removedAt !== null
-    // Nothing in the log brings a removed device back, so a tombstone is the later word whoever says it.
+    // A removal is final, so a tombstone wins even if it comes from the older list.
     if (!isBuried) merged.set(member.id, member)
   }
   assert(merged.size >= newer.members.length, 'a merge forgets nobody')
