@@ -3,7 +3,7 @@
  * not hide the others. Quoted values, blocks and lists follow YAML. Other values are plain text, so that `1.50` and `null` can be
  * titles.
  */
-import { parseDocument } from 'yaml'
+import { isScalar, isSeq, parseDocument } from 'yaml'
 
 export interface FrontMatter {
   /** Offset of the text after the front matter. */
@@ -110,8 +110,9 @@ function readItem(item: string): string {
 function readYaml(text: string): Value | null {
   const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' })
   if (document.errors.length > 0) return null
-  const { value } = document.toJS({ maxAliasCount: 0 }) as { readonly value: unknown }
-  if (typeof value === 'string') return value
-  const isList = Array.isArray(value) && value.every((item) => typeof item === 'string')
-  return isList ? (value as string[]) : null
+  // Not by `toJS`, which throws at an alias although `errors` is empty (yaml 2.9.1).
+  const value = document.get('value', true)
+  if (isScalar(value)) return String(value.value)
+  const isList = isSeq(value) && value.items.every(isScalar)
+  return isList ? value.items.map(String) : null
 }

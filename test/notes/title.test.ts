@@ -74,3 +74,7 @@ test('of a picture only its words are read, neither its width nor its file', () 
     derivedTitle('![|300](soup.png)\n![[door.png|120]]\nSunday ![Red door|80x40](d.png)'),
   ).toBe('Sunday Red door')
 })
+
+test('a star in a list of the front matter is a letter, though YAML takes it for an alias', () => {
+  expect(derivedTitle('---\ntitle: [*draft]\n---\nfirst')).toBe('first')
+})
