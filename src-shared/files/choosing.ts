@@ -6,7 +6,7 @@ const chosenBytesMax = 200
 /** Hex digits of the hash suffix: enough that two different files with the same name do not collide. */
 const hashDigits = 10
 
-const deviceName = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])$/i
+const deviceName = /^(?:con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(?=\.|$)/i
 
 /** Sanitises a name so that every operating system accepts it. */
 export function takenEverywhere(name: string): string {
@@ -22,7 +22,7 @@ export function takenEverywhere(name: string): string {
   const { stem, ending } = parted(plain)
   const short = withinBytes(stem, chosenBytesMax - utf8Length(ending)).trimEnd()
   if (short === '') return `file${ending}`
-  return deviceName.test(short.split('.')[0] ?? '') ? `${short}_${ending}` : short + ending
+  return short.replace(deviceName, '$&_') + ending
 }
 
 /** The name, or the first of `name-2`, `name-3` and so on that is free. */

@@ -9,6 +9,7 @@ test.each([
   ['C:\\temp\\a.png', 'C temp a.png'],
   ['a\nb\0c.png', 'a b c.png'],
   ['con.png', 'con_.png'],
+  ['con.tar.gz', 'con_.tar.gz'],
   ['LPT1', 'LPT1_'],
   ['.png', 'png'],
   ['. .', 'file'],
