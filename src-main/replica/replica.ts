@@ -386,6 +386,7 @@ export class Replica {
     await reader.close()
     const applied = this.#storage.applySnapshot(snapshot)
     assert(applied.ok, 'an accepted snapshot is newer than the log')
+    this.#storage.append(append.entries)
     this.#snapshots.installed(metadata)
     this.#moveApplied(metadata.index)
   }

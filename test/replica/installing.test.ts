@@ -245,3 +245,24 @@ test('a snapshot of our own waits until the machine is done: its state may be ah
     1,
   ])
 })
+
+test('entries that arrive in one turn with a snapshot are in the log behind it', async () => {
+  const world = new ReplicaWorld(3, limits)
+  const leader = await world.elect(1)
+  world.isolate(3)
+  await proposeMany(world, leader, 30)
+  const kept = leader.journal.snapshot
+  if (kept === null) throw new Error('the leader has taken a snapshot')
+  const { metadata } = kept
+  const { index, term } = metadata
+  const between = { from: 1n, to: 3n, term }
+  const entries = [{ type: 'EntryNormal', term, index: index + 1, data: null }] as const
+  const { replica } = world.member(3)
+  replica.receiveSnapshot(
+    newMessage('MsgSnap', { ...between, snapshot: { data: null, metadata } }),
+    stagedOf(kept),
+  )
+  replica.receive(newMessage('MsgApp', { ...between, index, logTerm: term, entries }))
+  await world.settle()
+  expect(replica.logEnd).toEqual({ index: index + 1, term })
+})
