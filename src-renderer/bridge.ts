@@ -1,3 +1,4 @@
+import { toHex } from '../src-shared/base/bytes.ts'
 import type { NoteId } from '../src-shared/base/ids.ts'
 import type { Outcome } from '../src-shared/base/outcome.ts'
 import { mayBeOpened } from '../src-shared/files/media.ts'
@@ -10,7 +11,7 @@ import { keepAsking } from './process-check.ts'
 import { type Connection, LostConnection, type SocketLike, socketBridge } from './socket-bridge.ts'
 import { createStore, type Readable } from './ui/store.ts'
 
-export { CallProblem, type Connection, LostConnection } from './socket-bridge.ts'
+export { type Connection, LostConnection } from './socket-bridge.ts'
 
 /** The device API, plus the operations that differ between the desktop app and a browser. */
 export interface WindowBridge extends Bridge {
@@ -99,9 +100,7 @@ const tokenKey = 'quire.token'
 
 function browserBridge(): WindowBridge {
   let token = takeToken()
-  const filesKey = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
-    byte.toString(16).padStart(2, '0'),
-  ).join('')
+  const filesKey = toHex(crypto.getRandomValues(new Uint8Array(16)))
   const filesAt = `/files/${filesKey}/`
   const bridge = socketBridge(token, {
     connect: (given) => openSocket(given, filesKey),
@@ -278,4 +277,9 @@ export async function refusalOf(answering: Promise<Outcome<null, Refusal>>): Pro
   } catch (error) {
     return inWords(error)
   }
+}
+
+/** For calls that are made again after a reconnect: rethrows every error but a lost connection. */
+export function unlessLost(error: unknown): void {
+  if (!(error instanceof LostConnection)) throw error
 }

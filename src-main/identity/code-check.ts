@@ -1,7 +1,7 @@
+import { equalBytes } from '@noble/curves/utils.js'
 import { assert } from '../../src-shared/base/assert.ts'
 import { joined } from '../../src-shared/base/bytes.ts'
 import type { Random } from '../../src-shared/base/random.ts'
-import { isEqualInSecret } from './equal.ts'
 import type { Binding, CodeCheck } from './pairing.ts'
 import { type Context, exchange, randomScalar, wordScalar } from './spake2.ts'
 
@@ -27,7 +27,7 @@ export function codeCheck(random: Random): CodeCheck {
           expected = agreed?.b ?? null
           return agreed?.a ?? null
         },
-        accepts: (proof) => expected !== null && isEqualInSecret(proof, expected),
+        accepts: (proof) => expected !== null && equalBytes(proof, expected),
       }
     },
     shown: (code, channel) => {
@@ -38,7 +38,7 @@ export function codeCheck(random: Random): CodeCheck {
           agreed = own.finish(share)
           return agreed === null ? null : own.share
         },
-        check: (proof) => (agreed !== null && isEqualInSecret(proof, agreed.a) ? agreed.b : null),
+        check: (proof) => (agreed !== null && equalBytes(proof, agreed.a) ? agreed.b : null),
       }
     },
   }

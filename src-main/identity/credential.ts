@@ -2,7 +2,7 @@ import { createECDH, createPrivateKey, sign } from 'node:crypto'
 import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { assert } from '../../src-shared/base/assert.ts'
-import { joined } from '../../src-shared/base/bytes.ts'
+import { joined, toHex } from '../../src-shared/base/bytes.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { bitString, der, explicitTag, pem, tags } from './der.ts'
 
@@ -58,7 +58,7 @@ export function isSecret(bytes: Uint8Array): boolean {
 
 /** The name of a key: SHA-256 of its DER SubjectPublicKeyInfo (as in RFC 7469 §2.4), hex. */
 export function pinOf(publicKeyInfoDer: Uint8Array): string {
-  return Array.from(sha256(publicKeyInfoDer), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return toHex(sha256(publicKeyInfoDer))
 }
 
 function hex(text: string): Uint8Array {

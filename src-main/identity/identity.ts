@@ -5,21 +5,13 @@ import {
   newClusterId,
   newDeviceId,
 } from '../../src-shared/base/ids.ts'
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { makeDurableDir, readIfThere, replaceFile } from '../disk/durable.ts'
 import { type Credential, credentialOf, isSecret, newCredential } from './credential.ts'
-import {
-  isCluster,
-  isCount,
-  isDevice,
-  isFields,
-  isName,
-  isText,
-  readJson,
-  writeJson,
-} from './shape.ts'
+import { isCluster, isDevice, isName, isText } from './shape.ts'
 import { fileVault, type Vault } from './vault.ts'
 
 /** This device's identity in its current group. Every join creates a new identity; none is reused. */

@@ -1,3 +1,4 @@
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { cleanName } from './name.ts'
 import type { PairingRefusedKind } from './pairing.ts'
 import {
@@ -11,16 +12,12 @@ import {
 import {
   isAddresses,
   isCluster,
-  isCount,
   isDevice,
-  isFields,
   isName,
   isPin,
   isText,
   membersMax,
-  readJson,
   readMembers,
-  writeJson,
 } from './shape.ts'
 
 /** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */

@@ -23,7 +23,6 @@ import {
   triesMax,
   windowMs,
 } from './pairing.ts'
-import { later } from './time-after.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -70,7 +69,7 @@ export class PairingWindow {
     this.#turns = new Turns(clock, longTryMs)
     const digits = options.isLong ? longCodeDigits : codeDigits
     this.#code = Array.from({ length: digits }, () => random.below(10)).join('')
-    this.#expiresAt = later(clock.wall(), windowMs)
+    this.#expiresAt = new Date(Date.parse(clock.wall()) + windowMs).toISOString()
     this.#state = this.#waiting()
     this.#stopExpiry = clock.after(windowMs, () => {
       this.#isPastTime = true

@@ -1,38 +1,12 @@
 /** Validators for untrusted JSON, applied once where the data enters. */
 import { isDeviceId } from '../../src-shared/base/ids.ts'
+import { isCount, isFields } from '../../src-shared/base/json.ts'
 import {
   addressesMax,
   addressLengthMax,
   deviceNameLengthMax,
   type MemberRecord,
 } from '../../src-shared/members/member.ts'
-
-export type JsonFields = Readonly<Record<string, unknown>>
-
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-const encoder = new TextEncoder()
-
-/** Returns undefined, which is no JSON value, if the bytes are not JSON in UTF-8. */
-export function readJson(bytes: Uint8Array): unknown {
-  try {
-    return JSON.parse(decoder.decode(bytes))
-  } catch {
-    return undefined
-  }
-}
-
-export function writeJson(value: unknown): Uint8Array {
-  return encoder.encode(JSON.stringify(value))
-}
-
-export function isFields(value: unknown): value is JsonFields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-/** A whole number from 0 to 2^53 − 1. */
-export function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && Number(value) >= 0
-}
 
 export function isText(value: unknown, unitsMax: number): value is string {
   return typeof value === 'string' && value.length <= unitsMax

@@ -40,12 +40,6 @@ export interface LiveSegment {
   readonly firstIndex: number
 }
 
-export interface JournalSize {
-  readonly segments: number
-  readonly snapshotBytes: number
-  readonly lastIndex: number
-}
-
 /** The log and the snapshots of one member. */
 export class DiskJournal implements Journal {
   readonly #parts: JournalParts
@@ -186,12 +180,6 @@ export class DiskJournal implements Journal {
       if (!isPassing(cause)) throw cause
       return false
     }
-  }
-
-  size(): JournalSize {
-    const { segments, shelf, log } = this.#parts
-    const snapshotBytes = shelf.newest.reduce((sum, file) => sum + file.size, 0)
-    return { segments: segments.length, snapshotBytes, lastIndex: log.end.lastIndex }
   }
 
   /** Writes an incremental snapshot, or a full one if the newest snapshot turns out to be damaged. */

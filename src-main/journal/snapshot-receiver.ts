@@ -9,7 +9,7 @@ import { encodeMetadata } from './snapshot-format.ts'
 
 /** A snapshot from another member cannot be used. The local data is not affected. */
 export class SnapshotUnusable extends Error {
-  override readonly name = 'SnapshotRefused'
+  override readonly name = 'SnapshotUnusable'
 }
 
 /** Receives a snapshot into a temporary file, which the next start would remove. */

@@ -3,6 +3,7 @@
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
 import { assert } from '../../src-shared/base/assert.ts'
+import { toHex } from '../../src-shared/base/bytes.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ClusterId } from '../../src-shared/base/ids.ts'
 import type { Random } from '../../src-shared/base/random.ts'
@@ -310,7 +311,7 @@ function shortName(name: string): string {
 const nameBytesMax = 96
 
 function instanceName(random: Random): string {
-  return Array.from(random.bytes(8), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return toHex(random.bytes(8))
 }
 
 function same(a: unknown, b: unknown): boolean {

@@ -12,16 +12,9 @@
  * Decoding checks only the shape. The caller checks whether the frame is valid in the current state.
  */
 import { crc32 } from 'node:zlib'
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import {
-  isCount,
-  isDevice,
-  isFields,
-  isText,
-  membersMax,
-  readJson,
-  writeJson,
-} from '../identity/shape.ts'
+import { isDevice, isText, membersMax } from '../identity/shape.ts'
 import { type Bye, decodeBye, decodeHello, encodeBye, encodeHello, type Hello } from './hello.ts'
 import {
   askNameUnitsMax,

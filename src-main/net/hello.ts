@@ -1,18 +1,15 @@
 /** The first and the last frame of a link: hello and bye. */
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import {
   isAddresses,
   isCluster,
-  isCount,
   isDevice,
-  isFields,
   isName,
   isText,
   membersMax,
-  readJson,
   readMembers,
-  writeJson,
 } from '../identity/shape.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
 

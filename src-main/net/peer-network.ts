@@ -3,6 +3,7 @@
  * peer.ts keeps them, dialler.ts and whereabouts.ts handle addresses, snapshot-traffic.ts handles snapshots.
  */
 import { assert } from '../../src-shared/base/assert.ts'
+import { toHex } from '../../src-shared/base/bytes.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
@@ -56,7 +57,7 @@ export class PeerNetwork implements Transport {
   constructor(options: PeerNetworkOptions) {
     this.#options = options
     const { clock, random } = options
-    this.#introductions = new Introductions(options, hex(random.bytes(16)), {
+    this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
       isSearching: () => this.#wanted() !== null,
       met: (link, hello, isNewLife) => this.#met(link, hello, isNewLife),
       refused: (bye, link) => this.#refused(bye, link),
@@ -468,8 +469,4 @@ function hostOf(text: string): string | null {
 
 function plainBye(reason: ByeReason, from: DeviceId | null): Bye {
   return { reason, from, index: null, by: null }
-}
-
-function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }

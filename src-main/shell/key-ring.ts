@@ -1,8 +1,5 @@
 import type { SafeStorage } from 'electron'
-import type { DeviceOptions } from '../app/device.ts'
-import { fileVault } from '../identity/vault.ts'
-
-export type Vault = NonNullable<DeviceOptions['vault']>
+import { fileVault, type Vault } from '../identity/vault.ts'
 
 export interface KeyRing {
   readonly vault: Vault

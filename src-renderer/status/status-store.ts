@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
 import type { Status } from '../../src-shared/ipc/contract.ts'
-import { type Connection, LostConnection, type WindowBridge } from '../bridge.ts'
+import { type Connection, unlessLost, type WindowBridge } from '../bridge.ts'
 import { createMapOf, createStore, type Readable, useStore } from '../ui/store.ts'
 
 /** The group's status as this device knows it. `status` is null until first received. */
@@ -19,9 +19,6 @@ export interface StatusModel {
 export function createStatus(bridge: WindowBridge): StatusModel {
   const status = createStore<Status | null>(null)
   bridge.hear('status', status.set)
-  const unlessLost = (error: unknown): void => {
-    if (!(error instanceof LostConnection)) throw error // the next connection asks again
-  }
   const follow = (): void => {
     if (bridge.connection.get().kind !== 'open') return
     bridge.call('status/get', null).then(status.set, unlessLost)

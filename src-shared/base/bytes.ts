@@ -8,3 +8,11 @@ export function joined(parts: readonly Uint8Array[]): Uint8Array {
   }
   return bytes
 }
+
+const digits = '0123456789abcdef'
+
+export function toHex(bytes: Uint8Array): string {
+  let hex = ''
+  for (const byte of bytes) hex += digits.charAt(byte >> 4) + digits.charAt(byte & 15)
+  return hex
+}

@@ -1,3 +1,4 @@
+import { toHex } from './bytes.ts'
 import type { Random } from './random.ts'
 
 /** A member of the group: the decimal form of a random, non-zero raft id below 2^53. */
@@ -16,16 +17,16 @@ export function newDeviceId(random: Random): DeviceId {
 }
 
 export function newNoteId(random: Random): NoteId {
-  return hex(random.bytes(16))
+  return toHex(random.bytes(16))
 }
 
 export function newClusterId(random: Random): ClusterId {
-  return hex(random.bytes(16))
+  return toHex(random.bytes(16))
 }
 
 /** Identifies one run of the main process: 64 random bits. */
 export function newEpoch(random: Random): string {
-  return hex(random.bytes(8))
+  return toHex(random.bytes(8))
 }
 
 const deviceIdPattern = /^[1-9][0-9]{0,15}$/
@@ -37,8 +38,4 @@ export function isDeviceId(text: string): boolean {
 
 export function isNoteId(text: string): boolean {
   return hexIdPattern.test(text)
-}
-
-function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compose, composeAll, map, touches } from '../../src-shared/notes/editing/text.ts'
+import { compose, composeAll, map } from '../../src-shared/notes/editing/text.ts'
 import { sectionsMax } from '../../src-shared/notes/replicated/limits.ts'
 import {
   areEqual,
@@ -125,14 +125,6 @@ test('composing many in pairs is composing them in a row', () => {
   }
   const one = row.reduce(compose)
   expect(splice('', composeAll(row as [Changes, ...Changes[]]))).toBe(splice('', one))
-})
-
-test('edits touch when they share a place or an edge', () => {
-  const on = (from: number, to: number) => replacing(10, from, to, 'x')
-  expect(touches(on(2, 4), on(4, 6))).toBe(true)
-  expect(touches(on(2, 4), on(3, 3))).toBe(true)
-  expect(touches(on(2, 4), on(5, 6))).toBe(false)
-  expect(touches(on(5, 6), on(2, 4))).toBe(false)
 })
 
 test('CR is a unit like any other, LF is what joins lines', () => {

@@ -50,5 +50,3 @@ export function awakened(member: Member, id: NoteId): Promise<Refused | null> | 
   const wake = (wanted: NoteId) => member.texts.wake(wanted)
   return woken({ wake, refusal: () => refusalOf(member) }, id)
 }
-
-export const noSuchNote: Refused = { kind: 'not-found', message: 'There is no such note.' }

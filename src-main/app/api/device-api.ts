@@ -183,3 +183,9 @@ export type DeviceEvent =
   | { readonly name: 'member'; readonly event: MemberStatus }
   /** This device joined a group under a new id. */
   | { readonly name: 'device'; readonly event: { readonly id: DeviceId } }
+
+export const noSuchNote: Refused = { kind: 'not-found', message: 'There is no such note.' }
+
+export function notNow(message: string): Refused {
+  return { kind: 'not-now', message }
+}

@@ -15,18 +15,19 @@ import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { FileApi } from '../attachments/file-api.ts'
 import { tooLarge } from '../writing/based-edit.ts'
 import type { Writes } from '../writing/writes.ts'
-import { type Access, awakened, noSuchNote, refusalOf, writesOf } from './access.ts'
-import type {
-  ChangeText,
-  EditNote,
-  ListNotes,
-  NoteDetail,
-  NotePage,
-  PutText,
-  ReadNote,
-  Refused,
-  Wait,
-  Written,
+import { type Access, awakened, refusalOf, writesOf } from './access.ts'
+import {
+  type ChangeText,
+  type EditNote,
+  type ListNotes,
+  type NoteDetail,
+  type NotePage,
+  noSuchNote,
+  type PutText,
+  type ReadNote,
+  type Refused,
+  type Wait,
+  type Written,
 } from './device-api.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */

@@ -1,8 +1,15 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { HistoryPage, PastText, Review, WindowId } from '../../../src-shared/ipc/contract.ts'
-import { type Access, noSuchNote, writesOf } from './access.ts'
-import type { ListVersions, Refused, ResolveReview, Wait, Written } from './device-api.ts'
+import { type Access, writesOf } from './access.ts'
+import {
+  type ListVersions,
+  noSuchNote,
+  type Refused,
+  type ResolveReview,
+  type Wait,
+  type Written,
+} from './device-api.ts'
 
 /** The API for a note's history and for reviews of merges. */
 export class VersionsApi {

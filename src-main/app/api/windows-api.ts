@@ -9,8 +9,8 @@ import type {
 import type { Member } from '../member/member.ts'
 import { tooLarge } from '../writing/based-edit.ts'
 import type { WindowPlace } from '../writing/presence.ts'
-import { type Access, awakened, noSuchNote, refusalOf } from './access.ts'
-import type { Behind, Refused } from './device-api.ts'
+import { type Access, awakened, refusalOf } from './access.ts'
+import { type Behind, noSuchNote, type Refused } from './device-api.ts'
 
 export interface WindowsApiPorts extends Access {
   /** The membership as it is, without waiting. */

@@ -23,8 +23,6 @@ import { type WebPicture, webPicture } from './web-picture.ts'
 
 export interface FileApiPorts {
   member(): Promise<Member>
-  /** IP addresses that web pictures must not be fetched from. Default: loopback and link-local addresses. */
-  readonly isWebRefused?: (address: string) => boolean
 }
 
 export interface ListFiles {
@@ -138,7 +136,7 @@ export class FileApi {
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
   fromWeb(address: string): Promise<Outcome<WebPicture, Refused>> {
-    return webPicture(address, this.#ports.isWebRefused)
+    return webPicture(address)
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */

@@ -119,11 +119,6 @@ export class Naming {
     }
   }
 
-  /** Whether the group has this name, with whatever content. */
-  isAgreed(file: NamedFile): boolean {
-    return this.#recordOf(file) !== undefined
-  }
-
   /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
   async mark(
     file: Pick<NamedFile, 'source' | 'path' | 'hash'>,

@@ -4,7 +4,7 @@ import type { RenameDevice, WishVoters } from '../../../src-shared/members/comma
 import type { MemberEntry, VotersMost, VotersWish } from '../../../src-shared/members/member.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import type { AskRefused } from '../../net/network.ts'
-import type { Refused } from '../api/device-api.ts'
+import { notNow, type Refused } from '../api/device-api.ts'
 import type { ConditionWaiter } from '../condition-waiter.ts'
 import type { Answer, Peers } from '../member/peers.ts'
 import { changeMs, type NewMember, notLeader, transferMs } from './group-changes.ts'
@@ -188,10 +188,6 @@ export class Group {
 
 const silent: AskRefused = { kind: 'unavailable', message: 'The leading device did not answer.' }
 const unknownDevice: Refused = { kind: 'unknown-device', message: 'There is no such device here.' }
-
-function notNow(message: string): Refused {
-  return { kind: 'not-now', message }
-}
 
 function unavailable(message: string): Refused {
   return { kind: 'unavailable', message }

@@ -123,11 +123,6 @@ export class Roster {
     return row(id)?.online ?? null
   }
 
-  isSelfRemoved(): boolean {
-    const record = this.#ports.table().get(this.#ports.selfId)
-    return record !== undefined && record.removedAt !== null
-  }
-
   /** The leader's input for choosing voters. Null on other members and during a joint configuration. */
   roles({ basic, progress, configuration }: RaftStatus): GroupRoles | null {
     if (progress.size === 0 || configuration.voters.outgoing.length > 0) return null

@@ -1,7 +1,8 @@
+import { isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
-import { isFields, isName, readJson, readMembers, writeJson } from '../../identity/shape.ts'
+import { isName, readMembers } from '../../identity/shape.ts'
 import { invitationFile } from '../directory/layout.ts'
 
 /**

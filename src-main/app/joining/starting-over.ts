@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Drastic } from '../../../src-shared/ipc/contract.ts'
-import type { Refused } from '../api/device-api.ts'
+import { notNow, type Refused } from '../api/device-api.ts'
 import { are, type GroupView, nameList } from '../group/status-sentence.ts'
 import type { Member } from '../member/member.ts'
 import type { Memberships } from '../memberships.ts'
@@ -95,8 +95,4 @@ export function unsentOf(member: Member) {
     .all()
     .filter(({ pending }) => pending > 0)
     .map(({ id, title, pending, updatedAt }) => ({ id, title, pending, updatedAt }))
-}
-
-function notNow(message: string): Refused {
-  return { kind: 'not-now', message }
 }

@@ -10,7 +10,7 @@ import {
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { History } from '../../history/history.ts'
 import { type NotePast, textAt, versionsOf } from '../../history/past.ts'
-import type { ListVersions, Refused } from '../api/device-api.ts'
+import { type ListVersions, noSuchNote, type Refused } from '../api/device-api.ts'
 import type { Documents } from '../writing/documents.ts'
 import type { PastFetcher } from './past-fetcher.ts'
 import { reviewsOf } from './reviews.ts'
@@ -123,7 +123,6 @@ const none: HistoryPage = {
   kept: { from: 1, at: null, policy: 'everything' },
 }
 
-const noSuchNote: Refused = { kind: 'not-found', message: 'There is no such note.' }
 const forgotten: Refused = {
   kind: 'not-found',
   message: 'This version was forgotten, on every device.',

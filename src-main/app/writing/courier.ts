@@ -44,7 +44,6 @@ export class Stopped extends Error {
  */
 export class Courier {
   readonly #ports: CourierPorts
-  readonly #inFlight: number
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
   /** Bytes in flight, by note. */
@@ -58,9 +57,8 @@ export class Courier {
   readonly #blockage: Blockage
   #isStopped = false
 
-  constructor(ports: CourierPorts, inFlight: number = inFlightMax) {
+  constructor(ports: CourierPorts) {
     this.#ports = ports
-    this.#inFlight = inFlight
     this.#blockage = new Blockage(ports.clock, (why) => ports.blocked(why))
   }
 
@@ -97,7 +95,7 @@ export class Courier {
   save(open: OpenNote): Promise<void> {
     open.stopBurst?.()
     open.stopBurst = null
-    open.document = markSent(open.document, this.#inFlight)
+    open.document = markSent(open.document, inFlightMax)
     if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
     return this.keep(open)
   }

@@ -13,14 +13,15 @@ import { settingsOf } from '../../../src-shared/notes/fields.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import type { NotePast } from '../../history/past.ts'
-import type {
-  ChangeText,
-  EditNote,
-  PutText,
-  Refused,
-  ResolveReview,
-  Wait,
-  Written,
+import {
+  type ChangeText,
+  type EditNote,
+  noSuchNote,
+  type PutText,
+  type Refused,
+  type ResolveReview,
+  type Wait,
+  type Written,
 } from '../api/device-api.ts'
 import { reviewedElsewhere, withChoice } from '../past/reviews.ts'
 import { type IsLive, withChangesAt, withTextAt } from './based-edit.ts'
@@ -132,7 +133,7 @@ export class Writes {
     const unread = waking === null ? null : ((await waking) ?? this.#ports.refusal())
     if (unread !== null) return fail(unread)
     const open = this.#ports.documents.find(id)
-    if (open === null) return fail(notFound)
+    if (open === null) return fail(noSuchNote)
     const changed = change(open.document, this.#ports.clock.wall())
     if (changed.ok) return this.#submit(open, this.#signed(open.document, changed.value), wait)
     this.#ports.documents.letGo(open)
@@ -225,7 +226,7 @@ function withWishes(
   for (const wanted of wishes) {
     const wished = wish(next, wanted, at)
     if (!wished.ok)
-      return fail(draftOfDocument(next) === null ? notFound : doesNotFit(wished.error.reason))
+      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(wished.error.reason))
     next = wished.value
   }
   return ok(next)
@@ -285,7 +286,6 @@ function answerTo(document: Document, fate: Fate | null): Result {
   }
 }
 
-const notFound: Refused = { kind: 'not-found', message: 'There is no such note.' }
 const notSaved: Refused = {
   kind: 'stopped',
   message:

@@ -8,6 +8,7 @@ import { badWait, json, queryOf, refusal, waitOf, wholeNumber, written } from '.
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
+import { noNote } from './notes.ts'
 
 const resolveShape = z.strictObject({ resolve: choiceShape, places: placesShape })
 
@@ -105,8 +106,4 @@ async function named(
   if (rev === null) return problemResponse('malformed', 'the revision: a number')
   const wait = waitOf(queryOf(request.url))
   return wait === null ? badWait() : answer(id, rev, wait)
-}
-
-function noNote(id: string): Response {
-  return problemResponse('not-found', `there is no note ${id.slice(0, 64)}`)
 }

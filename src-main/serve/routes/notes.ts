@@ -145,7 +145,7 @@ export function noteRoutes(app: Api, device: Device): void {
   )
 }
 
-function noNote(id: string): Response {
+export function noNote(id: string): Response {
   return problemResponse('not-found', `there is no note ${id.slice(0, 64)}`)
 }
 

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
 import { isAsked } from '../../../src-shared/notes/query.ts'
-import { LostConnection, type WindowBridge } from '../../bridge.ts'
+import { unlessLost, type WindowBridge } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Filter } from './browse.ts'
@@ -64,9 +64,6 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     const found = await bridge.call('notes/search', { query: query.trim(), within, limit })
     const now = store.get()
     if (now.query === query && now.filter === within) store.merge({ found, answered: query.trim() })
-  }
-  const unlessLost = (error: unknown): void => {
-    if (!(error instanceof LostConnection)) throw error // the next keystroke searches again
   }
   const soon = (limit: number, delayMs: number): void => {
     clearTimeout(timer)

@@ -1,6 +1,6 @@
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../../src-shared/ipc/contract.ts'
-import { LostConnection, type WindowBridge } from '../../bridge.ts'
+import { unlessLost, type WindowBridge } from '../../bridge.ts'
 import { createMapOf, createStore, type Readable } from '../../ui/store.ts'
 
 export interface PresenceStore extends Readable<Presence> {
@@ -55,11 +55,6 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
       bridge.call('presence/turn', { on }).then(store.set).catch(unlessLost)
     },
   }
-}
-
-/** The next connection fetches and reports presence again. */
-function unlessLost(error: unknown): void {
-  if (!(error instanceof LostConnection)) throw error
 }
 
 /** "Desktop", "Desktop and NAS". */

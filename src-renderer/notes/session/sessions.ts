@@ -1,4 +1,5 @@
 import type { Extension } from '@codemirror/state'
+import { toHex } from '../../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { LostConnection, type WindowBridge } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
@@ -156,5 +157,5 @@ function isOver(session: NoteSession): boolean {
 
 export function randomHex(bytes: number): string {
   const random = crypto.getRandomValues(new Uint8Array(bytes))
-  return Array.from(random, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return toHex(random)
 }

@@ -32,16 +32,6 @@ export function map(changes: Changes, over: Changes, before = false): Changes {
   return fromSet(toSet(changes).map(toSet(over), before))
 }
 
-/** Whether two change sets of the same text change overlapping or adjacent ranges. */
-export function touches(one: Changes, other: Changes): boolean {
-  const set = toSet(other)
-  let touching = false
-  toSet(one).iterChangedRanges((from, to) => {
-    touching ||= set.touchesRange(from, to) !== false
-  })
-  return touching
-}
-
 function toSet(changes: Changes): ChangeSet {
   return ChangeSet.fromJSON(changes)
 }

@@ -3,13 +3,15 @@
  * subtracts the old record's hash and adds the new one. Devices at the same index can compare digests. A note's chain hash is
  * used in place of its text, which may have megabytes. `deepDigest` (snapshot-codec.ts) hashes the texts too.
  */
+
+import { toHex } from '../../base/bytes.ts'
 import { recordToTuple } from '../../files/codec.ts'
 import type { FileRecord } from '../../files/file.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import type { HeldNote } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
 import type { Purged, Series } from './note.ts'
-import { type Hashed, sha256Hex, toHex } from './sha256.ts'
+import { type Hashed, sha256Hex } from './sha256.ts'
 
 /** Eight 32-bit words, mutated in place with the state. */
 export type Digest = Uint32Array

@@ -1,4 +1,5 @@
 import { sha256 as portable } from '@noble/hashes/sha2.js'
+import { toHex } from '../../base/bytes.ts'
 import { toUtf8 } from '../../base/utf8.ts'
 
 /** A text is hashed as UTF-8. */
@@ -20,12 +21,4 @@ export function sha256Hex(data: Hashed): string {
     native?.hash('sha256', data, 'hex') ??
     toHex(portable(typeof data === 'string' ? toUtf8(data) : data))
   )
-}
-
-const digits = '0123456789abcdef'
-
-export function toHex(bytes: Uint8Array): string {
-  let hex = ''
-  for (const byte of bytes) hex += digits.charAt(byte >> 4) + digits.charAt(byte & 15)
-  return hex
 }

@@ -7,6 +7,7 @@
  * [T2] No boundary splits a surrogate pair and every inserted line is well-formed, so a well-formed text stays so.
  */
 import { assert } from '../../base/assert.ts'
+import { isCount } from '../../base/json.ts'
 import { isWellFormed, utf8Length } from '../../base/utf8.ts'
 import { sectionsMax } from './limits.ts'
 
@@ -28,10 +29,6 @@ export function parseChanges(value: unknown): Changes | null {
     afterKept = isKept
   }
   return value as unknown as Changes
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0
 }
 
 function isReplaced(section: unknown): boolean {
