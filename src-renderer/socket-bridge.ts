@@ -30,7 +30,7 @@ export class CallProblem extends Error {
 }
 
 /** Network, timers and randomness, injected so that tests can control them. */
-export interface SocketDoors {
+export interface SocketPorts {
   connect(token: string): SocketLike
   /** Whether the main process takes the token: a failed WebSocket does not say why it failed. */
   takesToken(token: string): Promise<'yes' | 'no' | 'silent'>
@@ -60,8 +60,8 @@ export interface SocketBridge extends Bridge {
 export const firstRetryMs = 250
 export const retryMsMax = 8_000
 
-export function socketBridge(token: string | null, doors: SocketDoors): SocketBridge {
-  const carrier = new Carrier(token, doors)
+export function socketBridge(token: string | null, ports: SocketPorts): SocketBridge {
+  const carrier = new Carrier(token, ports)
   carrier.connect()
   return carrier
 }
@@ -73,7 +73,7 @@ interface Waiting {
 
 class Carrier implements SocketBridge {
   readonly connection = createStore<Connection>({ kind: 'connecting' })
-  readonly #doors: SocketDoors
+  readonly #ports: SocketPorts
   readonly #waiting = new Map<number, Waiting>()
   readonly #listeners = new Map<EventName, Set<(event: never) => void>>()
   #token: string | null
@@ -85,9 +85,9 @@ class Carrier implements SocketBridge {
   #stopBeats: () => void = () => {}
   #install: string | null = null
 
-  constructor(token: string | null, doors: SocketDoors) {
+  constructor(token: string | null, ports: SocketPorts) {
     this.#token = token
-    this.#doors = doors
+    this.#ports = ports
   }
 
   call<N extends CallName>(name: N, ask: Calls[N]['ask']): Promise<Calls[N]['answer']> {
@@ -124,7 +124,7 @@ class Carrier implements SocketBridge {
     this.#cancelRetry?.()
     this.#cancelRetry = null
     if (this.#token === null) return this.connection.set({ kind: 'locked' })
-    const socket = this.#doors.connect(this.#token)
+    const socket = this.#ports.connect(this.#token)
     this.#socket = socket
     socket.onopen = () => {
       this.#opened(socket).catch((error: unknown) => {
@@ -157,8 +157,8 @@ class Carrier implements SocketBridge {
     this.#isHere()
     this.#stopBeats = keepAsking({
       ask: () => this.#send(socket, 'status/alive', null),
-      after: (ms, call) => this.#doors.after(ms, call),
-      now: () => this.#doors.now(),
+      after: (ms, call) => this.#ports.after(ms, call),
+      now: () => this.#ports.now(),
       // Keep the socket: sent calls stay queued in order, and are answered when the process resumes.
       silent: () => this.connection.set({ kind: 'lost', attempt: 1 }),
       back: () => this.#isHere(),
@@ -182,17 +182,17 @@ class Carrier implements SocketBridge {
     this.#waiting.clear()
     for (const { reject } of lost) reject(new LostConnection('the connection was lost'))
     const token = this.#token
-    const taken = wasOpen || token === null ? 'silent' : await this.#doors.takesToken(token)
+    const taken = wasOpen || token === null ? 'silent' : await this.#ports.takesToken(token)
     // During the await, the user may have entered another token or retried.
     if (this.#socket !== null || token !== this.#token) return
     if (taken === 'no') this.connection.set({ kind: 'locked' })
-    else this.#cancelRetry = this.#doors.after(this.#backOff(), () => this.connect())
+    else this.#cancelRetry = this.#ports.after(this.#backOff(), () => this.connect())
   }
 
   /** Capped exponential back-off. Jitter keeps several windows from reconnecting at the same moment. */
   #backOff(): number {
     const ms = Math.min(retryMsMax, firstRetryMs * 2 ** (this.#attempt - 1))
-    return Math.round(ms * (0.75 + this.#doors.random() * 0.25))
+    return Math.round(ms * (0.75 + this.#ports.random() * 0.25))
   }
 
   #heard(data: unknown): void {

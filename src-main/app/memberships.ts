@@ -10,7 +10,7 @@ import type { Random } from '../../src-shared/base/random.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
 import type { Disk } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
-import { syncDirForGood } from '../disk/durable.ts'
+import { syncDirOrFail } from '../disk/durable.ts'
 import type { Contents } from '../files/contents.ts'
 import type { Credential } from '../identity/credential.ts'
 import { createIdentity, type Identity, openIdentity, soloIdentity } from '../identity/identity.ts'
@@ -92,7 +92,7 @@ const enteringLookMs = 60_000
 /** The current membership, and the one that replaces it when this device joins another group. */
 export class Memberships {
   readonly #ports: MembershipsPorts
-  readonly #doors: SharedListener
+  readonly #sharedListener: SharedListener
   #member: Member | null = null
   #entering: Entering | null = null
   #parent: Parent | null = null
@@ -105,7 +105,7 @@ export class Memberships {
 
   constructor(ports: MembershipsPorts) {
     this.#ports = ports
-    this.#doors = new SharedListener(ports.listener)
+    this.#sharedListener = new SharedListener(ports.listener)
     this.#opening = new Promise((resolve) => {
       this.#hasOpened = resolve
     })
@@ -203,9 +203,9 @@ export class Memberships {
     credential,
   }: Omit<Joining, 'idleMs' | 'progressed'>): Promise<Entering> {
     const { disk, name, vault, clock } = this.#ports
-    await this.leaveOff()
+    await this.abandonJoin()
     await disk.makeDir(joiningDir)
-    await syncDirForGood(disk, '') // or a power cut takes the directory, with all that is durable in it
+    await syncDirOrFail(disk, '') // or a power cut takes the directory, with all that is durable in it
     const joiningDisk = diskUnder(disk, joiningDir)
     const { id: nodeId, clusterId, members, parent } = invitation
     const fields = { nodeId, clusterId, name: name(), credential }
@@ -262,7 +262,7 @@ export class Memberships {
     }
     if (joining.isRemoved || joining.isDisowned) {
       log.warn(`app: ${joining.selfId} is no member of ${joining.identity.clusterId} any more`)
-      await this.leaveOff()
+      await this.abandonJoin()
       return fail(takenBack(host))
     }
     await keepInvitation(disk, { ...kept, isHeard: true })
@@ -276,7 +276,7 @@ export class Memberships {
   }
 
   /** Abandons a join; the current membership stays. */
-  async leaveOff(): Promise<void> {
+  async abandonJoin(): Promise<void> {
     const entering = this.#entering
     this.#entering = null
     await entering?.member.close()
@@ -347,7 +347,7 @@ export class Memberships {
     prepare: (disk: Disk, identity: Identity) => Promise<void>,
   ): Promise<Member> {
     const { disk } = this.#ports
-    await this.leaveOff()
+    await this.abandonJoin()
     await disk.makeDir(joiningDir)
     const joiningDisk = diskUnder(disk, joiningDir)
     const identity = await createIdentity(joiningDisk, this.#ports.vault, solo)
@@ -431,7 +431,7 @@ export class Memberships {
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.#ports.channel(identity.credential)
-    const door = this.#doors.forMember()
+    const ownListener = this.#sharedListener.forMember()
     return openMember({
       disk,
       contents,
@@ -444,7 +444,7 @@ export class Memberships {
       addresses: () => listener.addresses,
       beginning,
       network: (wiring) =>
-        new PeerNetwork({ ...wiring, self, listener: door, channel, clock, random, log }),
+        new PeerNetwork({ ...wiring, self, listener: ownListener, channel, clock, random, log }),
       isPresenceOn: () => this.#ports.isPresenceOn(),
       versionFloor,
       notices: this.#ports.notices,

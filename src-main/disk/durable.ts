@@ -20,11 +20,11 @@ export async function writeAll(
  * A failed fsync is final whatever the reason it gives: the kernel may have dropped the pages and
  * will report success the next time (PostgreSQL, 2018).
  */
-export async function syncForGood(disk: Disk, name: string): Promise<void> {
+export async function syncOrFail(disk: Disk, name: string): Promise<void> {
   await finalIfFailed(disk.sync(name))
 }
 
-export async function syncDirForGood(disk: Disk, dir: string): Promise<void> {
+export async function syncDirOrFail(disk: Disk, dir: string): Promise<void> {
   await finalIfFailed(disk.syncDir(dir))
 }
 
@@ -38,7 +38,7 @@ async function finalIfFailed(syncing: Promise<void>): Promise<void> {
 }
 
 /** Whether the failure is transient (full or read-only): no data is lost, and a retry may succeed. */
-export function isPassing(cause: unknown): cause is DiskFailed {
+export function isTransient(cause: unknown): cause is DiskFailed {
   return cause instanceof DiskFailed && (cause.failure === 'full' || cause.failure === 'read-only')
 }
 
@@ -79,7 +79,7 @@ export async function ifThere(verb: Promise<void>): Promise<void> {
 /** Atomic: a crash leaves the old file or the new one. Durable when it resolves. */
 export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   await placeFile(disk, name, bytes)
-  await syncDirForGood(disk, directoryOf(name))
+  await syncDirOrFail(disk, directoryOf(name))
 }
 
 /** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
@@ -87,14 +87,14 @@ export async function placeFile(disk: Disk, name: string, bytes: Uint8Array): Pr
   const fresh = `${name}${temporarySuffix}`
   await removeIfThere(disk, fresh) // a longer one of an earlier attempt
   await writeAll(disk, fresh, 0, bytes)
-  await syncForGood(disk, fresh)
+  await syncOrFail(disk, fresh)
   await disk.rename(fresh, name)
 }
 
 /** Makes a directory whose own name is durable when this resolves. */
 export async function makeDurableDir(disk: Disk, dir: string): Promise<void> {
   await disk.makeDir(dir)
-  await syncDirForGood(disk, directoryOf(dir))
+  await syncDirOrFail(disk, directoryOf(dir))
 }
 
 function directoryOf(name: string): string {
@@ -113,7 +113,7 @@ export function readSmallFile(disk: Disk, name: string): Promise<Uint8Array | nu
 export async function removeForGood(disk: Disk, name: string): Promise<void> {
   if ((await readIfThere(disk, name, 0, 0)) === null) return
   await removeIfThere(disk, name)
-  await syncDirForGood(disk, directoryOf(name))
+  await syncDirOrFail(disk, directoryOf(name))
 }
 
 /** A file with this suffix is unfinished, and any start may delete it. */

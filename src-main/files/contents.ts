@@ -7,8 +7,8 @@ import {
   readIfThere,
   removeForGood,
   removeIfThere,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
 
@@ -81,7 +81,7 @@ export class Contents {
       names.push(nameIn(name))
       await removeIfThere(this.#disk, `${newDir}/${name}`)
     }
-    if (names.length > 0) await syncDirForGood(this.#disk, newDir)
+    if (names.length > 0) await syncDirOrFail(this.#disk, newDir)
     return names
   }
 
@@ -91,7 +91,7 @@ export class Contents {
     return this.#guarded(temporary, async () => {
       await this.#prepare()
       await writeAll(this.#disk, temporary, 0, new Uint8Array(0))
-      await syncDirForGood(this.#disk, newDir) // so that `cutOff` can report the name after a power cut
+      await syncDirOrFail(this.#disk, newDir) // so that `cutOff` can report the name after a power cut
       const written = await this.#write(temporary, bytes)
       if (!written.ok) return written
       const { hash } = written.value
@@ -209,15 +209,15 @@ export class Contents {
   }
 
   #newFile(temporary: string): NewFile {
-    return new NewFile(this.#disk, temporary, (name) => this.#synced(syncForGood(this.#disk, name)))
+    return new NewFile(this.#disk, temporary, (name) => this.#synced(syncOrFail(this.#disk, name)))
   }
 
   /** Turns the temporary file into a content [P1]. An existing content is replaced by the same bytes. */
   async #place(temporary: string, hash: string): Promise<void> {
     const held = await this.#list()
-    await this.#synced(syncForGood(this.#disk, temporary))
+    await this.#synced(syncOrFail(this.#disk, temporary))
     await this.#disk.rename(temporary, fileOf(hash))
-    await this.#synced(syncDirForGood(this.#disk, contentsDir))
+    await this.#synced(syncDirOrFail(this.#disk, contentsDir))
     held.add(hash)
     this.#sound.set(hash, Promise.resolve(true))
   }

@@ -8,8 +8,8 @@ import {
   placeFile,
   readIfThere,
   removeIfThere,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
@@ -113,7 +113,7 @@ export class HistoryFiles {
     await placeFile(this.#disk, name, encodeFile(frames))
     await removeIfThere(this.#disk, other)
     this.#dirty.delete(other)
-    await syncDirForGood(this.#disk, this.#dir)
+    await syncDirOrFail(this.#disk, this.#dir)
   }
 
   async remove(id: NoteId): Promise<void> {
@@ -127,10 +127,10 @@ export class HistoryFiles {
   /** Makes all that was written durable. */
   async sync(): Promise<void> {
     for (const name of [...this.#dirty]) {
-      await ifThere(syncForGood(this.#disk, name))
+      await ifThere(syncOrFail(this.#disk, name))
       this.#dirty.delete(name)
     }
-    await syncDirForGood(this.#disk, this.#dir)
+    await syncDirOrFail(this.#disk, this.#dir)
   }
 
   /** The last recorded log index up to which all commands were written. */

@@ -5,7 +5,7 @@ import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import type { AppliedChange, Kept, Note } from '../../src-shared/notes/replicated/note.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing } from '../disk/durable.ts'
+import { isTransient } from '../disk/durable.ts'
 import { without } from './forgotten.ts'
 import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
@@ -244,7 +244,7 @@ export class History {
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
     } catch (error) {
-      if (isPassing(error)) return this.#arm(retryMs)
+      if (isTransient(error)) return this.#arm(retryMs)
       this.#isStopped = true
       this.#options.failed(error)
     }

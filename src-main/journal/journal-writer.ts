@@ -5,7 +5,7 @@
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing, replaceFile, syncForGood } from '../disk/durable.ts'
+import { isTransient, replaceFile, syncOrFail } from '../disk/durable.ts'
 import type { Entry, HardState } from '../raft/entry.ts'
 import { encodeEntry } from '../raft/wire/entry.ts'
 import { encodeHardState } from '../raft/wire/hard-state.ts'
@@ -144,11 +144,11 @@ export class JournalWriter {
     // of a failed attempt with those of the next.
     const cut = async (): Promise<void> => {
       await disk.truncate(segment.name, offset)
-      await syncForGood(disk, segment.name)
+      await syncOrFail(disk, segment.name)
     }
     this.#mend = cut
     await this.#writeInOne(segment.name, offset, cut)
-    await syncForGood(disk, segment.name)
+    await syncOrFail(disk, segment.name)
     this.#mend = null
     this.#end = next
     this.#options.onDurable()
@@ -237,7 +237,7 @@ export class JournalWriter {
   }
 
   #refuse(taken: readonly Waiting[], cause: unknown): void {
-    const isSpace = isPassing(cause)
+    const isSpace = isTransient(cause)
     // Queued appends depend on the failed batch, so they are rejected too.
     for (const waiting of taken) waiting.reject(cause)
     if (!isSpace) return this.fail(cause instanceof Error ? cause : new Error(String(cause)))

@@ -1,7 +1,7 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing, removeIfThere, syncDirForGood, temporarySuffix } from '../disk/durable.ts'
+import { isTransient, removeIfThere, syncDirOrFail, temporarySuffix } from '../disk/durable.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../raft/entry.ts'
 import type {
   FrozenState,
@@ -81,7 +81,7 @@ export class DiskJournal implements Journal {
         await log.append({ kind: 'shelve', shelf: shelfOf(chains), isInstalled: false })
       } catch (cause) {
         this.#doubtful.push(chain)
-        if (isPassing(cause)) await this.#clearUp().catch(ignorePassing)
+        if (isTransient(cause)) await this.#clearUp().catch(ignorePassing)
         throw cause
       }
       shelf.adopt(chains)
@@ -177,7 +177,7 @@ export class DiskJournal implements Journal {
       await this.#parts.log.cutBack()
       return true
     } catch (cause) {
-      if (!isPassing(cause)) throw cause
+      if (!isTransient(cause)) throw cause
       return false
     }
   }
@@ -205,11 +205,11 @@ export class DiskJournal implements Journal {
       for (let next = segments[1]; next !== undefined; next = segments[1]) {
         if (next.firstIndex - 1 > upTo) return
         await removeIfThere(disk, segments[0]?.name ?? '')
-        await syncDirForGood(disk, 'wal')
+        await syncDirOrFail(disk, 'wal')
         segments.shift()
       }
     } catch (cause) {
-      if (!isPassing(cause)) throw cause
+      if (!isTransient(cause)) throw cause
     }
   }
 
@@ -225,7 +225,7 @@ export class DiskJournal implements Journal {
     try {
       return await mine
     } catch (cause) {
-      if (!isPassing(cause)) this.#fail(cause)
+      if (!isTransient(cause)) this.#fail(cause)
       throw cause
     }
   }
@@ -242,5 +242,5 @@ export class DiskJournal implements Journal {
 }
 
 function ignorePassing(cause: unknown): void {
-  if (!isPassing(cause)) throw cause
+  if (!isTransient(cause)) throw cause
 }

@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
-import { isPassing, readIfThere, replaceFile, syncForGood, writeAll } from '../disk/durable.ts'
+import { isTransient, readIfThere, replaceFile, syncOrFail, writeAll } from '../disk/durable.ts'
 import {
   decodeMark,
   encodeMark,
@@ -85,9 +85,9 @@ export class JournalMarkFile {
     while (this.#working !== null) await this.#working
     return this.#work(async () => {
       await this.#put(ridingSlot, mark)
-      await syncForGood(this.#disk, markName)
+      await syncOrFail(this.#disk, markName)
       await this.#put(steadySlot, mark)
-      await syncForGood(this.#disk, markName)
+      await syncOrFail(this.#disk, markName)
     })
   }
 
@@ -101,7 +101,7 @@ export class JournalMarkFile {
         () => true,
         (cause: unknown) => {
           // An older mark is still true, so a full disk need not stop the member.
-          if (!isPassing(cause)) throw cause
+          if (!isTransient(cause)) throw cause
           return false
         },
       )

@@ -1,10 +1,10 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
-  isPassing,
+  isTransient,
   removeIfThere,
   replaceFile,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
 } from '../disk/durable.ts'
 import { reserveBytes, setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
@@ -58,7 +58,7 @@ function cleanedNotice(file: string): JournalNotice {
  * `read-only`.
  */
 export async function mendDirectory(disk: Disk, survey: Survey): Promise<void> {
-  await holdFast(disk, survey)
+  await syncRecovered(disk, survey)
   await clean(disk, [...survey.leftovers, ...survey.orphans])
   if (survey.tornBytes > 0) await cutTail(disk, survey)
   for (const { file } of survey.spoiled) await setAsideSnapshot(disk, file)
@@ -78,7 +78,7 @@ export function isMarkSettled({ mark, log }: Survey): boolean {
  * A killed process leaves its last writes in the page cache, and recovery may have read them from there. They must be synced
  * before raft relies on them.
  */
-async function holdFast(disk: Disk, { log }: Survey): Promise<void> {
+async function syncRecovered(disk: Disk, { log }: Survey): Promise<void> {
   const names = await disk.names('')
   if (!names.includes('snap/')) await disk.makeDir('snap') // an empty one that someone removed
   try {
@@ -99,7 +99,7 @@ export async function mendReserve(disk: Disk): Promise<void> {
   try {
     await createReserve(disk)
   } catch (cause) {
-    if (!isPassing(cause)) throw cause
+    if (!isTransient(cause)) throw cause
     await clean(disk, [`${reserveName}.tmp`])
   }
 }
@@ -117,21 +117,21 @@ async function cutTail(disk: Disk, { log, tornBytes }: Survey): Promise<void> {
   try {
     await setAside(disk, copy, bytes)
   } catch (cause) {
-    if (!isPassing(cause)) throw cause
+    if (!isTransient(cause)) throw cause
     // The disk is full: free the reserve, and keep only as much of the tail as fits in its space.
     await removeReserve(disk)
     await setAside(disk, copy, bytes.subarray(0, reserveBytes)).catch(async (again: unknown) => {
-      if (!isPassing(again)) throw again
+      if (!isTransient(again)) throw again
       await clean(disk, [`${copy}.tmp`])
     })
   }
   await disk.truncate(log.last.name, log.end)
-  await syncForGood(disk, log.last.name)
+  await syncOrFail(disk, log.last.name)
 }
 
 async function setAside(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {
   await disk.makeDir(setAsideDir)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, '')
   // Remove old copies first, so that a crash in between cannot exceed the limit.
   const kept = await disk.list(setAsideDir)
   const surplus = kept.slice(0, Math.max(0, kept.length + 1 - setAsideFilesMax))
@@ -148,6 +148,6 @@ export async function setAsideSnapshot(disk: Disk, file: string): Promise<void> 
     // Ignore a missing file: it was moved earlier, or was reported because it is missing.
     if ((await disk.names('snap')).some((name) => `snap/${name}` === file)) throw cause
   })
-  await syncDirForGood(disk, setAsideDir)
-  await syncDirForGood(disk, 'snap')
+  await syncDirOrFail(disk, setAsideDir)
+  await syncDirOrFail(disk, 'snap')
 }

@@ -2,7 +2,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing, syncDirForGood } from '../disk/durable.ts'
+import { isTransient, syncDirOrFail } from '../disk/durable.ts'
 import type { Journal, Recovered } from '../replica/ports.ts'
 import { Batch } from './batch.ts'
 import { DiskJournal, type LiveSegment } from './journal.ts'
@@ -69,7 +69,7 @@ async function begin(disk: Disk, options: JournalOptions, unborn: Unborn): Promi
   await clean(disk, unborn.leftovers)
   await disk.makeDir('wal')
   await disk.makeDir('snap')
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, '')
   const id = Buffer.from(options.random.bytes(journalIdBytes))
   const young = {
     link: { sequence: 1, checksum: 0 },
@@ -107,7 +107,7 @@ async function goOn(disk: Disk, options: JournalOptions, survey: Survey): Promis
   const isMended = await mend().then(
     () => true,
     (cause: unknown) => {
-      if (!isPassing(cause)) throw cause
+      if (!isTransient(cause)) throw cause
       notices.push({ kind: 'not-mended', file: cause.file, message: cause.message })
       return false
     },
@@ -143,7 +143,7 @@ async function reshelve(writer: JournalWriter, survey: Survey): Promise<void> {
       writer.append({ kind: 'shelve', shelf, isInstalled: false }),
     ])
   } catch (cause) {
-    if (!isPassing(cause)) throw cause
+    if (!isTransient(cause)) throw cause
   }
 }
 

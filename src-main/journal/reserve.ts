@@ -1,5 +1,5 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing, readIfThere, removeIfThere, replaceFile } from '../disk/durable.ts'
+import { isTransient, readIfThere, removeIfThere, replaceFile } from '../disk/durable.ts'
 import { reserveBytes, reserveBytesMin } from './limits.ts'
 import { checkPreamble, preambleBytes, putPreamble } from './preamble.ts'
 import { bufferOf } from './u64.ts'
@@ -17,7 +17,7 @@ export async function createReserve(disk: Disk): Promise<void> {
     try {
       return await replaceFile(disk, reserveName, whole.subarray(0, bytes))
     } catch (cause) {
-      if (!isPassing(cause) || bytes <= reserveBytesMin) throw cause
+      if (!isTransient(cause) || bytes <= reserveBytesMin) throw cause
     }
   }
 }

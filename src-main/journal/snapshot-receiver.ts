@@ -1,6 +1,6 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing, removeIfThere, syncForGood, writeAll } from '../disk/durable.ts'
+import { isTransient, removeIfThere, syncOrFail, writeAll } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { SnapshotReceiver, StagedSnapshot } from '../replica/ports.ts'
 import { type Chain, readSnapshotFile } from './chain.ts'
@@ -62,7 +62,7 @@ export class FileReceiver implements SnapshotReceiver {
     try {
       if (this.#size === 0) throw new SnapshotUnusable('nothing of the snapshot arrived')
       await this.#guard(this.#writing)
-      await this.#guard(syncForGood(this.#disk, this.#file))
+      await this.#guard(syncOrFail(this.#disk, this.#file))
       const chain = await this.#check()
       const [metadata, file, unnamed] = [this.#metadata, this.#file, this.#unnamed]
       return new StagedFile(this.#disk, { metadata, file, chain, unnamed })
@@ -99,7 +99,7 @@ export class FileReceiver implements SnapshotReceiver {
     try {
       await work
     } catch (cause) {
-      if (cause instanceof DiskFailed && !isPassing(cause)) this.#failed(cause)
+      if (cause instanceof DiskFailed && !isTransient(cause)) this.#failed(cause)
       throw cause
     }
   }
@@ -158,6 +158,6 @@ async function discardFile(disk: Disk, file: string): Promise<void> {
   try {
     await removeIfThere(disk, file)
   } catch (cause) {
-    if (!isPassing(cause)) throw cause
+    if (!isTransient(cause)) throw cause
   }
 }

@@ -1,5 +1,5 @@
 import type { Disk } from '../disk/disk.ts'
-import { isPassing, removeIfThere, syncDirForGood, temporarySuffix } from '../disk/durable.ts'
+import { isTransient, removeIfThere, syncDirOrFail, temporarySuffix } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { FrozenState } from '../replica/ports.ts'
 import type { Chain } from './chain.ts'
@@ -51,7 +51,7 @@ export class SnapshotShelf {
   async name(temporary: string, name: string): Promise<void> {
     this.#awaited.add(name)
     await this.#disk.rename(temporary, name)
-    await syncDirForGood(this.#disk, 'snap')
+    await syncDirOrFail(this.#disk, 'snap')
     this.#files.add(name)
   }
 
@@ -99,9 +99,9 @@ export class SnapshotShelf {
         await removeIfThere(this.#disk, name)
         this.#files.delete(name)
       }
-      if (idle.length > 0) await syncDirForGood(this.#disk, 'snap')
+      if (idle.length > 0) await syncDirOrFail(this.#disk, 'snap')
     } catch (cause) {
-      if (!isPassing(cause)) throw cause
+      if (!isTransient(cause)) throw cause
     }
   }
 

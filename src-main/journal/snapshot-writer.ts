@@ -1,5 +1,5 @@
 import type { Disk } from '../disk/disk.ts'
-import { removeIfThere, syncForGood, writeAll } from '../disk/durable.ts'
+import { removeIfThere, syncOrFail, writeAll } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { FrozenState } from '../replica/ports.ts'
 import { type Chain, partRecords, type SnapshotFile } from './chain.ts'
@@ -107,7 +107,7 @@ export async function writeSnapshot(
   const parent = await fold(disk, writer, { seen, chain: content.chain })
   writer.put(frameTypes.foot, '', encodeFoot(writer.frames, parent))
   await writer.flush()
-  await syncForGood(disk, temporary)
+  await syncOrFail(disk, temporary)
   return fileOf(content.metadata, writer, parent)
 }
 

@@ -1,5 +1,5 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing } from '../disk/durable.ts'
+import { isTransient } from '../disk/durable.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { clean, noticesOfShelf, setAsideSnapshot } from './mend.ts'
 import { readShelf } from './read-shelf.ts'
@@ -33,6 +33,6 @@ export async function checkSpare(disk: Disk, own: SpareCheck): Promise<void> {
     if (spoiled.length === 0) return
     await log.append({ kind: 'shelve', shelf: shelfOf(chains), isInstalled: false })
   } catch (cause) {
-    if (!isPassing(cause)) throw cause // else the next start does it
+    if (!isTransient(cause)) throw cause // else the next start does it
   }
 }

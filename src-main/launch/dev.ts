@@ -33,8 +33,8 @@ function restart(): void {
 
 restart()
 let timer: NodeJS.Timeout | undefined
-for (const room of ['src-shared', 'src-main', 'src-renderer']) {
-  watch(join(root, room), { recursive: true }, () => {
+for (const folder of ['src-shared', 'src-main', 'src-renderer']) {
+  watch(join(root, folder), { recursive: true }, () => {
     clearTimeout(timer)
     timer = setTimeout(restart, quietMs)
   })

@@ -3,7 +3,7 @@
  * repairable, 2 damaged, 3 not examined. `--repair` does no more than the next start would. `--export` writes all readable notes
  * to a zip of Markdown, even from a damaged directory.
  */
-import { consult } from './look-through.ts'
+import { consult } from './doctor-command.ts'
 import { speaker } from './say.ts'
 
 process.exitCode = await consult(process.argv.slice(2), speaker(), process.env.INIT_CWD)

@@ -36,8 +36,8 @@ export function bonjourMulticast(places: () => readonly NetworkInterface[]): Mul
         advertise: (service) => {
           for (const each of sessions) each.advertise(service)
         },
-        browse: (ears) => {
-          for (const each of sessions) each.browse(ears)
+        browse: (handlers) => {
+          for (const each of sessions) each.browse(handlers)
         },
         close: async (goodbye) => {
           await Promise.all(sessions.map((each) => each.close(goodbye)))
@@ -124,7 +124,7 @@ function session(bonjour: Bonjour): MulticastSession {
       if (before !== null) before.stop()
       if (advertised !== null) service = publish(bonjour, advertised)
     },
-    browse: (ears) => {
+    browse: (handlers) => {
       browser?.stop()
       browser?.removeAllListeners()
       const asked = bonjour.find({ type: serviceType })
@@ -133,12 +133,12 @@ function session(bonjour: Bonjour): MulticastSession {
       const seen = (answer: Service) => {
         heard += 1
         if (heard > seenPerQuestionMax) asked.stop()
-        else ears.seen(readService(answer))
+        else handlers.seen(readService(answer))
       }
       asked.on('up', seen)
       asked.on('srv-update', seen)
       asked.on('txt-update', seen)
-      asked.on('down', (answer: Service) => ears.gone(answer.name))
+      asked.on('down', (answer: Service) => handlers.gone(answer.name))
     },
     close: (goodbye) => {
       browser?.stop()

@@ -8,7 +8,7 @@ import type { Incoming } from './listener.ts'
 import type { PeerNetworkOptions } from './network.ts'
 import { dialUpgrade, memberProtocol } from './upgrade.ts'
 
-export interface IntroductionEars {
+export interface IntroductionHandlers {
   /** Whether any member is still offline. Checked after connecting, before we send our hello. */
   isSearching(): boolean
   /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
@@ -23,13 +23,13 @@ export interface IntroductionEars {
 export class Introductions {
   readonly #options: PeerNetworkOptions
   readonly #session: string
-  readonly #ears: IntroductionEars
+  readonly #handlers: IntroductionHandlers
   readonly #pending = new Set<PeerLink>()
 
-  constructor(options: PeerNetworkOptions, session: string, ears: IntroductionEars) {
+  constructor(options: PeerNetworkOptions, session: string, handlers: IntroductionHandlers) {
     this.#options = options
     this.#session = session
-    this.#ears = ears
+    this.#handlers = handlers
   }
 
   /** Handles an incoming connection. */
@@ -67,7 +67,7 @@ export class Introductions {
       link.terminate('its key is no member’s')
       return false
     }
-    if (!this.#ears.isSearching()) {
+    if (!this.#handlers.isSearching()) {
       link.terminate('nobody is missing any more')
       return true
     }
@@ -98,7 +98,7 @@ export class Introductions {
         failed: (reason, bye) => {
           this.#pending.delete(link)
           log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
-          if (bye !== null) this.#ears.refused(bye, link)
+          if (bye !== null) this.#handlers.refused(bye, link)
           link.terminate(reason)
           settle(false)
         },
@@ -144,6 +144,6 @@ export class Introductions {
     const before = lives.get(hello.id)
     const { boot, session } = hello
     lives.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
-    this.#ears.met(link, hello, before !== undefined && before.session !== hello.session)
+    this.#handlers.met(link, hello, before !== undefined && before.session !== hello.session)
   }
 }

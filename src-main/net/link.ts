@@ -7,7 +7,7 @@ import type { Bye } from './hello.ts'
 /** Close codes of our own (RFC 6455 §7.4.2 leaves 4000 to 4999 to applications). The bye frame says more. */
 const closeCode = 4000
 
-export interface LinkEars {
+export interface LinkHandlers {
   frame(frame: PeerFrame): void
   /** A frame, ping or pong has arrived. */
   heard(): void
@@ -29,7 +29,7 @@ export class PeerLink {
   readonly isDialled: boolean
   readonly #socket: WebSocket
   readonly #stream: Duplex
-  #ears: LinkEars | null = null
+  #handlers: LinkHandlers | null = null
   #why = ''
   #isClosed = false
   #isDeaf = false
@@ -48,10 +48,10 @@ export class PeerLink {
     this.#stream = options.stream
     this.#socket.on('message', (data, isBinary) => this.#receive(data, isBinary))
     this.#socket.on('pong', (data) => {
-      this.#ears?.heard()
-      if (data.length > 0) this.#ears?.marked?.(Number(data.toString('latin1')))
+      this.#handlers?.heard()
+      if (data.length > 0) this.#handlers?.marked?.(Number(data.toString('latin1')))
     })
-    this.#socket.on('ping', () => this.#ears?.heard())
+    this.#socket.on('ping', () => this.#handlers?.heard())
     this.#socket.on('error', (error: NodeJS.ErrnoException) =>
       this.#explain(error.code ?? error.message),
     )
@@ -59,9 +59,9 @@ export class PeerLink {
   }
 
   /** Replaces the handlers. `greet` listens first, then the PeerMember that owns the link. */
-  listen(ears: LinkEars): void {
-    this.#ears = ears
-    if (this.#isClosed) ears.closed(this.#why)
+  listen(handlers: LinkHandlers): void {
+    this.#handlers = handlers
+    if (this.#isClosed) handlers.closed(this.#why)
   }
 
   get isOpen(): boolean {
@@ -123,12 +123,12 @@ export class PeerLink {
 
   #receive(data: RawData, isBinary: boolean): void {
     if (this.#isDeaf) return
-    this.#ears?.heard()
+    this.#handlers?.heard()
     if (!isBinary) return this.refuse('a text message')
     const decoded = decodeFrame(data as Buffer)
     if (!decoded.ok) return this.refuse(decoded.error)
     if (decoded.value.kind === 'bye') this.#explain(`it said ${decoded.value.bye.reason}`)
-    this.#ears?.frame(decoded.value)
+    this.#handlers?.frame(decoded.value)
   }
 
   /** Closes after a protocol violation. Later frames are ignored. */
@@ -146,6 +146,6 @@ export class PeerLink {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#explain(code === 1006 ? 'the connection broke' : `closed with ${code}`)
-    this.#ears?.closed(this.#why)
+    this.#handlers?.closed(this.#why)
   }
 }

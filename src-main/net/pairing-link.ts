@@ -26,16 +26,16 @@ export function pairingLink(end: {
     send: (bytes) => {
       if (socket.readyState === socket.OPEN) socket.send(bytes, { binary: true })
     },
-    listen: (ears) => {
+    listen: (handlers) => {
       let isDeaf = false
       socket.on('message', (data: RawData, isBinary: boolean) => {
         if (isDeaf) return
         isDeaf = !isBinary
-        if (isBinary) ears.message(data as Buffer)
+        if (isBinary) handlers.message(data as Buffer)
         else socket.terminate()
       })
-      socket.once('close', () => ears.closed())
-      if (socket.readyState === socket.CLOSED) ears.closed()
+      socket.once('close', () => handlers.closed())
+      if (socket.readyState === socket.CLOSED) handlers.closed()
     },
     proven,
     close: () => socket.close(1000),

@@ -1,6 +1,6 @@
 /**
  * Over 300 lines, because everything here shares the table of peers. The rest is elsewhere: introductions.ts makes links,
- * peer.ts keeps them, dialler.ts and whereabouts.ts handle addresses, snapshot-traffic.ts handles snapshots.
+ * peer.ts keeps them, dialler.ts and peer-addresses.ts handle addresses, snapshot-traffic.ts handles snapshots.
  */
 import { assert } from '../../src-shared/base/assert.ts'
 import { toHex } from '../../src-shared/base/bytes.ts'
@@ -27,12 +27,12 @@ import {
 import type { PeerLink } from './link.ts'
 import type { AskFailed, ClocksRead, PeerNetworkOptions, StatusTable } from './network.ts'
 import { PeerMember } from './peer.ts'
+import { PeerAddresses, type Search } from './peer-addresses.ts'
 import { type PipeIn, type PipeOut, Pipes } from './pipes.ts'
 import { type Probed, probe } from './probe.ts'
 import type { SendClass } from './send-queue.ts'
 import type { SnapshotProgress } from './snapshot-intake.ts'
 import { SnapshotTraffic } from './snapshot-traffic.ts'
-import { type Search, Whereabouts } from './whereabouts.ts'
 
 /**
  * The transport to the other members: one link to each, redialled by the side that first notices its loss. Incoming messages
@@ -41,7 +41,7 @@ import { type Search, Whereabouts } from './whereabouts.ts'
 export class PeerNetwork implements Transport {
   readonly #options: PeerNetworkOptions
   readonly #peers = new Map<DeviceId, PeerMember>()
-  readonly #whereabouts = new Whereabouts()
+  readonly #peerAddresses = new PeerAddresses()
   readonly #introductions: Introductions
   readonly #dialler: Dialler
   readonly #snapshots: SnapshotTraffic
@@ -226,7 +226,7 @@ export class PeerNetwork implements Transport {
 
   /** Where a member was met or said that it listens, newest first. */
   addressesOf(id: DeviceId): readonly string[] {
-    return this.#whereabouts.of(id)
+    return this.#peerAddresses.of(id)
   }
 
   /** Both wall clocks at the member's last hello; null if there was none since the start. */
@@ -272,7 +272,7 @@ export class PeerNetwork implements Transport {
       id,
       self: this.#selfId,
       clock: this.#options.clock,
-      ears: {
+      handlers: {
         frame: (from, frame, link) => this.#frame(from, frame, link),
         presence: (of, online) => this.#presence(of, online),
         relinked: (of) => this.#snapshots.relinked(of.id),
@@ -288,7 +288,7 @@ export class PeerNetwork implements Transport {
   #met(link: PeerLink, hello: Hello, isNewLife: boolean): void {
     const { id, session, addresses } = hello
     const at = link.isDialled ? [link.address, ...addresses] : seenFirst(link.address, addresses)
-    this.#whereabouts.met(id, session, at)
+    this.#peerAddresses.met(id, session, at)
     if (hello.wall !== null) {
       this.#clocks.set(id, { theirs: hello.wall, ours: this.#options.clock.wall() })
     }
@@ -302,7 +302,7 @@ export class PeerNetwork implements Transport {
   }
 
   #search(): Search {
-    return this.#whereabouts.search(this.#others(), (id) => this.isOnline(id))
+    return this.#peerAddresses.search(this.#others(), (id) => this.isOnline(id))
   }
 
   /** Candidate addresses of the offline members; null: all members are online. */

@@ -1,6 +1,5 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
-import { Bucket } from './bucket.ts'
 import { encodeFrame, type PeerFrame, type WholeFrame } from './frame.ts'
 import { FrameParts } from './frame-parts.ts'
 import type { Bye } from './hello.ts'
@@ -14,11 +13,12 @@ import {
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
 import { OpenAsks } from './open-asks.ts'
-import { Pace } from './pace.ts'
+import { RateLimit } from './rate-limit.ts'
 import { RoundTrip } from './round-trip.ts'
 import { type SendClass, SendQueue } from './send-queue.ts'
+import { SendWindow } from './send-window.ts'
 
-export interface PeerEars {
+export interface PeerHandlers {
   frame(peer: PeerMember, frame: WholeFrame, link: PeerLink): void
   /** The peer has gained a responsive link, or lost the last one. */
   presence(peer: PeerMember, online: boolean): void
@@ -39,15 +39,15 @@ export class PeerMember {
   readonly id: DeviceId
   readonly asks: OpenAsks
   readonly #clock: Clock
-  readonly #ears: PeerEars
+  readonly #handlers: PeerHandlers
   readonly #isDecider: boolean
   readonly #queue = new SendQueue()
   /** Frames are sent on the last link. */
   #links: PeerLink[] = []
-  readonly #bucket: Bucket
+  readonly #rateLimit: RateLimit
   /** Links that the rate limit has paused. */
   readonly #resting = new Set<PeerLink>()
-  readonly #paces = new WeakMap<PeerLink, Pace>()
+  readonly #paces = new WeakMap<PeerLink, SendWindow>()
   readonly #trip: RoundTrip
   #isPumpPlanned = false
   #isPresent = false
@@ -58,13 +58,13 @@ export class PeerMember {
   #lastSeen: string | null = null
   #left: () => void = () => undefined
 
-  constructor(options: { id: DeviceId; self: DeviceId; clock: Clock; ears: PeerEars }) {
+  constructor(options: { id: DeviceId; self: DeviceId; clock: Clock; handlers: PeerHandlers }) {
     this.id = options.id
     this.#clock = options.clock
-    this.#ears = options.ears
+    this.#handlers = options.handlers
     this.#isDecider = BigInt(options.self) < BigInt(options.id)
     this.asks = new OpenAsks(options.clock)
-    this.#bucket = new Bucket(options.clock)
+    this.#rateLimit = new RateLimit(options.clock)
     this.#trip = new RoundTrip(options.clock)
   }
 
@@ -92,7 +92,7 @@ export class PeerMember {
     const older = this.#links
     this.#links = [...older, link]
     this.#queue.restart()
-    const pace = new Pace(this.#clock)
+    const pace = new SendWindow(this.#clock)
     this.#paces.set(link, pace)
     const parts = new FrameParts()
     link.listen({
@@ -113,7 +113,7 @@ export class PeerMember {
     }
     if (older.length >= linksPerPeerMax) older[0]?.terminate('too many links')
     this.#heard()
-    this.#ears.relinked(this)
+    this.#handlers.relinked(this)
     this.#measure()
     this.#plan()
   }
@@ -175,7 +175,7 @@ export class PeerMember {
   }
 
   #frame(frame: PeerFrame, parts: FrameParts, link: PeerLink): void {
-    const restMs = this.#bucket.take()
+    const restMs = this.#rateLimit.take()
     if (restMs > 0 && !this.#resting.has(link)) {
       this.#resting.add(link)
       link.pause()
@@ -184,10 +184,10 @@ export class PeerMember {
         link.resume()
       })
     }
-    if (frame.kind !== 'part') return this.#ears.frame(this, frame, link)
+    if (frame.kind !== 'part') return this.#handlers.frame(this, frame, link)
     const whole = parts.add(frame)
     if (!whole.ok) link.refuse(whole.error)
-    else if (whole.value !== null) this.#ears.frame(this, whole.value, link)
+    else if (whole.value !== null) this.#handlers.frame(this, whole.value, link)
   }
 
   #heard(): void {
@@ -201,7 +201,7 @@ export class PeerMember {
     if (this.#isPresent === isPresent || (isPresent && !this.hasLink)) return
     if (!isPresent) this.#lastSeen = this.#clock.wall()
     this.#isPresent = isPresent
-    this.#ears.presence(this, isPresent)
+    this.#handlers.presence(this, isPresent)
   }
 
   #closed(link: PeerLink, reason: string): void {
@@ -209,7 +209,7 @@ export class PeerMember {
     this.#links = this.#links.filter((each) => each !== link)
     if (this.hasLink) {
       if (wasActive) this.#queue.restart()
-      if (wasActive) this.#ears.relinked(this)
+      if (wasActive) this.#handlers.relinked(this)
       return this.#plan()
     }
     this.#queue.clear()
@@ -217,7 +217,7 @@ export class PeerMember {
     this.#pingedAt = null
     this.asks.failAll('lost')
     this.#show(false)
-    this.#ears.lost(this, reason)
+    this.#handlers.lost(this, reason)
     this.#left()
   }
 

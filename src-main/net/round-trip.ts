@@ -19,7 +19,7 @@ export class RoundTrip {
     return this.#smoothedMs === null ? null : this.#smoothedMs + 4 * this.#deviationMs
   }
 
-  /** Returns the number for a measuring ping, or null if none is due. Negative, to differ from the numbers of Pace. */
+  /** Returns the number for a measuring ping, or null if none is due. Negative, to differ from the numbers of SendWindow. */
   due(slowdown = 1): number | null {
     const now = this.#clock.now()
     if (now - this.#askedAt < tripEveryMs * slowdown) return null

@@ -8,7 +8,7 @@ import {
   snapshotWindowMax,
   snapshotWindowMin,
 } from './limits.ts'
-import { widening } from './pace.ts'
+import { widening } from './send-window.ts'
 
 export interface SnapshotSenderOptions {
   /** Transfer id, unique among our transfers. */

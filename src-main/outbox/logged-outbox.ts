@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { Disk } from '../disk/disk.ts'
-import { isPassing } from '../disk/durable.ts'
+import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
@@ -98,7 +98,7 @@ export class LoggedOutbox {
         await this.#write(Array.from(batch.values(), ({ pending }) => pending))
         for (const { callers } of batch.values()) for (const each of callers) each.resolve()
       } catch (cause) {
-        if (!isPassing(cause)) this.#failed ??= { cause }
+        if (!isTransient(cause)) this.#failed ??= { cause }
         for (const waiting of batch.values()) this.#refuse(waiting, cause)
       }
     } while (this.#queue.size > 0)
@@ -155,7 +155,7 @@ export class LoggedOutbox {
         next.put(pending, sequence, true),
       )
     } catch (failure) {
-      if (!isPassing(failure) || !this.#writer.isAppendable) throw failure
+      if (!isTransient(failure) || !this.#writer.isAppendable) throw failure
       this.#switchAtBytes = this.#writer.size + this.#garbageBytesMax
       return false
     }

@@ -1,11 +1,11 @@
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,
-  isPassing,
+  isTransient,
   makeDurableDir,
   removeIfThere,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
 import { type Before, encodeFrame, encodeHeader, headerBytes } from './frame.ts'
@@ -80,7 +80,7 @@ export class OutboxWriter {
       await this.#rollBack(name)
       throw failure
     }
-    await syncForGood(this.#disk, name)
+    await syncOrFail(this.#disk, name)
     this.#size += frame.length
     this.#sequence += 1
     return this.#sequence
@@ -124,7 +124,7 @@ export class OutboxWriter {
       await writeAll(this.#disk, half, 0, encodeHeader(generation, before))
       const { size, sequence } = await this.#writeFrames({ half, generation }, updates, placed)
       await this.#disk.truncate(half, size)
-      await syncForGood(this.#disk, half)
+      await syncOrFail(this.#disk, half)
       return { size, sequence }
     } catch (failure) {
       // The partial file may hold the last free space. If removal fails, the next start lists it as litter.
@@ -159,7 +159,7 @@ export class OutboxWriter {
       this.#leftovers = [...this.#leftovers, { name, state: 'sound' }]
       throw failure
     }
-    await syncDirForGood(this.#disk, this.#dir)
+    await syncDirOrFail(this.#disk, this.#dir)
   }
 
   /** Takes replaced files out of the way: sound ones go, others are set aside. */
@@ -169,7 +169,7 @@ export class OutboxWriter {
       if (state === 'sound') await removeIfThere(this.#disk, name)
       else await ifThere(this.#disk.rename(name, `${name}.${state}`))
     }
-    await syncDirForGood(this.#disk, this.#dir)
+    await syncDirOrFail(this.#disk, this.#dir)
     this.#leftovers = []
   }
 
@@ -205,5 +205,5 @@ function* grouped<T extends { readonly bytes: Uint8Array }>(updates: Iterable<T>
 }
 
 function unlessFinal(failure: unknown): void {
-  if (!isPassing(failure)) throw failure
+  if (!isTransient(failure)) throw failure
 }

@@ -4,7 +4,7 @@ export function failureOf(error: unknown): unknown {
 }
 
 /** A full or read-only disk is a temporary failure. All others are fatal. */
-export function isPassing(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   const failure = failureOf(error)
   return failure === 'full' || failure === 'read-only'
 }

@@ -9,7 +9,7 @@ export function hardStateOf({ term, vote, commit }: Append): HardState | null {
 }
 
 /** Whether the append needs an fsync. Term, vote and entries do; a commit index can be learned again from any leader. */
-export function isPromise(append: Append, saved: HardState): boolean {
+export function needsSync(append: Append, saved: HardState): boolean {
   const hardState = hardStateOf(append)
   if (append.entries.length > 0) return true
   if (hardState === null) return false

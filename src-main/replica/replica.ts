@@ -15,7 +15,7 @@ import type { Ready } from '../raft/ready.ts'
 import { batched, Repetitions } from './batching.ts'
 import { decodedConfChange } from './conf-change.ts'
 import { failureOf } from './failure.ts'
-import { type Append, hardStateOf, isPromise } from './hard-state.ts'
+import { type Append, hardStateOf, needsSync } from './hard-state.ts'
 import { Node, type NodeRefused } from './node.ts'
 import type { Agreed, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
 import type { StagedSnapshot } from './ports.ts'
@@ -286,7 +286,7 @@ export class Replica {
       return this.#settleAppends([first])
     }
     const batch = this.#appends.slice(0, cut === -1 ? undefined : cut)
-    if (batch.some((append) => isPromise(append, this.#saved))) await this.#save(batch)
+    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)
     else this.#owe(batch)
     this.#appends.splice(0, batch.length)
     for (const { entries } of batch) this.#storage.append(entries)

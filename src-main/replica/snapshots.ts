@@ -2,7 +2,7 @@ import { assert } from '../../src-shared/base/assert.ts'
 import type { ConfState, Entry, NodeId, SnapshotMetadata } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { MessageOf } from '../raft/message.ts'
-import { isPassing } from './failure.ts'
+import { isTransient } from './failure.ts'
 import type { FrozenState, Journal, Log, Machine, Transport } from './ports.ts'
 
 /** A snapshot is due after this many applied entries or bytes, whichever comes first. */
@@ -75,7 +75,7 @@ export class Snapshots {
 
   /** A full disk only delays compaction: the next due snapshot tries again. */
   #notTaken(error: unknown): void {
-    if (!isPassing(error)) return this.#options.failed(error)
+    if (!isTransient(error)) return this.#options.failed(error)
     this.#options.log.warn('replica: no space for a snapshot')
   }
 
@@ -120,7 +120,7 @@ export class Snapshots {
   /** Streams the newest snapshot; it may be newer than the one raft named, which serves as well. */
   send(message: MessageOf<'MsgSnap'>): void {
     this.#send(message).catch((error) => {
-      if (isPassing(error)) this.#options.report(message.to, false)
+      if (isTransient(error)) this.#options.report(message.to, false)
       this.#notTaken(error)
     })
   }

@@ -16,9 +16,9 @@ import { type GateKind, problemResponse } from './problem.ts'
 import { attachmentRoutes } from './routes/attachments.ts'
 import { deviceRoutes } from './routes/devices.ts'
 import { eventRoutes } from './routes/events.ts'
-import { fileRoutes } from './routes/files.ts'
 import { historyRoutes } from './routes/history.ts'
 import { noteRoutes } from './routes/notes.ts'
+import { transferRoutes } from './routes/transfer.ts'
 import { windowSockets } from './window-socket.ts'
 
 /** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
@@ -79,7 +79,7 @@ export async function startServer(options: Options): Promise<ApiServer> {
   }
 }
 
-interface Doors {
+interface Guards {
   readonly gate: Gate
   readonly keys: PageKeys
   readonly connections: Connections
@@ -104,7 +104,7 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   })
 }
 
-function routes(options: Options, { gate, keys, connections }: Doors): Api {
+function routes(options: Options, { gate, keys, connections }: Guards): Api {
   const app: Api = new Hono()
   app.use('*', async (c, next) => {
     options.beforeAnswer()
@@ -121,7 +121,7 @@ function routes(options: Options, { gate, keys, connections }: Doors): Api {
   noteRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)
-  fileRoutes(app, options.device)
+  transferRoutes(app, options.device)
   attachmentRoutes(app, options.device)
   eventRoutes(app, options.device)
   app.get(`${shownFilesPath}:key/:name`, async (c) => {

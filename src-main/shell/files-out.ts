@@ -6,7 +6,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { app, dialog, shell } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { takenEverywhere } from '../../src-shared/files/choosing.ts'
+import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { outsideFileShape } from '../../src-shared/ipc/shapes.ts'
@@ -19,7 +19,7 @@ export async function saveFile(
   const { hash, name } = outsideFileShape.parse(asked)
   const opened = await files.content(hash)
   if (opened === null) return notHere
-  const defaultPath = join(app.getPath('downloads'), takenEverywhere(name))
+  const defaultPath = join(app.getPath('downloads'), portableFileName(name))
   const { canceled, filePath } = await dialog.showSaveDialog({ defaultPath })
   return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytesOf(opened))
 }
@@ -33,7 +33,7 @@ const openedFolders: string[] = []
  */
 export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, Refusal>> {
   const { hash, name } = outsideFileShape.parse(asked)
-  const plain = takenEverywhere(name)
+  const plain = portableFileName(name)
   if (!mayBeOpened(plain)) {
     return fail({ kind: 'malformed', message: 'Files of this kind are saved, not opened.' })
   }

@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isPassing } from '../disk/durable.ts'
+import { isTransient } from '../disk/durable.ts'
 import type { StoredNote } from './note-file.ts'
 import { scan } from './scan.ts'
 import { StoreDirectory } from './store-directory.ts'
@@ -231,7 +231,7 @@ export class NoteFileStore {
   #takeFailure(failure: DiskFailed): void {
     for (const [id, each] of this.#underWay) this.#waiting.restore(id, each)
     this.#underWay.clear()
-    if (isPassing(failure)) return
+    if (isTransient(failure)) return
     this.#durableAtFailure = this.durableIndex()
     this.#failure = failure
     this.#waiting.clear()

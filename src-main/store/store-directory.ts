@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
-import { ifThere, makeDurableDir, removeIfThere, syncDirForGood } from '../disk/durable.ts'
+import { ifThere, makeDurableDir, removeIfThere, syncDirOrFail } from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
 import { asideDir, type Imprint, isImprintOf, noteNameOf, type StoredNote } from './note-file.ts'
 import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
@@ -90,7 +90,7 @@ export class StoreDirectory {
       1,
       write,
     )
-    await syncDirForGood(this.#disk, this.#dir)
+    await syncDirOrFail(this.#disk, this.#dir)
     for (const [id, imprint] of written) {
       if (imprint === null) this.#files.delete(id)
       else this.#files.set(id, imprint)
@@ -103,7 +103,7 @@ export class StoreDirectory {
     for (const { file, asideAs } of this.#damaged) {
       await ifThere(this.#disk.rename(file, asideAs))
     }
-    await syncDirForGood(this.#disk, aside)
+    await syncDirOrFail(this.#disk, aside)
     this.#damaged = []
   }
 

@@ -4,7 +4,7 @@ import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { WindowBridge } from '../bridge.ts'
 import { DevicesScreen } from '../devices/devices-screen.tsx'
 import { type Devices, DevicesContext } from '../devices/devices-store.ts'
-import { type ImportDoor, ImportDrop } from '../notes/import/import-drop.tsx'
+import { type FilePickers, ImportDrop } from '../notes/import/import-drop.tsx'
 import { ListPane } from '../notes/list/list-pane.tsx'
 import { Switcher } from '../notes/list/switcher.tsx'
 import { NoteDialogs } from '../notes/note-dialogs.tsx'
@@ -53,11 +53,11 @@ export function App({ models }: { readonly models: Models }) {
 
 function Shell({ bridge, notes, status, layout, looks }: Models) {
   useMeasuredFace(looks, notes)
-  const importDoor = useRef<ImportDoor | null>(null)
+  const filePickers = useRef<FilePickers | null>(null)
   const searchField = useRef<HTMLInputElement | null>(null)
   const over = useMemo(() => createStore<Over>(null), [])
   const parts = useMemo(
-    () => ({ bridge, notes, layout, over, importDoor, searchField }),
+    () => ({ bridge, notes, layout, over, filePickers, searchField }),
     [bridge, notes, layout, over],
   )
   const run = useMemo(() => {
@@ -119,7 +119,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
             run={run}
           />
         </Panes>
-        <ImportDrop door={importDoor} />
+        <ImportDrop pickers={filePickers} />
       </div>
       <NoteDialogs />
       {what === 'switcher' ? <Switcher onClose={close} onChosen={showNote} /> : null}
@@ -174,7 +174,7 @@ function Note({ layout, keysOf }: BarProps) {
 /** Buttons before a pane's title that reveal the hidden panes to its left. */
 function BeforeList({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
-  if (state.room === 'narrow') return <Back label="Devices and places" layout={layout} />
+  if (state.mode === 'narrow') return <Back label="Devices and places" layout={layout} />
   return panesShown(state).includes('sidebar') ? null : (
     <ShowSidebar layout={layout} keysOf={keysOf} />
   )
@@ -182,8 +182,8 @@ function BeforeList({ layout, keysOf }: BarProps) {
 
 function BeforeMain({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
-  const { room, screen } = state
-  if (room === 'narrow') {
+  const { mode, screen } = state
+  if (mode === 'narrow') {
     return <Back label={screen === 'notes' ? 'Notes' : 'Devices and places'} layout={layout} />
   }
   const shown = panesShown(state)

@@ -8,7 +8,7 @@ import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import type { WindowBridge } from '../bridge.ts'
 import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
 import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
-import type { ImportDoor } from '../notes/import/import-drop.tsx'
+import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
 import { count } from '../ui/number-format.ts'
@@ -24,7 +24,7 @@ export interface WindowParts {
   readonly notes: Notes
   readonly layout: Layout
   readonly over: Store<Over>
-  readonly importDoor: { current: ImportDoor | null }
+  readonly filePickers: { current: FilePickers | null }
   readonly searchField: { current: HTMLInputElement | null }
 }
 
@@ -32,7 +32,7 @@ type Acts = Readonly<Record<CommandId, () => void>>
 
 /** What each command does: one table, for the keys, the palette, the buttons and the native menu. */
 export function createActs(parts: WindowParts): Acts {
-  const { bridge, notes, layout, over, importDoor, searchField } = parts
+  const { bridge, notes, layout, over, filePickers, searchField } = parts
   const note = (act: (id: string) => void) => () => {
     const id = notes.session.get()?.id ?? null
     if (id !== null) act(id)
@@ -62,8 +62,8 @@ export function createActs(parts: WindowParts): Acts {
     },
     'note.switch': () => over.set('switcher'),
     'app.commands': () => over.set('palette'),
-    'files.import-files': () => importDoor.current?.files(),
-    'files.import-folder': () => importDoor.current?.folder(),
+    'files.import-files': () => filePickers.current?.files(),
+    'files.import-folder': () => filePickers.current?.folder(),
     'files.export': () => void exportNotes(parts, null),
     'list.export': () => void notes.browse.whole().then(() => exportNotes(parts, notes.listed())),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),
@@ -95,7 +95,7 @@ export function createActs(parts: WindowParts): Acts {
       if (filter.kind === 'tag') void notes.organise.removeTag(filter.tag)
     },
     'note.notebook': ask('notebook'),
-    'note.attach': () => importDoor.current?.attach(),
+    'note.attach': () => filePickers.current?.attach(),
     'note.link': note((id) => void copyLink(id, notes)),
     'note.window': note((id) => bridge.openNote(id)),
     'note.pin': () => void notes.organise.pin(notes.organise.chosen()),

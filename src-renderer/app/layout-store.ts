@@ -1,11 +1,11 @@
 import { createStore, type Readable } from '../ui/store.ts'
 
 /** `wide`: three panes side by side. `middle`: the sidebar slides over. `narrow`: one pane at a time. */
-export type Room = 'wide' | 'middle' | 'narrow'
+export type LayoutMode = 'wide' | 'middle' | 'narrow'
 export type Pane = 'sidebar' | 'list' | 'main'
 
 export interface LayoutState {
-  readonly room: Room
+  readonly mode: LayoutMode
   readonly sidebar: boolean
   readonly list: boolean
   /** In the `middle` layout: the sidebar is open as an overlay. */
@@ -42,7 +42,7 @@ const middleUpTo = 900
 
 export function createLayout(): Layout {
   const store = createStore<LayoutState>({
-    room: roomOf(innerWidth),
+    mode: modeOf(innerWidth),
     sidebar: true,
     list: true,
     isSidebarOver: false,
@@ -52,40 +52,40 @@ export function createLayout(): Layout {
     screen: 'notes',
     ...remembered(),
   })
-  addEventListener('resize', () => store.merge({ room: roomOf(innerWidth) }))
+  addEventListener('resize', () => store.merge({ mode: modeOf(innerWidth) }))
   const keep = (part: Partial<LayoutState>): void => {
     store.merge(part)
     const { sidebar, list, sidebarWidth, listWidth } = store.get()
     localStorage.setItem(key, JSON.stringify({ sidebar, list, sidebarWidth, listWidth }))
   }
   const reveal = (pane: Pane): void => {
-    const { room } = store.get()
+    const { mode } = store.get()
     // Set in every layout, so that a window that becomes narrow shows the pane last used.
     store.merge({ pane })
-    if (room === 'narrow') return
-    store.merge({ isSidebarOver: pane === 'sidebar' && room === 'middle' })
+    if (mode === 'narrow') return
+    store.merge({ isSidebarOver: pane === 'sidebar' && mode === 'middle' })
     if (pane === 'list') keep({ list: true })
-    else if (pane === 'sidebar' && room === 'wide') keep({ sidebar: true })
+    else if (pane === 'sidebar' && mode === 'wide') keep({ sidebar: true })
   }
   return {
     get: store.get,
     subscribe: store.subscribe,
     reveal,
     toggleSidebar: () => {
-      const { room, sidebar, isSidebarOver, pane } = store.get()
-      if (room === 'narrow') store.merge({ pane: pane === 'sidebar' ? 'list' : 'sidebar' })
-      else if (room === 'middle') store.merge({ isSidebarOver: !isSidebarOver })
+      const { mode, sidebar, isSidebarOver, pane } = store.get()
+      if (mode === 'narrow') store.merge({ pane: pane === 'sidebar' ? 'list' : 'sidebar' })
+      else if (mode === 'middle') store.merge({ isSidebarOver: !isSidebarOver })
       else keep({ sidebar: !sidebar })
     },
     toggleList: () => {
-      const { room, list, pane } = store.get()
-      if (room === 'narrow') store.merge({ pane: pane === 'list' ? 'main' : 'list' })
+      const { mode, list, pane } = store.get()
+      if (mode === 'narrow') store.merge({ pane: pane === 'list' ? 'main' : 'list' })
       else keep({ list: !list })
     },
     justMain: () => {
-      const { room, sidebar, list } = store.get()
-      if (room === 'narrow') return store.merge({ pane: 'main' })
-      const isAlone = !list && (!sidebar || room === 'middle')
+      const { mode, sidebar, list } = store.get()
+      if (mode === 'narrow') return store.merge({ pane: 'main' })
+      const isAlone = !list && (!sidebar || mode === 'middle')
       keep({ sidebar: isAlone, list: isAlone })
       store.merge({ isSidebarOver: false })
     },
@@ -108,21 +108,21 @@ export function createLayout(): Layout {
 
 /** The visible panes, in the order in which F6 visits them. */
 export function panesShown({
-  room,
+  mode,
   sidebar,
   list,
   isSidebarOver,
   pane,
   screen,
 }: LayoutState): readonly Pane[] {
-  if (room === 'narrow') return [pane]
+  if (mode === 'narrow') return [pane]
   const shown: Pane[] = ['main']
   if (list && screen === 'notes') shown.unshift('list')
-  if (room === 'wide' ? sidebar : isSidebarOver) shown.unshift('sidebar')
+  if (mode === 'wide' ? sidebar : isSidebarOver) shown.unshift('sidebar')
   return shown
 }
 
-function roomOf(width: number): Room {
+function modeOf(width: number): LayoutMode {
   if (width < narrowBelow) return 'narrow'
   return width <= middleUpTo ? 'middle' : 'wide'
 }

@@ -19,8 +19,8 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
   const state = useStore(layout)
   const frame = useRef<HTMLElement>(null)
   const shown = panesShown(state)
-  const { room, sidebarWidth, listWidth } = state
-  const isOver = room === 'middle' && shown.includes('sidebar')
+  const { mode, sidebarWidth, listWidth } = state
+  const isOver = mode === 'middle' && shown.includes('sidebar')
   useEffect(() => {
     frame.current?.style.setProperty('--sidebar-width', `${sidebarWidth}px`)
     frame.current?.style.setProperty('--list-width', `${listWidth}px`)
@@ -35,7 +35,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
     return () => window.removeEventListener('keydown', close)
   }, [isOver, layout])
   return (
-    <main ref={frame} className={classes('panes', room)}>
+    <main ref={frame} className={classes('panes', mode)}>
       <h1 className="unseen">Quire</h1>
       <section
         className={classes('pane', 'sidebar', isOver && 'is-over')}
@@ -45,7 +45,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       >
         {sidebar}
       </section>
-      {room === 'wide' && shown.includes('sidebar') ? (
+      {mode === 'wide' && shown.includes('sidebar') ? (
         <Splitter
           label="Width of the sidebar"
           width={sidebarWidth}
@@ -63,7 +63,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       >
         {list}
       </section>
-      {room !== 'narrow' && shown.includes('list') ? (
+      {mode !== 'narrow' && shown.includes('list') ? (
         <Splitter
           label="Width of the list"
           width={listWidth}

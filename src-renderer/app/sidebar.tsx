@@ -16,13 +16,13 @@ interface SidebarProps {
 }
 
 export function Sidebar({ layout, run, keysOf }: SidebarProps) {
-  const { room, screen } = useStore(layout)
+  const { mode, screen } = useStore(layout)
   const { unconfirmed } = useNotes()
   return (
     <>
       <header className="pane-bar sidebar-bar">
         <p className="brand">Quire</p>
-        {room === 'narrow' ? null : (
+        {mode === 'narrow' ? null : (
           <IconButton
             label="Hide the sidebar"
             keys={keysOf('view.sidebar')}

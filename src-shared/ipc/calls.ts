@@ -37,8 +37,8 @@ import type {
   Review,
   SearchAnswer,
   Status,
+  StepBatch,
   Unsent,
-  UpdatesFrom,
   WindowId,
 } from './contract.ts'
 import {
@@ -57,9 +57,9 @@ import {
   searchLimitMax,
   someFields,
   sourceShape,
+  stepsPerPushMax,
   tagsShape,
   timeShape,
-  updatesPerPushMax,
   votersShape,
   windowClientLengthMax,
 } from './shapes.ts'
@@ -152,20 +152,20 @@ export const calls = {
     z.strictObject({
       id: noteId,
       version,
-      updates: z
+      steps: z
         .array(
           z.strictObject({
             client: z.string().min(1).max(windowClientLengthMax),
             changes: changesShape,
           }),
         )
-        .max(updatesPerPushMax),
+        .max(stepsPerPushMax),
     }),
-  ).tries<{ version: number }, Refusal | { kind: 'behind'; missed: UpdatesFrom }>(),
+  ).tries<{ version: number }, Refusal | { kind: 'behind'; missed: StepBatch }>(),
   /** Answers when all that was typed into the note until now is durable: for a window that lost the answer to a push. */
   'notes/kept': call(oneNote).tries<null>(),
   /** For a window that lost events: everything since its version, or null when that is no longer known (open it again). */
-  'notes/pull': call(z.strictObject({ id: noteId, version })).answers<UpdatesFrom | null>(),
+  'notes/pull': call(z.strictObject({ id: noteId, version })).answers<StepBatch | null>(),
   'notes/create': call(
     z.strictObject({
       id: noteId.optional(),

@@ -6,8 +6,8 @@
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
+import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
-import type { Changes } from '../notes/replicated/splice.ts'
 
 // ---- notes -------------------------------------------------------------------------------------------------------
 
@@ -53,17 +53,10 @@ export interface OpenedNote {
   readonly text: string
 }
 
-/** One change of the device's text, as a window sends and receives it. */
-export interface WindowStep {
-  /** Lets a window recognise its own steps. */
-  readonly client: string
-  readonly changes: Changes
-}
-
-export interface UpdatesFrom {
+export interface StepBatch {
   readonly id: NoteId
   readonly version: number
-  readonly updates: readonly WindowStep[]
+  readonly steps: readonly TextStep[]
 }
 
 export interface NewNote extends Partial<FieldValues> {
@@ -126,7 +119,7 @@ export interface PastText extends NoteVersion {
 }
 
 /** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
-export interface MergedPlace {
+export interface ReviewPlace {
   readonly mine: string
   readonly theirs: string
   readonly now: string
@@ -157,7 +150,7 @@ export type Review =
       readonly over: readonly [number, number]
       readonly others: readonly DeviceId[]
       /** Null: this device cannot show the two edits side by side. The text contains both. */
-      readonly places: readonly MergedPlace[] | null
+      readonly places: readonly ReviewPlace[] | null
     })
   | (Reviewable & {
       readonly kind: 'title'
@@ -457,7 +450,7 @@ export interface Events {
   /** Summaries that changed since the last event, and purged notes. */
   notes: { readonly changed: readonly NoteSummary[]; readonly gone: readonly NoteId[] }
   /** Steps of an open note, including the window's own. */
-  note: UpdatesFrom
+  note: StepBatch
   pairing: PairingState
   presence: Presence
   /** Files arrived, were removed or were named. A window that shows files must fetch them again. */

@@ -45,7 +45,7 @@ export function notebookOfPath(path: string): string | null {
 const deviceName = /^(con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(\.|$)/i
 
 /** Alters a name that Windows reserves for a device (with any extension), or that an import would skip as a program's folder. */
-export function besidesDevices(name: string): string {
+export function avoidReservedName(name: string): string {
   if (foldersOfPrograms.has(name.toLowerCase())) return `${name}_`
   return deviceName.test(name) ? `${name.replace('.', '_')}_` : name
 }

@@ -30,11 +30,11 @@ export function awake(note: HeldNote): Note {
 
 export function rested(note: Note): RestingNote {
   const { title, preview } = headOf(note)
-  const head = { title: ofItsOwn(title), preview: ofItsOwn(preview) }
+  const head = { title: copyString(title), preview: copyString(preview) }
   return { ...note, body: { length: note.body.length, head } }
 }
 
 /** Copies a string, because a slice keeps its whole source string in memory. */
-export function ofItsOwn(text: string): string {
+export function copyString(text: string): string {
   return fromUtf8(toUtf8(text)) ?? ''
 }

@@ -8,8 +8,8 @@ import {
   notesPerAskMax,
   queryLengthMax,
   searchLimitMax,
+  stepsPerPushMax,
   titleUnitsMax,
-  updatesPerPushMax,
 } from '../../src-shared/ipc/shapes.ts'
 import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Household, until } from './support/devices.ts'
@@ -39,12 +39,12 @@ test('a window creates a note, types in it and finds it again', async () => {
   if (!open.ok) throw new Error(open.error.message)
   const { version } = open.value
   const step = { client: 'w1', changes: [3, [0, ' two']] }
-  const pushed = await calls['notes/push']({ id, version, updates: [step] }, 'w')
+  const pushed = await calls['notes/push']({ id, version, steps: [step] }, 'w')
   expect(pushed).toEqual({ ok: true, value: { version: version + 1 } })
-  const late = await calls['notes/push']({ id, version, updates: [step] }, 'w')
+  const late = await calls['notes/push']({ id, version, steps: [step] }, 'w')
   expect(late).toMatchObject({
     ok: false,
-    error: { kind: 'behind', missed: { id, version, updates: [step] } },
+    error: { kind: 'behind', missed: { id, version, steps: [step] } },
   })
   const within = { kind: 'all' }
   expect(await calls['notes/search']({ query: 'TWO', within, limit: 5 }, 'w')).toMatchObject({
@@ -73,10 +73,10 @@ test('what has the wrong shape is refused as data where the answer has room for 
     ['notes/edit', { id: noteId, tags: ['x'.repeat(1_000)] }],
     ['notes/edit', { id: noteId, notebook: 'a//b' }],
     ['notes/trash', { ids: Array.from({ length: notesPerAskMax + 1 }, () => noteId) }],
-    ['notes/push', { id: noteId, version: -1, updates: [] }],
-    ['notes/push', { id: noteId, version: 0, updates: [{ client: '', changes: [] }] }],
-    ['notes/push', { id: noteId, version: 0, updates: [{ client: 'w', changes: ['x'] }] }],
-    ['notes/push', { id: noteId, version: 0, updates: [{ client: 'w', changes: [[0, 1]] }] }],
+    ['notes/push', { id: noteId, version: -1, steps: [] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ client: '', changes: [] }] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ client: 'w', changes: ['x'] }] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ client: 'w', changes: [[0, 1]] }] }],
     ['files/import', { files: [{ path: 'a.md', bytes: 'not base64!' }] }],
     ['devices/add', { address: 'a', code: '1'.repeat(codeUnitsMax + 1), bring: false }],
     ['devices/rename', { id: 'nobody', name: 'x' }],
@@ -109,8 +109,8 @@ test('limits are what may just be', async () => {
   const calls = await opened()
   const title = await calls['notes/create']({ title: 'x'.repeat(titleUnitsMax) }, 'w')
   expect(title.ok).toBe(true)
-  const updates = Array.from({ length: updatesPerPushMax }, () => ({ client: 'w', changes: [] }))
-  const push = await calls['notes/push']({ id: noteId, version: 0, updates }, 'w')
+  const steps = Array.from({ length: stepsPerPushMax }, () => ({ client: 'w', changes: [] }))
+  const push = await calls['notes/push']({ id: noteId, version: 0, steps }, 'w')
   expect(push).toMatchObject({ ok: false, error: { kind: 'not-found' } })
   const within = { kind: 'tag', tag: 'x'.repeat(tagLengthMax) }
   const query = { query: 'x'.repeat(queryLengthMax), within, limit: searchLimitMax }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Disk, DiskFailure } from '../../src-main/disk/disk.ts'
 import {
-  isPassing,
+  isTransient,
   makeDurableDir,
   placeFile,
   readSmallFile,
   removeForGood,
   replaceFile,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../../src-main/disk/durable.ts'
 import { LyingDisk, luck } from '../support/lying-disk.ts'
@@ -22,8 +22,8 @@ async function textOf(disk: Disk, name: string): Promise<string | null> {
 }
 
 const operations: Readonly<Record<string, (disk: Disk) => Promise<void>>> = {
-  'the sync of a file': (disk) => syncForGood(disk, 'd/file'),
-  'the sync of a directory': (disk) => syncDirForGood(disk, 'd'),
+  'the sync of a file': (disk) => syncOrFail(disk, 'd/file'),
+  'the sync of a directory': (disk) => syncDirOrFail(disk, 'd'),
   'replacing a file': (disk) => replaceFile(disk, 'd/file', bytes('new')),
   'placing one of many files': (disk) => placeFile(disk, 'd/file', bytes('new')),
   'making a directory': (disk) => makeDurableDir(disk, 'd/e'),
@@ -44,7 +44,7 @@ test.each(Object.entries(operations))(
         (cause: unknown) => cause,
       )
       expect(failed).toMatchObject({ name: 'DiskFailed', failure: 'broken' })
-      expect(isPassing(failed)).toBe(false)
+      expect(isTransient(failed)).toBe(false)
     }
   },
 )

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { marked, numbered, takenEverywhere } from '../../src-shared/files/choosing.ts'
+import { marked, numbered, portableFileName } from '../../src-shared/files/choosing.ts'
 import { fileFault } from '../../src-shared/files/file.ts'
 
 test.each([
@@ -16,11 +16,11 @@ test.each([
   ['', 'file'],
   ['\ud800.png', 'png'],
 ])('%j becomes %j', (given, name) => {
-  expect(takenEverywhere(given)).toBe(name)
+  expect(portableFileName(given)).toBe(name)
 })
 
 test('the longest name keeps its ending, and fits with a number too', () => {
-  const name = takenEverywhere(`${'語'.repeat(300)}.jpeg`)
+  const name = portableFileName(`${'語'.repeat(300)}.jpeg`)
   const path = marked(
     numbered(name, () => false),
     'f'.repeat(64),

@@ -16,7 +16,7 @@ import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { systemRandom } from '../../src-main/host/system-random.ts'
 import { createIdentity, soloIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault } from '../../src-main/identity/vault.ts'
-import { consult } from '../../src-main/launch/look-through.ts'
+import { consult } from '../../src-main/launch/doctor-command.ts'
 import { entries, hardState, opened } from '../journal/support/opening.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-doctor-'))

@@ -1,12 +1,12 @@
 import { advance } from '../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
-import { answered } from '../../src-shared/notes/editing/giving-up.ts'
 import {
   type Creation,
   createDocument,
   openDocument,
 } from '../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { answered } from '../../src-shared/notes/editing/refused-commands.ts'
 import { markSent, proposals, resend } from '../../src-shared/notes/editing/sending.ts'
 import { push } from '../../src-shared/notes/editing/window-steps.ts'
 import { type Wish, wish } from '../../src-shared/notes/editing/wishes.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { advance } from '../../src-shared/notes/editing/advance.ts'
-import { updatesLengthMax, updatesMax } from '../../src-shared/notes/editing/document.ts'
-import { answered, bury } from '../../src-shared/notes/editing/giving-up.ts'
+import { stepsLengthMax, stepsMax } from '../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../src-shared/notes/editing/opening.ts'
+import { answered, bury } from '../../src-shared/notes/editing/refused-commands.ts'
 import { missedSince, push } from '../../src-shared/notes/editing/window-steps.ts'
 import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { replacing, splice } from '../../src-shared/notes/replicated/splice.ts'
@@ -314,14 +314,14 @@ test('a push whose answer was lost can be tried again: its own steps are among w
 
 test('a window that is behind gets what came between, in order; one that is too far behind opens again', () => {
   let { document } = Desk.open(started(''), one)
-  for (let typed = 0; typed <= updatesMax; typed++) {
+  for (let typed = 0; typed <= stepsMax; typed++) {
     const changes = replacing(document.text.length, 0, 0, 'x')
     const pushed = push(document, document.version, [{ client: 'w', changes }], at)
     if (!pushed.ok) throw new Error('refused')
     document = pushed.value
   }
   expect(missedSince(document, document.version)).toEqual([])
-  expect(missedSince(document, 1)?.length).toBe(updatesMax)
+  expect(missedSince(document, 1)?.length).toBe(stepsMax)
   expect(missedSince(document, 0)).toBe(null)
   expect(missedSince(document, document.version + 1)).toBe(null)
   expect(push(document, 0, [], at)).toMatchObject({ error: { kind: 'reopen' } })
@@ -329,7 +329,7 @@ test('a window that is behind gets what came between, in order; one that is too 
 
 test('the steps that are kept for windows are bounded in text, too', () => {
   let { document } = Desk.open(started(''), one)
-  const half = 'x'.repeat(updatesLengthMax / 2)
+  const half = 'x'.repeat(stepsLengthMax / 2)
   for (const insert of [half, half.slice(1), 'y', 'z']) {
     const to = document.text.length
     const changes = replacing(to, 0, to, insert)
@@ -337,7 +337,7 @@ test('the steps that are kept for windows are bounded in text, too', () => {
     if (!pushed.ok) throw new Error('refused')
     document = pushed.value
   }
-  expect(document.updates.length).toBe(3)
+  expect(document.steps.length).toBe(3)
   expect(missedSince(document, 1)?.length).toBe(3)
   expect(missedSince(document, 0)).toBe(null)
 })

@@ -5,13 +5,13 @@ import {
   firstRetryMs,
   LostConnection,
   retryMsMax,
-  type SocketDoors,
   type SocketLike,
+  type SocketPorts,
   socketBridge,
 } from '../../src-renderer/socket-bridge.ts'
 
 /** The four doors, owned by the test: sockets that it opens and closes, and a clock that stands still. */
-class World implements SocketDoors {
+class World implements SocketPorts {
   readonly sockets: FakeSocket[] = []
   readonly waiting: { ms: number; call: () => void }[] = []
   time = 0

@@ -1,4 +1,4 @@
-import { isPassing } from '../../src-main/disk/durable.ts'
+import { isTransient } from '../../src-main/disk/durable.ts'
 import type { SnapshotMetadata } from '../../src-main/raft/entry.ts'
 import type { Journal, SnapshotReader, StagedSnapshot } from '../../src-main/replica/ports.ts'
 import type { Saving } from './checkers/witness.ts'
@@ -22,7 +22,7 @@ export function witnessed(journal: Journal, witness: JournalWitness): Journal {
       return done
     } catch (cause) {
       // What a broken disk has of it nobody knows before the next start.
-      if (isPassing(cause)) witness.refused(saving)
+      if (isTransient(cause)) witness.refused(saving)
       throw cause
     }
   }

@@ -8,8 +8,8 @@ import type {
   NoteSummary,
   PlaceChoice,
   Refusal,
+  StepBatch,
   TagsEdit,
-  UpdatesFrom,
   WindowId,
 } from '../../../src-shared/ipc/contract.ts'
 import type { FieldValues } from '../../../src-shared/notes/fields.ts'
@@ -20,7 +20,7 @@ import type { UploadPiece } from '../transfer/uploads.ts'
 /** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {
   readonly kind: 'behind'
-  readonly missed: UpdatesFrom
+  readonly missed: StepBatch
 }
 
 /** How long a write waits to be committed and applied here, in ms; 0 answers as soon as it is saved. At most `waitMsMax`. */

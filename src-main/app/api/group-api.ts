@@ -65,7 +65,7 @@ export class GroupApi {
       members,
       targetId: id,
       leaderId: member.leaderId,
-      heldNowhereElse: isSelf ? member.standing.heldOnlyHere() : 0,
+      heldNowhereElse: isSelf ? member.progress.heldOnlyHere() : 0,
       pending: isSelf ? member.courier.sizes.commands : 0,
       filesNowhereElse: member.attachments.onlyOn(id),
     })

@@ -184,7 +184,7 @@ export class PairingApi {
       const message = 'This device is being added to another one at this moment, and adds none.'
       return { kind: 'not-now', message }
     }
-    if (entering !== null) await memberships.leaveOff()
+    if (entering !== null) await memberships.abandonJoin()
     return null
   }
 

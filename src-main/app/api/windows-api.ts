@@ -1,11 +1,6 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type {
-  OpenedNote,
-  Presence,
-  UpdatesFrom,
-  WindowId,
-} from '../../../src-shared/ipc/contract.ts'
+import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Member } from '../member/member.ts'
 import { tooLarge } from '../writing/based-edit.ts'
 import type { WindowPlace } from '../writing/presence.ts'
@@ -46,7 +41,7 @@ export class WindowsApi {
   }
 
   async push(
-    ask: UpdatesFrom,
+    ask: StepBatch,
     window: WindowId,
   ): Promise<Outcome<{ readonly version: number }, Refused | Behind>> {
     const member = await this.#ports.member()
@@ -67,7 +62,7 @@ export class WindowsApi {
         const { missed } = pushed.error
         return fail({
           kind: 'behind',
-          missed: { id: ask.id, version: ask.version, updates: missed },
+          missed: { id: ask.id, version: ask.version, steps: missed },
         })
       }
       case 'no-note':
@@ -89,7 +84,7 @@ export class WindowsApi {
     return isKept(await this.#ports.member(), id)
   }
 
-  pull(id: NoteId, version: number): UpdatesFrom | null {
+  pull(id: NoteId, version: number): StepBatch | null {
     return this.#ports.current().documents.pull(id, version)
   }
 

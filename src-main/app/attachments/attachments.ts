@@ -2,7 +2,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import { takenEverywhere } from '../../../src-shared/files/choosing.ts'
+import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
 import {
   addressOf,
@@ -217,7 +217,7 @@ export class Attachments {
    * the caller write the link.
    */
   async add(home: LinkHome, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
-    const clean = takenEverywhere(name)
+    const clean = portableFileName(name)
     const path = home.folder === '' ? clean : `${home.folder}/${clean}`
     const added = await this.put({ source: home.source, path }, bytes)
     if (!added.ok) return added

@@ -9,8 +9,8 @@ import { pieceBytes } from '../../files/content-file.ts'
 import type { Contents } from '../../files/contents.ts'
 import { paceMs } from '../../net/limits.ts'
 import type { AskRefused } from '../../net/network.ts'
-import { widening } from '../../net/pace.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
+import { widening } from '../../net/send-window.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Peers } from '../member/peers.ts'
 
@@ -203,13 +203,13 @@ export class Fetcher {
     const { clock, peers, pipes } = this.#ports
     const pipe = await pipes.pipeFrom(from)
     if (pipe === null) return
-    let [room, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
+    let [buffer, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
     let asked = arriving.at
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
       if (asked === size || this.#isClosed) return null
       const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, pieceBytes) : rangeBytes
-      const bytes = room.subarray(0, Math.min(bytesMax, size - asked))
+      const bytes = buffer.subarray(0, Math.min(bytesMax, size - asked))
       const range = { hash, from: asked, to: asked + bytes.length }
       const askedAt = clock.now()
       const coming = pipe.fill(bytes)
@@ -218,7 +218,7 @@ export class Fetcher {
       const wanted = rangeBytes * widening(clock.now() - askedAt, paceMs)
       rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, wanted))
       asked = range.to
-      ;[room, spare] = [spare, room]
+      ;[buffer, spare] = [spare, buffer]
       return bytes
     }
     try {

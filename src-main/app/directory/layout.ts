@@ -3,8 +3,8 @@ import {
   readSmallFile,
   removeForGood,
   replaceFile,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../../disk/durable.ts'
 import { setAsideDir } from '../../journal/mend.ts'
@@ -94,8 +94,8 @@ function writeIntent(disk: Disk, intent: Intent): Promise<void> {
 /** Creates the directory durably, so that a power cut cannot lose it together with the files moved into it. */
 async function makeForGood(disk: Disk, old: string): Promise<void> {
   await disk.makeDir(old)
-  await syncDirForGood(disk, oldDir)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, oldDir)
+  await syncDirOrFail(disk, '')
 }
 
 /** Idempotent, so that it can be repeated after a crash. */
@@ -108,14 +108,14 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   for (const dir of outgoing) {
     if (!gone.includes(dir)) await disk.rename(dir, `${old}/${dir}`)
   }
-  await syncDirForGood(disk, old)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, old)
+  await syncDirOrFail(disk, '')
   const waiting = await dirsIn(disk, joiningDir)
   for (const dir of incoming) {
     if (waiting.includes(dir)) await disk.rename(`${joiningDir}/${dir}`, dir)
   }
-  await syncDirForGood(disk, joiningDir)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, joiningDir)
+  await syncDirOrFail(disk, '')
   await disk.close()
   if (incoming.length > 0) await forgetJoining(disk)
   if (isErasing) {
@@ -137,7 +137,7 @@ async function wipe(disk: Disk): Promise<void> {
   }
   for (const dir of wipedDirs) await removeFiles(disk, dir, remove)
   for (const name of await litterIn(disk)) await remove(name)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, '')
   const [first] = left
   if (first !== undefined) throw new NotWiped(first.failure, first.file, first.message)
 }
@@ -151,8 +151,8 @@ export async function setAside(disk: HostDisk, aside: string): Promise<void> {
   await disk.close()
   await makeForGood(disk, old)
   await disk.rename('identity', `${old}/identity`)
-  await syncDirForGood(disk, old)
-  await syncDirForGood(disk, '')
+  await syncDirOrFail(disk, old)
+  await syncDirOrFail(disk, '')
 }
 
 /** Durably copies the files of one directory (not its subdirectories), for a new membership that inherits them. */
@@ -167,9 +167,9 @@ export async function copyFiles(disk: Disk, from: string, to: string): Promise<v
       await writeAll(disk, copy, at, bytes)
       at += bytes.length
     }
-    if (size > 0) await syncForGood(disk, copy)
+    if (size > 0) await syncOrFail(disk, copy)
   }
-  await syncDirForGood(disk, to)
+  await syncDirOrFail(disk, to)
 }
 
 /** Path of an archived membership, relative to the data directory. */
@@ -196,7 +196,7 @@ async function removeFiles(
     if (name.endsWith('/')) await removeFiles(disk, `${dir}/${name.slice(0, -1)}`, remove)
     else await remove(`${dir}/${name}`)
   }
-  if (names.length > 0) await syncDirForGood(disk, dir)
+  if (names.length > 0) await syncDirOrFail(disk, dir)
 }
 
 async function dirsIn(

@@ -10,12 +10,12 @@ import { emptyConfState, MemoryStorage } from '../../raft/log/memory-storage.ts'
 import type { Journal, Log, Recovered } from '../../replica/ports.ts'
 import { NoteFileStore } from '../../store/file-store.ts'
 import type { NoteStore } from '../../store/note-store.ts'
-import { Acquaintances } from '../group/acquaintances.ts'
 import { AddressHints } from '../group/address-hints.ts'
 import { Hours, hourMs } from '../group/hours.ts'
+import { PeerRecords } from '../group/peer-records.ts'
 import type { MemberLimits } from '../member/member-options.ts'
 import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
-import { closedJournal, readForLooking } from '../state/read-for-looking.ts'
+import { closedJournal, readForLooking } from '../state/read-only-log.ts'
 import { forgetUnsentMark, lossWords, unsentMissing } from './unsent-mark.ts'
 
 export const notesDir = 'notes'
@@ -28,7 +28,7 @@ export interface Recovery {
   readonly pending: OutboxOpened['pending']
   readonly agreed: OutboxOpened['agreed']
   readonly store: NoteStore
-  readonly acquaintances: Acquaintances
+  readonly peerRecords: PeerRecords
   readonly hints: AddressHints
   readonly hours: Hours
   /** Index and configuration of the restored snapshot; 0 and empty without a snapshot. */
@@ -114,8 +114,8 @@ async function openFiles(
   { disk, clock, log, limits }: RecoverOptions,
   { journal, recovered, isForgetful, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverRefused>> {
-  const acquaintances = await Acquaintances.open({ disk, clock, log })
-  if (!acquaintances.ok) return closing(journal, newerFile('identity/met.json'))
+  const peerRecords = await PeerRecords.open({ disk, clock, log })
+  if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
   const outbox = await openOutbox(disk, {
     dir: 'outbox',
     garbageBytesMax: limits?.outboxGarbageBytes,
@@ -142,7 +142,7 @@ async function openFiles(
     pending: outbox.value.pending,
     agreed: outbox.value.agreed,
     store,
-    acquaintances: acquaintances.value,
+    peerRecords: peerRecords.value,
     hints: await AddressHints.open({ disk, clock, log }),
     hours: await Hours.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
     applied: snapshot?.index ?? 0,
@@ -200,9 +200,9 @@ type FileRefused =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
 
-function refusedFile(room: string, refused: FileRefused): RecoverRefused {
+function refusedFile(folder: string, refused: FileRefused): RecoverRefused {
   if (refused.kind === 'newer') return newerFile(refused.file)
-  return { kind: 'disk', message: `${room}: ${refused.file}: ${refused.message}.` }
+  return { kind: 'disk', message: `${folder}: ${refused.file}: ${refused.message}.` }
 }
 
 function newerFile(file: string): RecoverRefused {

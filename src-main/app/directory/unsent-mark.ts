@@ -1,7 +1,7 @@
 import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { isPassing, readSmallFile, removeForGood, replaceFile } from '../../disk/durable.ts'
+import { isTransient, readSmallFile, removeForGood, replaceFile } from '../../disk/durable.ts'
 
 /**
  * Records how many edits were in the outbox at shutdown, so that a deleted or truncated outbox can be detected. That is why it
@@ -21,7 +21,7 @@ export async function markUnsent(disk: Disk, commands: number): Promise<void> {
 /** Call before writing to the outbox again. If the disk is not writable, mark and outbox both stay unchanged. */
 export async function forgetUnsentMark(disk: Disk): Promise<void> {
   await removeForGood(disk, unsentMarkFile).catch((cause: unknown) => {
-    if (!isPassing(cause)) throw cause
+    if (!isTransient(cause)) throw cause
   })
 }
 

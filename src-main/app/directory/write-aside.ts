@@ -2,8 +2,8 @@ import type { Disk } from '../../disk/disk.ts'
 import {
   makeDurableDir,
   removeIfThere,
-  syncDirForGood,
-  syncForGood,
+  syncDirOrFail,
+  syncOrFail,
   writeAll,
 } from '../../disk/durable.ts'
 import type { ExportedNote } from '../transfer/export-paths.ts'
@@ -23,6 +23,6 @@ export async function writeAside(
     await writeAll(disk, file, at, bytes)
     at += bytes.length
   }
-  await syncForGood(disk, file)
-  await syncDirForGood(disk, 'old')
+  await syncOrFail(disk, file)
+  await syncDirOrFail(disk, 'old')
 }

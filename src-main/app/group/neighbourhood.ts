@@ -16,7 +16,7 @@ import type { Member } from '../member/member.ts'
 import type { FirewallFacts } from './doctor.ts'
 import { firewallName, openingCommand } from './firewall-words.ts'
 import type { Examining } from './network-examination.ts'
-import { Surroundings } from './surroundings.ts'
+import { NetworkWatcher } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
 
 export interface NeighbourhoodPorts {
@@ -38,7 +38,7 @@ export class Neighbourhood {
   readonly #ports: NeighbourhoodPorts
   readonly #discovery: Discovery | null
   readonly #apart: UnreachedMembers
-  #surroundings: Surroundings | null = null
+  #networkWatcher: NetworkWatcher | null = null
 
   constructor(ports: NeighbourhoodPorts) {
     this.#ports = ports
@@ -50,7 +50,7 @@ export class Neighbourhood {
   start(): void {
     this.#apart.start()
     this.#discovery?.start()
-    this.#surroundings = new Surroundings({
+    this.#networkWatcher = new NetworkWatcher({
       clock: this.#ports.clock,
       networks: () => JSON.stringify(ownNetworks()),
       moved: () => {
@@ -64,7 +64,7 @@ export class Neighbourhood {
   }
 
   async close(): Promise<void> {
-    this.#surroundings?.close()
+    this.#networkWatcher?.close()
     this.#apart.close()
     await this.#discovery?.close()
   }

@@ -126,9 +126,9 @@ function walledOff(name: string): Refused {
  * clone instead if that member is online, or if it does not know this device.
  */
 export function isLost(member: Member, { clusterId, id, others }: PresentGroup): boolean {
-  const { identity, selfId, roster, network, disowned } = member
+  const { identity, selfId, roster, network, outdatedMembers } = member
   if (clusterId !== identity.clusterId || !others.includes(selfId)) return false
-  return roster.memberIds().includes(id) && !network.isOnline(id) && !disowned.has(id)
+  return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
 async function whyNot(

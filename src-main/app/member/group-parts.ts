@@ -1,7 +1,7 @@
 /** Creates and wires the parts of a membership that deal with the other members. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { votersWish } from '../../../src-shared/members/table.ts'
-import { isPassing } from '../../disk/durable.ts'
+import { isTransient } from '../../disk/durable.ts'
 import type { NetworkEvents, StatusTable } from '../../net/network.ts'
 import { isPlainHeartbeat, type Message } from '../../raft/message.ts'
 import type { RawNode } from '../../raft/raw-node.ts'
@@ -34,16 +34,16 @@ export function makeRoster(member: Member, inside: Inside): Roster {
     seeds: beginning.kind === 'join' ? beginning.members : [],
     isLinked: (id) => member.network.isOnline(id),
     row: (id) => member.holdings.row(id),
-    holdsAll: (id) => member.standing.holdsAll(id),
+    holdsAll: (id) => member.progress.holdsAll(id),
     hints: (id) => (id === selfId ? addresses() : hints.of(id)),
     hours,
   })
 }
 
-export function makeStanding(member: Member, inside: Inside): ProgressReports {
+export function makeProgress(member: Member, inside: Inside): ProgressReports {
   const { machine, selfId, holdings, byIndex } = member
   const { events } = inside.options
-  const { acquaintances, hours } = inside.files
+  const { peerRecords, hours } = inside.files
   return new ProgressReports({
     selfId,
     heartbeatMs: () => member.ticker.heartbeatMs,
@@ -55,19 +55,19 @@ export function makeStanding(member: Member, inside: Inside): ProgressReports {
     present: () => member.roster.memberIds(),
     isOnline: (id) => member.network.isOnline(id),
     broadcast: (table) => member.network.broadcastStatus(table),
-    heard: (table) => acquaintances.heard(table),
+    heard: (table) => peerRecords.heard(table),
     bootOf: (id) =>
-      id === selfId ? member.identity.bootCounter : (acquaintances.get(id)?.boot ?? null),
+      id === selfId ? member.identity.bootCounter : (peerRecords.get(id)?.boot ?? null),
     notes: (ids) => events.notes(ids),
     status: () => events.status(),
   })
 }
 
 export function makeNetwork(member: Member, inside: Inside): MemberNetwork {
-  const { acquaintances, storage } = inside.files
+  const { peerRecords, storage } = inside.files
   return inside.options.network({
     members: () => member.roster.addressBook(),
-    lives: acquaintances,
+    lives: peerRecords,
     lastIndex: () => storage.lastIndex(),
     term: () => member.replica.basicStatus()?.hardState.term ?? 0,
     slowdown: () => member.ticker.slowdown,
@@ -95,7 +95,7 @@ export function makeReaching(member: Member, inside: Inside): Reaching {
   })
 }
 
-export function makeComparing(member: Member, inside: Inside): StateComparison {
+export function makeComparison(member: Member, inside: Inside): StateComparison {
   return new StateComparison({
     selfId: member.selfId,
     version: inside.options.version,
@@ -106,7 +106,7 @@ export function makeComparing(member: Member, inside: Inside): StateComparison {
   })
 }
 
-export function makeMending(member: Member, inside: Inside): StateRepair {
+export function makeRepair(member: Member, inside: Inside): StateRepair {
   const { log, disk } = inside.options
   const isLeader = () => member.leaderId === member.selfId
   return new StateRepair({
@@ -121,7 +121,7 @@ export function makeMending(member: Member, inside: Inside): StateRepair {
     },
     hold: (isHeld) => member.replica.holdAppends(isHeld),
     peers: member.peers,
-    mended: () => member.comparing.hurry(),
+    mended: () => member.comparison.hurry(),
     reach: (index, ms) => {
       if (member.machine.index <= index) member.replica.propose(new Uint8Array(0))
       return member.conditions.until(() => member.machine.index > index, ms)
@@ -158,13 +158,13 @@ export function makeGroup(member: Member, inside: Inside): Group {
     peers: member.peers,
     proposeEntry: (entry) => member.replica.propose(entry),
     isRemoved: () => member.isRemoved,
-    left: () => member.retire(inside.buried() ?? { index: 0, by: member.selfId }),
+    left: () => member.retire(inside.removalInLog() ?? { index: 0, by: member.selfId }),
     wall: () => inside.options.clock.wall(),
     conditions: member.conditions,
   })
 }
 
-export function makeDisowned(member: Member, inside: Inside): OutdatedMembers {
+export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
   const { events } = inside.options
   return new OutdatedMembers({
     conditions: member.conditions,
@@ -205,7 +205,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
       member.ticker.told(table.heartbeatMs ?? 0, from === member.leaderId)
       if (table.hours !== undefined) return inside.files.hours.told(from, table.hours)
       if (from !== member.leaderId) return
-      member.standing.hear(table)
+      member.progress.hear(table)
       hearHours(member, inside, table)
     },
     onAsk: (from, name, body) => member.peers.answer(from, name, body),
@@ -222,7 +222,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
       member.ticker.wake()
       if (online) member.attachments.meet()
       if (online) member.agreement.met(id)
-      if (online) member.comparing.met(id)
+      if (online) member.comparison.met(id)
       member.presence.met(id, online)
       member.conditions.check()
       inside.options.events.status()
@@ -230,7 +230,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
     onRefused: (bye, known) => inside.refused(bye, known),
     onDisowned: (id) => {
       inside.options.log.warn(`app: ${id} came with an older copy of its files`)
-      void member.disowned.add(id)
+      void member.outdatedMembers.add(id)
     },
     receiveSnapshot: (_from, message) => receiveSnapshot(member, inside, message),
     onSnapshot: (message, staged) => member.replica.receiveSnapshot(message, staged),
@@ -248,7 +248,7 @@ async function receiveSnapshot(
   try {
     return await inside.files.journal.receiveSnapshot(metadata)
   } catch (error) {
-    if (!isPassing(error)) throw error
+    if (!isTransient(error)) throw error
     return null // the leader tries again, and by then there may be space
   }
 }

@@ -20,13 +20,13 @@ export class Health {
     return this.#trouble
   }
 
-  fell(trouble: Trouble): void {
+  setTrouble(trouble: Trouble): void {
     this.#trouble = trouble
   }
 
   /** The outbox may have space where the log, which needs more, has none. */
-  blocked(room: 'log' | 'outbox', why: DiskRefusal): void {
-    this.#refusing[room] = why
+  blocked(writer: 'log' | 'outbox', why: DiskRefusal): void {
+    this.#refusing[writer] = why
     if (isLasting(this.#trouble)) return
     const worst = this.#refusing.log ?? this.#refusing.outbox
     this.#trouble = worst === null ? null : diskTroubles[worst]

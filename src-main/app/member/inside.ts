@@ -16,18 +16,18 @@ export interface Inside {
   readonly tickMs: number
   readonly replicaEvents: ReplicaEvents
   firstRows(): FirstRows
-  mending(): StateRepair
+  repair(): StateRepair
   /** The note store has been reconciled with the state, and now gets each change. */
   isStoreBased(): boolean
   membersChanged(removed: readonly DeviceId[], confState: ConfState): void
   readonly health: Health
   /** Whether pending edits may be proposed. */
-  mayLeave(): boolean
+  mayPropose(): boolean
   /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
-  blocked(room: 'log' | 'outbox', why: 'full' | 'read-only' | null): void
+  blocked(writer: 'log' | 'outbox', why: 'full' | 'read-only' | null): void
   compared(verdict: HashesVerdict): void
   handOver(): Promise<void>
   /** This member's removal, once it is applied and no joint configuration needs the member's vote. */
-  buried(): Removal | null
+  removalInLog(): Removal | null
   refused(bye: Bye, known: boolean): void
 }

@@ -30,7 +30,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
       member.history.replaced(notes)
       member.fetcher.lookIn(snapshotLookMs)
       member.documents.restored(isDifference(member.trouble))
-      inside.mending().restored(metadata.index)
+      inside.repair().restored(metadata.index)
       member.attachments.links.reset()
       member.attachments.renamed()
       member.network.membersChanged()
@@ -42,7 +42,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
     },
     outdated: (version, index) => {
       log.error(`app: entry ${index} has format ${version}: an update is needed`)
-      inside.health.fell(outdated)
+      inside.health.setTrouble(outdated)
       events.status()
     },
   }

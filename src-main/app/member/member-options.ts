@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
-import type { UpdatesFrom, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Disk } from '../../disk/disk.ts'
 import type { Contents } from '../../files/contents.ts'
@@ -72,7 +72,7 @@ export interface MemberEvents {
   notes(ids: Iterable<NoteId>): void
   /** Anything in the status may have changed. */
   status(): void
-  stepped(steps: UpdatesFrom, windows: readonly WindowId[]): void
+  stepped(steps: StepBatch, windows: readonly WindowId[]): void
   applied(id: NoteId, rev: number): void
   /** Another device's open notes or cursors changed. */
   presence(): void

@@ -70,11 +70,11 @@ type GroupAbout = Pick<StatusAbout, 'member' | 'isApart'>
 
 function steadyOf(about: GroupAbout): SteadyStatus {
   const { member } = about
-  const { steady, standing } = member
+  const { steady, progress } = member
   const isWaiting = steady.waiting > 0
   const view = groupView(about, member.isRemoved ? member.courier.sizes.commands : 0)
   const members = view.members.map((each) => {
-    const holdsAll = each.holdsAll === null ? null : standing.holdsAll(each.id, steady.index)
+    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, steady.index)
     return { ...each, holdsAll }
   })
   return {
@@ -90,7 +90,7 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
   return {
     members: member.roster.members().map((each) => ({
       ...each,
-      isDisowned: member.disowned.has(each.id),
+      isDisowned: member.outdatedMembers.has(each.id),
       isApart: isApart(each.id),
     })),
     leaderId: member.leaderId,

@@ -12,13 +12,13 @@ import type { Replica } from '../../replica/replica.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { ConditionWaiter } from '../condition-waiter.ts'
 import type { Recovery } from '../directory/recover.ts'
-import { Agreement } from '../group/agreement.ts'
+import { CommitExchange } from '../group/commit-exchange.ts'
+import { isAloneIn, othersIn, removalIn } from '../group/conf-state.ts'
 import type { Group } from '../group/group.ts'
 import type { GroupChanges } from '../group/group-changes.ts'
 import type { OutdatedMembers } from '../group/outdated-members.ts'
 import type { Reaching } from '../group/reaching.ts'
 import type { Roster } from '../group/roster.ts'
-import { isAloneIn, othersIn, removalIn } from '../group/voices.ts'
 import type { PastFetcher } from '../past/past-fetcher.ts'
 import type { PastView } from '../past/past-view.ts'
 import type { FirstRows } from '../reading/first-rows.ts'
@@ -39,16 +39,16 @@ import { GroupContact } from '../writing/group-contact.ts'
 import type { PresenceExchange } from '../writing/presence.ts'
 import {
   makeChanges,
-  makeComparing,
-  makeDisowned,
+  makeComparison,
   makeGroup,
-  makeMending,
   makeNetwork,
+  makeOutdated,
   makePeers,
+  makeProgress,
   makeReaching,
+  makeRepair,
   makeReplica,
   makeRoster,
-  makeStanding,
   takeVerdict,
 } from './group-parts.ts'
 import { Health } from './health.ts'
@@ -65,7 +65,7 @@ import {
   makeHistory,
   makePast,
   makePresence,
-  makeRecounting,
+  makeRecount,
   makeSteady,
   makeTexts,
   makeView,
@@ -97,7 +97,7 @@ export class Member {
   readonly peers: Peers
   readonly holdings: Holdings
   readonly roster: Roster
-  readonly standing: ProgressReports
+  readonly progress: ProgressReports
   readonly steady: Steady
   readonly contact: GroupContact
   readonly courier: Courier
@@ -105,10 +105,10 @@ export class Member {
   readonly documents: Documents
   readonly presence: PresenceExchange
   readonly group: Group
-  readonly disowned: OutdatedMembers
-  readonly agreement: Agreement
+  readonly outdatedMembers: OutdatedMembers
+  readonly agreement: CommitExchange
   readonly reaching: Reaching
-  readonly comparing: StateComparison
+  readonly comparison: StateComparison
   readonly history: History
   readonly fetcher: PastFetcher
   readonly past: PastView
@@ -118,12 +118,12 @@ export class Member {
   readonly #firstRows: FirstRows
   readonly conditions: ConditionWaiter
   readonly byIndex = new NotesByIndex()
-  readonly #mending: StateRepair
-  readonly #recounting: DigestRecount
+  readonly #repair: StateRepair
+  readonly #recount: DigestRecount
   readonly #inside: Inside
   readonly #health = new Health()
   #leader: DeviceId | null = null
-  #mayLeave = false
+  #mayPropose = false
   #removal: Removal | null = null
   /** Stays offline: a member confirmed this device's removal [E8], or it must not take part for another reason. */
   #isSilent = false
@@ -139,8 +139,8 @@ export class Member {
     this.machine = machine
     const { identity, clock } = options
     const selfId = identity.nodeId
-    const blocked: Inside['blocked'] = (room, why) => {
-      this.#health.blocked(room, why)
+    const blocked: Inside['blocked'] = (writer, why) => {
+      this.#health.blocked(writer, why)
       options.events.status()
     }
     const inside: Inside = {
@@ -154,15 +154,15 @@ export class Member {
         halted: (error) => this.halt(error),
       },
       firstRows: () => this.#firstRows,
-      mending: () => this.#mending,
+      repair: () => this.#repair,
       isStoreBased: () => this.#isStoreBased,
       membersChanged: (removed, confState) => this.#membersChanged(removed, confState),
       health: this.#health,
-      mayLeave: () => this.#mayLeave,
+      mayPropose: () => this.#mayPropose,
       blocked,
       compared: (verdict) => this.#compared(verdict),
       handOver: () => this.#handOver(),
-      buried: () => this.#buriedHere(),
+      removalInLog: () => this.#removalInLog(),
       refused: (bye, known) => this.#refused(bye, known),
     }
     this.#inside = inside
@@ -170,7 +170,7 @@ export class Member {
     this.conditions = new ConditionWaiter(clock)
     this.holdings = new Holdings(selfId)
     this.roster = makeRoster(this, inside)
-    this.standing = makeStanding(this, inside)
+    this.progress = makeProgress(this, inside)
     this.network = makeNetwork(this, inside)
     this.peers = makePeers(this)
     this.history = makeHistory(inside)
@@ -183,12 +183,12 @@ export class Member {
     this.presence = makePresence(this, inside)
     this.changes = makeChanges(this)
     this.group = makeGroup(this, inside)
-    this.disowned = makeDisowned(this, inside)
-    this.agreement = new Agreement({ replica: this.replica, peers: this.peers })
+    this.outdatedMembers = makeOutdated(this, inside)
+    this.agreement = new CommitExchange({ replica: this.replica, peers: this.peers })
     this.reaching = makeReaching(this, inside)
-    this.comparing = makeComparing(this, inside)
-    this.#mending = makeMending(this, inside)
-    this.#recounting = makeRecounting(this, inside)
+    this.comparison = makeComparison(this, inside)
+    this.#repair = makeRepair(this, inside)
+    this.#recount = makeRecount(this, inside)
     this.texts = makeTexts(this, inside)
     this.attachments = makeAttachments(this, inside)
     this.past = makePast(this)
@@ -198,7 +198,7 @@ export class Member {
     this.byIndex.reset(machine.state.notes.values())
     this.history.begin(awakeNotes(this.machine))
     this.attachments.links.reset()
-    this.#removal = this.#buriedHere()
+    this.#removal = this.#removalInLog()
   }
 
   /**
@@ -234,7 +234,7 @@ export class Member {
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   #standStill(): void {
-    this.#health.fell(forgetful)
+    this.#health.setTrouble(forgetful)
     this.#isSilent = true
     this.courier.stop()
     this.documents.resume(this.#files.pending)
@@ -305,7 +305,7 @@ export class Member {
   retire(removal: Removal): void {
     if (this.#isSilent) return
     this.#isSilent = true
-    this.#bury(removal)
+    this.#markRemoved(removal)
     this.#fallSilent()
     this.#options.events.removed(this.#removal ?? removal)
   }
@@ -314,7 +314,7 @@ export class Member {
    * The log says that this device is removed. It refuses writes, but keeps answering until a member confirms the removal: the
    * remaining members may not know of the commit yet, and may lack a quorum without this device [E8].
    */
-  #bury(removal: Removal): void {
+  #markRemoved(removal: Removal): void {
     if (this.#removal === null) {
       this.#removal = removal
       this.#options.log.warn(`app: removed from the group at ${removal.index}`)
@@ -332,7 +332,7 @@ export class Member {
   halt(error: unknown): void {
     if (this.trouble?.kind === 'halted' || this.#isClosed) return
     const trouble = haltedBy(error)
-    this.#health.fell(trouble)
+    this.#health.setTrouble(trouble)
     this.#options.log.error(`app: ${trouble.message}`)
     this.#fallSilent()
     this.#options.events.status()
@@ -357,7 +357,7 @@ export class Member {
     await this.#handOver()
     this.#isClosed = true
     this.#fallSilent()
-    this.disowned.close()
+    this.outdatedMembers.close()
     this.conditions.close()
     this.presence.close()
     const stopping = this.replica.stop()
@@ -380,8 +380,8 @@ export class Member {
     const { clock, events } = this.#options
     this.conditions.check()
     events.status()
-    const removal = this.#buriedHere(confState)
-    if (removal !== null) this.#bury(removal)
+    const removal = this.#removalInLog(confState)
+    if (removal !== null) this.#markRemoved(removal)
     const wasJoint = this.#isJoint
     this.#isJoint = confState.votersOutgoing.length > 0
     if (removed.length === 0 && !wasJoint) return this.network.membersChanged()
@@ -393,7 +393,7 @@ export class Member {
     })
   }
 
-  #buriedHere(confState = this.replica.confState): Removal | null {
+  #removalInLog(confState = this.replica.confState): Removal | null {
     return removalIn(this.machine.state.members.get(this.selfId), confState)
   }
 
@@ -407,8 +407,8 @@ export class Member {
       this.#options.log.info(`app: ${leader ?? 'nobody'} leads`)
       if (leader === null) this.holdings.forget()
       this.contact.led(leader !== null)
-      if (leader !== null && !this.comparing.isFirstDone) void this.comparing.compare()
-      this.#letLeave(true)
+      if (leader !== null && !this.comparison.isFirstDone) void this.comparison.compare()
+      this.#updateMayPropose(true)
     }
     const isIdle = leader === null && status?.softState.raftState === 'StateFollower'
     if (isIdle && !this.isRemoved && this.isAlone()) this.replica.campaign()
@@ -417,11 +417,11 @@ export class Member {
   }
 
   /** Edits are proposed only while there is a leader and the local state is not in doubt. */
-  #letLeave(isNewLeader = false): void {
-    const isSure = this.comparing.isFirstDone || this.isAlone()
-    const mayLeave = this.#leader !== null && isSure && !isDifference(this.trouble)
-    if (mayLeave !== this.#mayLeave || isNewLeader) this.courier.led(mayLeave)
-    this.#mayLeave = mayLeave
+  #updateMayPropose(isNewLeader = false): void {
+    const isSure = this.comparison.isFirstDone || this.isAlone()
+    const mayPropose = this.#leader !== null && isSure && !isDifference(this.trouble)
+    if (mayPropose !== this.#mayPropose || isNewLeader) this.courier.led(mayPropose)
+    this.#mayPropose = mayPropose
   }
 
   /** Whether this member is the only voter. */
@@ -432,7 +432,7 @@ export class Member {
   #compared(verdict: HashesVerdict): void {
     takeVerdict(this, this.#inside, verdict)
     // Only after the verdict: pending edits may be based on a damaged state.
-    this.#letLeave()
+    this.#updateMayPropose()
   }
 
   #refused(bye: Bye, known: boolean): void {
@@ -440,7 +440,7 @@ export class Member {
     if (!known) return
     if (bye.reason === 'removed') this.retire({ index: bye.index ?? 0, by: bye.by })
     if (bye.reason !== 'clone' && bye.reason !== 'forgetful') return
-    this.#health.fell(bye.reason === 'clone' ? clone : forgetful)
+    this.#health.setTrouble(bye.reason === 'clone' ? clone : forgetful)
     this.#leader = null
     this.#fallSilent()
     this.#options.events.status()
@@ -448,7 +448,7 @@ export class Member {
 
   #fallSilent(): void {
     this.ticker.stop()
-    this.#recounting.close()
+    this.#recount.close()
     this.texts.stop()
     this.courier.stop()
     if (this.#isClosed) return

@@ -139,7 +139,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     state: () => member.machine.state,
     applied: () => member.machine.index,
     memberIds: () => member.roster.memberIds(),
-    isLed: () => inside.mayLeave() && !member.isRemoved,
+    isLed: () => inside.mayPropose() && !member.isRemoved,
     propose: (entry) => member.replica.propose(entry),
     changed: () => {
       events.files()
@@ -173,12 +173,12 @@ export function makeFirstRows(member: Member, inside: Inside): FirstRows {
 /** The last step of closing. A failure in one file does not stop the others from closing. */
 export async function closeFiles(member: Member, inside: Inside): Promise<void> {
   const { disk, log } = inside.options
-  const { journal, store, outbox, acquaintances, hints, hours } = inside.files
+  const { journal, store, outbox, peerRecords, hints, hours } = inside.files
   const closed = (what: string, closing: Promise<void>): Promise<void> =>
     closing.catch((error: unknown) => {
       log.error(`app: closing the ${what}: ${error instanceof Error ? error.message : error}`)
     })
-  await acquaintances.close()
+  await peerRecords.close()
   await hints.close()
   await hours.close()
   await Promise.all([
@@ -203,7 +203,7 @@ export function makePast({ texts, documents, history, fetcher }: Member): PastVi
   return new PastView({ note: (id) => texts.note(id), documents, history, fetcher })
 }
 
-export function makeRecounting(member: Member, { options: { clock } }: Inside): DigestRecount {
+export function makeRecount(member: Member, { options: { clock } }: Inside): DigestRecount {
   const recount = () => member.machine.recount()
   return new DigestRecount({ clock, recount, failed: (error) => member.halt(error) })
 }

@@ -17,8 +17,8 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
   const formatNotice = makeFormatNotice(member, inside)
   const isLeader = () => member.leaderId === member.selfId
   const report = (): void => {
-    if (isLeader()) member.standing.tell()
-    else member.standing.tellHours(member.replica.basicStatus()?.hardState.term ?? 0)
+    if (isLeader()) member.progress.tell()
+    else member.progress.tellHours(member.replica.basicStatus()?.hardState.term ?? 0)
   }
   const tick = (): void => {
     const { replica, holdings } = member
@@ -36,8 +36,8 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
     // A learner never starts an election, so without this it would never forget a dead leader.
     if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()
     member.steady.tick()
-    member.comparing.tick(member.ticker.slowdown)
-    inside.mending().tick()
+    member.comparison.tick(member.ticker.slowdown)
+    inside.repair().tick()
   }
   return new Ticker({
     clock,
@@ -48,7 +48,7 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
     announce: () => {
       const { isResting, heartbeatMs } = member.ticker
       member.contact.allowGap(isResting ? heartbeatMs : 0)
-      member.standing.hurry()
+      member.progress.hurry()
       report()
     },
   })

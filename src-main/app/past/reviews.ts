@@ -1,7 +1,7 @@
 /** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { MergedPlace, PlaceChoice, Review } from '../../../src-shared/ipc/contract.ts'
+import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { merge, type Span } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { placeAfter } from '../../../src-shared/notes/editing/places.ts'
@@ -60,7 +60,7 @@ function authorsOf({ known }: NotePast, { over, client }: TextReceipt): readonly
   return [...authors].sort()
 }
 
-function shown({ from, to, mine, theirs }: Met, text: string): MergedPlace {
+function shown({ from, to, mine, theirs }: Met, text: string): ReviewPlace {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)

@@ -5,7 +5,7 @@ import type { Member } from '../member/member.ts'
 
 /** The first facts needed for troubleshooting. */
 export function diagnosticsOf(member: Member): Diagnostics {
-  const { machine, comparing, courier, filesExtent } = member
+  const { machine, comparison, courier, filesExtent } = member
   const { index } = machine
   const { first, last, snapshot, store } = filesExtent
   return {
@@ -18,7 +18,7 @@ export function diagnosticsOf(member: Member): Diagnostics {
     },
     store: { ...store, behind: Math.max(0, index - store.index) },
     outbox: courier.sizes,
-    stateHash: { index, hash: digestHex(machine.state.digest), compared: comparing.last },
+    stateHash: { index, hash: digestHex(machine.state.digest), compared: comparison.last },
   }
 }
 

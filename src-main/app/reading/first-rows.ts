@@ -3,7 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { firstRowsMax, inListOrder } from '../../../src-shared/notes/list-order.ts'
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
-import { isPassing } from '../../disk/durable.ts'
+import { isTransient } from '../../disk/durable.ts'
 import type { Log } from '../../replica/ports.ts'
 import { writeListFile } from '../../store/list-file.ts'
 
@@ -87,7 +87,7 @@ export class FirstRows {
 
   /** Not fatal: without the cache, the next start waits for its log. */
   #failed(cause: unknown): void {
-    if (isPassing(cause)) return
+    if (isTransient(cause)) return
     if (!(cause instanceof DiskFailed)) throw cause
     this.#isStopped = true
     this.#ports.log.warn(`app: the list for the next start: ${cause.message}`)

@@ -2,7 +2,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
-import { ofItsOwn } from '../../../src-shared/notes/resting.ts'
+import { copyString } from '../../../src-shared/notes/resting.ts'
 import { type Signature, signatureOf } from '../../../src-shared/notes/signature.ts'
 import { type SearchCandidate, searchSliceMs } from './search.ts'
 
@@ -88,7 +88,7 @@ class Row implements SearchCandidate {
 
   constructor(note: NoteSummary, textOf: SearchIndexPorts['text']) {
     this.id = note.id
-    this.title = ofItsOwn(note.title)
+    this.title = copyString(note.title)
     this.tags = note.tags
     this.notebook = note.notebook
     this.pinned = note.pinned

@@ -4,7 +4,7 @@ import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { type FieldValues, shownFields } from '../../../src-shared/notes/fields.ts'
 import {
-  besidesDevices,
+  avoidReservedName,
   notebookOfPath,
   noteEndings,
 } from '../../../src-shared/notes/file-names.ts'
@@ -99,7 +99,7 @@ function wantedPath(note: NamedNote): string {
 /** Changes a file or folder name as far as needed to be valid on every system. */
 function everywhere(name: string): string {
   const { stem, ending } = parted(name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'))
-  return `${besidesDevices(stem)}${ending}`
+  return `${avoidReservedName(stem)}${ending}`
 }
 
 /** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
@@ -116,7 +116,7 @@ export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): strin
     .replace(/\s+/gu, ' ')
   // Windows drops spaces and dots at the end, and a dot at the start hides a file elsewhere.
   const name = withinBytes(words, titleBytesMax).replace(/^[ .]+|[ .]+$/g, '')
-  return name === '' ? 'Untitled' : besidesDevices(name)
+  return name === '' ? 'Untitled' : avoidReservedName(name)
 }
 
 function byAge(a: NamedNote, b: NamedNote): number {

@@ -39,7 +39,7 @@ export const tooLarge: Refused = {
 /** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
 export type IsLive = (rev: number) => boolean
 
-/** The client name of a script's steps in a document's updates. */
+/** The client name of a script's steps in a document's steps. */
 const byScript = 'script'
 
 /** The text at an earlier revision; null when the note does not remember it. */

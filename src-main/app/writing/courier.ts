@@ -7,9 +7,9 @@ import { markSent, proposals, resend } from '../../../src-shared/notes/editing/s
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import { isPassing } from '../../disk/durable.ts'
+import { isTransient } from '../../disk/durable.ts'
 import type { Outbox } from '../../outbox/outbox.ts'
-import { Blockage } from './blockage.ts'
+import { DiskRetry } from './disk-retry.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 
 export interface CourierPorts {
@@ -54,12 +54,12 @@ export class Courier {
   #isLed = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
-  readonly #blockage: Blockage
+  readonly #diskRetry: DiskRetry
   #isStopped = false
 
   constructor(ports: CourierPorts) {
     this.#ports = ports
-    this.#blockage = new Blockage(ports.clock, (why) => ports.blocked(why))
+    this.#diskRetry = new DiskRetry(ports.clock, (why) => ports.blocked(why))
   }
 
   /** The number of pending commands, and when the oldest was made. */
@@ -77,7 +77,7 @@ export class Courier {
   /** The disk refuses writes, and some of the note's pending commands are only in memory. */
   isUnsaved({ document, durable }: OpenNote): boolean {
     // Compare the commands only: marking them as sent does not make them unsaved.
-    return this.#blockage.isOn && document.pending.commands !== durable?.commands
+    return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
   }
 
   get pending(): Iterable<OpenNote> {
@@ -117,9 +117,9 @@ export class Courier {
       try {
         return await saving
       } catch (error) {
-        if (!isPassing(error)) throw error
+        if (!isTransient(error)) throw error
       }
-      await this.#blockage.over()
+      await this.#diskRetry.over()
       if (this.#isStopped) throw new Stopped()
       if (open.saving === saving) return // the note has nothing pending any more
     }
@@ -148,7 +148,7 @@ export class Courier {
   tick(): void {
     const now = this.#ports.clock.now()
     this.#ports.outbox.settle()
-    if (this.#blockage.isDue()) this.#saveAll()
+    if (this.#diskRetry.isDue()) this.#saveAll()
     if (!this.#isLed) return
     const needed = Math.max(resendMs, this.#flyingBytes / resendBytesPerMs)
     const patience = Math.min(resendMsMax, needed)
@@ -164,7 +164,7 @@ export class Courier {
   stop(): void {
     this.#isStopped = true
     for (const open of this.#pending.values()) open.stopBurst?.()
-    this.#blockage.release()
+    this.#diskRetry.release()
   }
 
   async #put(open: OpenNote, pending: PendingNote): Promise<void> {
@@ -184,14 +184,14 @@ export class Courier {
     const failure = error instanceof DiskFailed ? error.failure : 'broken'
     if (failure !== 'full' && failure !== 'read-only') return this.#ports.failed(error)
     open.handed = open.durable ?? { ...open.handed, commands: [] }
-    this.#blockage.refused(failure)
+    this.#diskRetry.refused(failure)
   }
 
   #unblock(): void {
-    if (!this.#blockage.isOn) return
-    this.#blockage.end()
+    if (!this.#diskRetry.isOn) return
+    this.#diskRetry.end()
     this.#saveAll()
-    this.#blockage.release()
+    this.#diskRetry.release()
   }
 
   #saveAll(): void {

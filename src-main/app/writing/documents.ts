@@ -9,15 +9,14 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
-import type { UpdatesFrom, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import { advance, mergesLong, noneApart } from '../../../src-shared/notes/editing/advance.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import {
   type Document,
   type TextStep,
-  withUpdates,
+  withSteps,
 } from '../../../src-shared/notes/editing/document.ts'
-import { answered, bury } from '../../../src-shared/notes/editing/giving-up.ts'
 import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
 import {
   type Creation,
@@ -25,6 +24,7 @@ import {
   openDocument,
 } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { answered, bury } from '../../../src-shared/notes/editing/refused-commands.ts'
 import { resend } from '../../../src-shared/notes/editing/sending.ts'
 import {
   missedSince,
@@ -61,7 +61,7 @@ export interface DocumentsPorts {
   /** Null: long merges run on the main thread. */
   readonly longMerges: LongMerges | null
   /** Steps of a note's text, for the windows that have it open. */
-  stepped(steps: UpdatesFrom, windows: readonly WindowId[]): void
+  stepped(batch: StepBatch, windows: readonly WindowId[]): void
   /** What the list shows of the note may have changed. */
   changed(id: NoteId): void
   /** The group refused an edit; its text is kept in a separate note. */
@@ -167,12 +167,12 @@ export class Documents {
   }
 
   push(
-    ask: UpdatesFrom,
+    ask: StepBatch,
     window: WindowId,
   ): Outcome<{ readonly version: number }, PushRefused | { readonly kind: 'no-note' }> {
     const open = this.find(ask.id)
     if (open === null) return fail({ kind: 'no-note' })
-    const pushed = push(open.document, ask.version, ask.updates, this.#ports.clock.wall())
+    const pushed = push(open.document, ask.version, ask.steps, this.#ports.clock.wall())
     if (!pushed.ok) return pushed
     open.windows.add(window)
     this.#take(open, pushed.value)
@@ -187,10 +187,10 @@ export class Documents {
   }
 
   /** Null: the steps since `version` are unknown, and the window must reopen the note. */
-  pull(id: NoteId, version: number): UpdatesFrom | null {
+  pull(id: NoteId, version: number): StepBatch | null {
     const open = this.#open.get(id)
-    const updates = open === undefined ? null : missedSince(open.document, version)
-    return updates === null ? null : { id, version, updates }
+    const steps = open === undefined ? null : missedSince(open.document, version)
+    return steps === null ? null : { id, version, steps }
   }
 
   // ---- edits by name -----------------------------------------------------------------------------------------------
@@ -344,11 +344,11 @@ export class Documents {
       const open = this.find(noteId)
       if (open === null) continue
       for (const window of windows) open.windows.add(window)
-      const before: Document = { ...open.document, version, updates: [] }
+      const before: Document = { ...open.document, version, steps: [] }
       const steps: TextStep[] =
         text === before.text ? [] : [{ client: noteId, changes: diff(text, before.text) }]
       open.document = before
-      this.#take(open, withUpdates(before, steps))
+      this.#take(open, withSteps(before, steps))
     }
   }
 
@@ -367,12 +367,10 @@ export class Documents {
     const before = open.document
     open.document = document
     noteWhenMade(open, this.#ports.clock.now())
-    const { noteId, version, updates } = document
+    const { noteId, version } = document
     if (version > before.version && open.windows.size > 0) {
-      const steps = updates.slice(before.version - version)
-      this.#ports.stepped({ id: noteId, version: before.version, updates: steps }, [
-        ...open.windows,
-      ])
+      const steps = document.steps.slice(before.version - version)
+      this.#ports.stepped({ id: noteId, version: before.version, steps }, [...open.windows])
     }
     if (before !== document) this.#ports.changed(noteId)
   }

@@ -142,10 +142,10 @@ export class Writes {
 
   #signed(before: Document, after: Document): Document {
     const { by } = this.#ports
-    const first = after.updates.length - (after.version - before.version)
-    if (by === undefined || first === after.updates.length) return after
-    const updates = after.updates.map((step, at) => (at < first ? step : { ...step, client: by }))
-    return { ...after, updates }
+    const first = after.steps.length - (after.version - before.version)
+    if (by === undefined || first === after.steps.length) return after
+    const steps = after.steps.map((step, at) => (at < first ? step : { ...step, client: by }))
+    return { ...after, steps }
   }
 
   async #submit(open: OpenNote, document: Document, wait: Wait): Promise<Result> {

@@ -1,9 +1,9 @@
 import { EditorView } from '@codemirror/view'
 import { type PresenceStore, tellTypingMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
+import { type KeptPlace, keepPlace, placeOf } from './cursor-memory.ts'
 import { busyWith } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
-import { type KeptPlace, keepPlace, placeOf } from './places-kept.ts'
 
 /** CodeMirror reads the last change of an IME composition from the DOM shortly after the composition ends. */
 const afterCompositionMs = 80

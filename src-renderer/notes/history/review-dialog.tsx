@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import type { MergedPlace, PlaceChoice, Review } from '../../../src-shared/ipc/contract.ts'
+import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
@@ -129,7 +129,7 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
 }
 
 interface PlaceProps extends Names {
-  readonly place: MergedPlace
+  readonly place: ReviewPlace
   readonly number: number
   readonly choice: PlaceChoice
   readonly onChoose: (choice: PlaceChoice) => void
@@ -176,7 +176,7 @@ function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
 interface SideProps {
   readonly name: string
   readonly words: string
-  readonly place: Pick<MergedPlace, 'before' | 'after'>
+  readonly place: Pick<ReviewPlace, 'before' | 'after'>
 }
 
 function Side({ name, words, place }: SideProps) {

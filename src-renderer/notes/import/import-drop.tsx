@@ -5,7 +5,7 @@ import { useNotes } from '../notes.ts'
 import { fromDrop, fromInput } from './chosen-files.ts'
 
 /** Lets commands open the system's file and folder pickers. */
-export interface ImportDoor {
+export interface FilePickers {
   files(): void
   folder(): void
   /** Picks files to attach to the open note. */
@@ -13,7 +13,7 @@ export interface ImportDoor {
 }
 
 /** Makes the whole window a drop target for files and folders, and holds the hidden inputs for the pickers. */
-export function ImportDrop({ door }: { readonly door: { current: ImportDoor | null } }) {
+export function ImportDrop({ pickers }: { readonly pickers: { current: FilePickers | null } }) {
   const notes = useNotes()
   const { imports } = notes
   const [isOver, setOver] = useState(false)
@@ -21,15 +21,15 @@ export function ImportDrop({ door }: { readonly door: { current: ImportDoor | nu
   const folder = useRef<HTMLInputElement>(null)
   const attached = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    door.current = {
+    pickers.current = {
       files: () => files.current?.click(),
       folder: () => folder.current?.click(),
       attach: () => attached.current?.click(),
     }
     return () => {
-      door.current = null
+      pickers.current = null
     }
-  }, [door])
+  }, [pickers])
   useEffect(
     () =>
       listenForDrops(setOver, (event, items) => {

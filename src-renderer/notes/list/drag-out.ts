@@ -1,5 +1,5 @@
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { besidesDevices } from '../../../src-shared/notes/file-names.ts'
+import { avoidReservedName } from '../../../src-shared/notes/file-names.ts'
 
 /** A note dragged out of the window becomes a Markdown file where it is dropped, or its text in a text field. */
 export function dragOut(data: DataTransfer, title: string, text: string): void {
@@ -17,7 +17,7 @@ export function fileName(title: string): string {
     .replaceAll(/\s+/g, ' ')
     .replace(/^[. ]+|[. ]+$/g, '')
     .slice(0, 100)
-  return `${plain === '' ? 'Note' : besidesDevices(plain)}.md`
+  return `${plain === '' ? 'Note' : avoidReservedName(plain)}.md`
 }
 
 const notesType = 'application/x-quire-notes'

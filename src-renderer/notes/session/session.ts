@@ -7,7 +7,7 @@
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from '@codemirror/collab'
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { OpenedNote, Refusal, UpdatesFrom } from '../../../src-shared/ipc/contract.ts'
+import type { OpenedNote, Refusal, StepBatch } from '../../../src-shared/ipc/contract.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
@@ -52,7 +52,7 @@ export class NoteSession {
   /** Identifies the run of the main process that the version numbers belong to. */
   #epoch: string | null = null
   #view: ViewLike | null = null
-  #held: UpdatesFrom[] = []
+  #held: StepBatch[] = []
   #pushing = false
   /** How many of the first unconfirmed steps were sent with an unknown outcome. */
   #unanswered = 0
@@ -191,16 +191,16 @@ export class NoteSession {
   }
 
   /** Steps from the main process, in any order, known ones and own ones included. */
-  receive(steps: UpdatesFrom): void {
-    if (steps.id !== this.#id || this.#isOver) return
-    if (this.#mustHold(steps)) {
-      this.#held.push(steps)
+  receive(batch: StepBatch): void {
+    if (batch.id !== this.#id || this.#isOver) return
+    if (this.#mustHold(batch)) {
+      this.#held.push(batch)
       return
     }
-    const known = this.version - steps.version
+    const known = this.version - batch.version
     if (known < 0)
       void this.resume() // an event was missed
-    else this.#take(steps.updates.slice(known))
+    else this.#take(batch.steps.slice(known))
   }
 
   /** Applies the steps that were held back during IME composition. */
@@ -304,16 +304,16 @@ export class NoteSession {
       if (!kept.ok) return this.#refused(kept.error)
     }
     this.#epoch = opened.epoch
-    if (missed === null) this.#standAnew(opened.version, text)
+    if (missed === null) this.#resyncByDiff(opened.version, text)
     else {
-      this.#take(missed.updates)
+      this.#take(missed.steps)
       this.#unanswered = 0
     }
     this.status.merge({ problem: null })
   }
 
   /** The steps since our version; null if the main process no longer has them all. */
-  #missed(id: NoteId): Promise<UpdatesFrom | null> {
+  #missed(id: NoteId): Promise<StepBatch | null> {
     return this.#ports.call('notes/pull', { id, version: this.version })
   }
 
@@ -322,7 +322,7 @@ export class NoteSession {
    * may already be in `text`. The case with the smallest diff is assumed, because another user is unlikely to have typed exactly
    * the same words.
    */
-  #standAnew(version: number, text: Text): void {
+  #resyncByDiff(version: number, text: Text): void {
     const steps = sendableUpdates(this.#state)
     const maybeThere = [this.#unanswered, ...(this.#isRestored ? [steps.length] : [])]
     let [there, changes] = [0, difference(this.#base, text)]
@@ -346,7 +346,7 @@ export class NoteSession {
   }
 
   /** Applies steps. A step that the main process made at this window's request is added to the undo history. */
-  #take(steps: UpdatesFrom['updates']): void {
+  #take(steps: StepBatch['steps']): void {
     const own = steps.findIndex((step) => step.client === this.#ports.window())
     if (own < 0) return this.#takeAll(steps)
     this.#takeAll(steps.slice(0, own))
@@ -356,9 +356,9 @@ export class NoteSession {
     this.#take(steps.slice(own + 1))
   }
 
-  #takeAll(steps: UpdatesFrom['updates']): void {
+  #takeAll(steps: StepBatch['steps']): void {
     if (steps.length === 0) return
-    const updates = []
+    const received = []
     let doc = this.#base
     for (const step of steps) {
       const changes = ChangeSet.fromJSON(
@@ -366,10 +366,10 @@ export class NoteSession {
       )
       if (changes.length !== doc.length) return void this.resume() // our base text is out of sync
       doc = changes.apply(doc)
-      updates.push({ clientID: step.client, changes })
+      received.push({ clientID: step.client, changes })
     }
     this.#base = doc
-    const known = withAlike(updates, sendableUpdates(this.#state), this.#ports.client)
+    const known = withAlike(received, sendableUpdates(this.#state), this.#ports.client)
     this.#dispatch(receiveUpdates(this.#state, known))
     const foreign = steps.findLast((step) => step.client !== this.#ports.client)
     if (foreign !== undefined) this.#heardOf(foreign.client, Date.now())
@@ -385,10 +385,10 @@ export class NoteSession {
    * A remote step waits during IME composition, which it would interrupt. Our own step waits for the reply to its push, because
    * the main process broadcasts steps before they are durable.
    */
-  #mustHold(steps: UpdatesFrom): boolean {
+  #mustHold(batch: StepBatch): boolean {
     if (this.#resuming || this.#held.length > 0 || this.status.get().phase === 'opening')
       return true
-    const isForeign = steps.updates.some((step) => step.client !== this.#ports.client)
+    const isForeign = batch.steps.some((step) => step.client !== this.#ports.client)
     return isForeign ? this.#view?.composing === true : this.#unanswered > 0
   }
 
@@ -414,13 +414,13 @@ export class NoteSession {
     const id = this.#id
     if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
     if (this.status.get().phase !== 'open' || this.#cancelRetry !== null) return
-    const steps = sendableUpdates(this.#state).slice(0, pushStepsMax)
-    if (steps.length === 0) return
-    const updates = steps.map(({ clientID: client, changes }) => {
+    const unsent = sendableUpdates(this.#state).slice(0, pushStepsMax)
+    if (unsent.length === 0) return
+    const steps = unsent.map(({ clientID: client, changes }) => {
       const made = changes.toJSON() as Changes
       return { client, changes: this.#hasOldEnds ? toOldEnds(made) : made }
     })
-    const push: UpdatesFrom = { id, version: this.version, updates }
+    const push: StepBatch = { id, version: this.version, steps }
     this.#pushing = true
     this.#unanswered = steps.length
     this.#typedSincePush = null

@@ -7,7 +7,7 @@ import type { CreateNote, MergedFrom, NoteCommand } from '../replicated/command.
 import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
-import { type Document, type TextStep, withUpdates } from './document.ts'
+import { type Document, type TextStep, withSteps } from './document.ts'
 import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
 import { mapOver, shownLength, textAfter, withCommands } from './queue.ts'
 import { composeAll } from './text.ts'
@@ -70,7 +70,7 @@ interface Walk {
   sentCount: number
   confirmed: number
   isMapped: boolean
-  readonly updates: TextStep[]
+  readonly steps: TextStep[]
   apart: readonly EarlierMerge[]
 }
 
@@ -88,7 +88,7 @@ function newWalk(document: Document, note: Note, apartUpTo: number): Walk {
     sentCount: document.pending.sentCount,
     confirmed: 0,
     isMapped: false,
-    updates: [],
+    steps: [],
     apart: document.apart,
   }
 }
@@ -219,7 +219,7 @@ function meetingOf(walk: Walk, foreign: Changes, over: readonly [number, number]
 
 function show(walk: Walk, changes: Changes, client: string): void {
   walk.isMapped = true
-  if (!isIdle(changes)) walk.updates.push({ client, changes })
+  if (!isIdle(changes)) walk.steps.push({ client, changes })
 }
 
 /** The changes in between are unknown. Assumes that our confirmed commands were applied unchanged, and diffs the rest. */
@@ -257,20 +257,20 @@ function confirm(walk: Walk, count: number): void {
 }
 
 function arrived(document: Document, walk: Walk): Document {
-  const { note, commands, base, sentCount, isMapped, updates, confirmed } = walk
+  const { note, commands, base, sentCount, isMapped, steps, confirmed } = walk
   const before = document.pending
   const isSame = confirmed === 0 && !isMapped && base === before.base
   const pending = isSame
     ? before
     : withCommands({ ...before, base, baseText: note.body, sentCount }, commands, walk.firstSeq)
   let { text } = document
-  for (const update of updates) text = splice(text, update.changes)
+  for (const update of steps) text = splice(text, update.changes)
   assert(text.length === shownLength(pending), '[D4] the screen shows what is agreed and pending')
   // The texts are equal; share one string to save memory.
   if (pending.commands.length === 0) text = note.body
   assert(base === note.rev, '[D4] a document ends at the revision it was brought to')
   return {
-    ...withUpdates(document, updates),
+    ...withSteps(document, steps),
     note,
     pending,
     text,

@@ -1,7 +1,7 @@
 /**
  * A note as its device edits it: the agreed text plus the pending commands. Pure: every function takes a document and returns
  * the next one. opening.ts creates documents, window-steps.ts and wishes.ts add the user's edits, sending.ts selects commands
- * to propose, and advance.ts and giving-up.ts handle the group's results.
+ * to propose, and advance.ts and refused-commands.ts handle the group's results.
  *
  * The caller must guarantee:
  *
@@ -14,7 +14,7 @@
  *
  * [D4] `text` is `pending.baseText` with the pending commands applied; `pending.baseText` is the text at rev `pending.base`.
  * [D5] A sent command keeps its seq and is only mapped, until it is applied.
- * [D6] The updates turn every text that a window was shown into the next.
+ * [D6] The steps turn every text that a window was shown into the next.
  */
 import type { DeviceId, NoteId } from '../../base/ids.ts'
 import type { Note } from '../replicated/note.ts'
@@ -37,10 +37,10 @@ export interface Document {
   readonly apart: readonly EarlierMerge[]
   /** What the screen shows. */
   readonly text: string
-  /** Counts the updates. Windows synchronise on it. */
+  /** Counts the steps. Windows synchronise on it. */
   readonly version: number
-  /** The newest updates, oldest first, up to `version`; at most `updatesMax` with `updatesLengthMax` of text. */
-  readonly updates: readonly TextStep[]
+  /** The newest steps, oldest first, up to `version`; at most `stepsMax` with `stepsLengthMax` of text. */
+  readonly steps: readonly TextStep[]
   /** Up to this seq the commands were proposed in their present form; 0: none was. */
   readonly proposedSeq: number
   /** One of our commands was confirmed since the document was opened, so our seqs are known to be right. */
@@ -53,10 +53,10 @@ export interface TextStep {
   readonly changes: Changes
 }
 
-/** How many updates a window may lag behind before it has to open the note again. */
-export const updatesMax = 1024
-/** Limit on the text in `updates`, in UTF-16 units. The newest update is always kept. */
-export const updatesLengthMax = 4 * 1024 * 1024
+/** How many steps a window may lag behind before it has to open the note again. */
+export const stepsMax = 1024
+/** Limit on the text in `steps`, in UTF-16 units. The newest update is always kept. */
+export const stepsLengthMax = 4 * 1024 * 1024
 /** Limit on sent but unconfirmed commands per note. */
 export const inFlightMax = 4
 
@@ -66,17 +66,17 @@ export interface EditRefused {
   readonly reason: string
 }
 
-export function withUpdates(document: Document, steps: readonly TextStep[]): Document {
+export function withSteps(document: Document, steps: readonly TextStep[]): Document {
   if (steps.length === 0) return document
-  const all = [...document.updates, ...steps]
+  const all = [...document.steps, ...steps]
   let from = all.length - 1
   let length = weight(all[from] as TextStep)
-  while (from > 0 && all.length - from < updatesMax) {
+  while (from > 0 && all.length - from < stepsMax) {
     length += weight(all[from - 1] as TextStep)
-    if (length > updatesLengthMax) break
+    if (length > stepsLengthMax) break
     from--
   }
-  return { ...document, updates: all.slice(from), version: document.version + steps.length }
+  return { ...document, steps: all.slice(from), version: document.version + steps.length }
 }
 
 function weight({ changes }: TextStep): number {

@@ -42,7 +42,7 @@ export function openDocument(opening: Opening): Document {
     apart: [],
     text: textOf(pending),
     version,
-    updates: [],
+    steps: [],
     proposedSeq: 0,
     isSettled: false,
   }

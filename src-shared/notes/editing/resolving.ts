@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { ChangeNote, NoteCommand, ReviewChoice } from '../replicated/command.ts'
 import { type Changes, invert, isIdle, misfit, removedBy, splice } from '../replicated/splice.ts'
-import { type Document, type EditRefused, isGone, saying, withUpdates } from './document.ts'
+import { type Document, type EditRefused, isGone, saying, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
@@ -38,7 +38,7 @@ export function resolve(
   const resolves = { receipt, as }
   const command: ChangeNote = { kind: 'note.change', ...said, base: 0, changes, resolves }
   return ok({
-    ...withUpdates(document, [{ client: document.client, changes }]),
+    ...withSteps(document, [{ client: document.client, changes }]),
     pending: withCommands(pending, [...pending.commands, command]),
     text: splice(text, changes),
   })
@@ -62,7 +62,7 @@ export function withoutChoice(document: Document, first: ChangeNote): Document {
   const isSent = pending.sentCount > 0
   const kept = isSent ? [emptyCommand(first), ...commands] : commands
   return {
-    ...withUpdates(document, [{ client, changes: foreign }]),
+    ...withSteps(document, [{ client, changes: foreign }]),
     pending: withCommands(pending, kept, first.seq),
     text: splice(document.text, foreign),
     proposedSeq: 0,

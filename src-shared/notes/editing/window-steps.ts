@@ -12,7 +12,7 @@ import {
   isGone,
   saying,
   type TextStep,
-  withUpdates,
+  withSteps,
 } from './document.ts'
 import { addChanges } from './queue.ts'
 import { composeAll } from './text.ts'
@@ -33,7 +33,7 @@ export type PushRefused =
 export function push(
   document: Document,
   version: number,
-  updates: readonly { readonly client: string; readonly changes: unknown }[],
+  given: readonly { readonly client: string; readonly changes: unknown }[],
   at: string,
   merged?: MergedFrom,
 ): Outcome<Document, PushRefused> {
@@ -44,7 +44,7 @@ export function push(
   if (isGone(document)) return refuse('the note was deleted')
   let text = document.text
   const steps: TextStep[] = []
-  for (const { client, changes: value } of updates) {
+  for (const { client, changes: value } of given) {
     const changes = readChanges(value)
     if (changes === null) return refuse('that is not a change')
     const fault = misfit(changes, text)
@@ -54,7 +54,7 @@ export function push(
     if (text.length > before && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
     steps.push({ client, changes })
   }
-  const shown = withUpdates(document, steps)
+  const shown = withSteps(document, steps)
   const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))
   if (first === undefined) return ok(shown)
   const edit = composeAll([first, ...rest])
@@ -72,6 +72,6 @@ function refuse(reason: string): { readonly ok: false; readonly error: EditRefus
 /** The steps after `version`, in order; null if that version is unknown or too old. */
 export function missedSince(document: Document, version: number): readonly TextStep[] | null {
   const behind = document.version - version
-  if (behind < 0 || behind > document.updates.length) return null
-  return behind === 0 ? [] : document.updates.slice(-behind)
+  if (behind < 0 || behind > document.steps.length) return null
+  return behind === 0 ? [] : document.steps.slice(-behind)
 }

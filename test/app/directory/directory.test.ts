@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { type DeviceRefused, openDevice } from '../../../src-main/app/device.ts'
-import { consult } from '../../../src-main/launch/look-through.ts'
+import { consult } from '../../../src-main/launch/doctor-command.ts'
 import { applied, Household, refusal, wait } from '../support/devices.ts'
 
 let house = new Household()

@@ -78,7 +78,7 @@ test('two of three are lost for ever: the third founds a new group with all note
   const { versions, isComplete } = value(await a.versions.list(id, { limit: 10, cursor: null }))
   expect(versions.map((version) => version.rev)).toEqual([3, 2, 1])
   expect(isComplete).toBe(true)
-  expect(a.windows.pull(id, opened.version)?.updates).toEqual([])
+  expect(a.windows.pull(id, opened.version)?.steps).toEqual([])
   expect(after.cluster.appliedIndex).toBeGreaterThanOrEqual(before.cluster.appliedIndex)
 
   await house.stop(a)

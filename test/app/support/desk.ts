@@ -8,7 +8,7 @@ import { Writes } from '../../../src-main/app/writing/writes.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../../../src-main/outbox/outbox.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { UpdatesFrom } from '../../../src-shared/ipc/contract.ts'
+import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
 import { decodeEntry } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -39,7 +39,7 @@ export class Desk {
   readonly conditions = new ConditionWaiter(this.clock)
   /** What left this device. */
   readonly sent: Uint8Array[] = []
-  readonly steps: UpdatesFrom[] = []
+  readonly steps: StepBatch[] = []
   readonly blocked: (string | null)[] = []
   readonly failures: unknown[] = []
   readonly gaveUp: string[] = []

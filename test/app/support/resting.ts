@@ -74,9 +74,9 @@ export class RestingBench {
   }
 
   async restart(): Promise<void> {
-    const { store, outbox, journal, acquaintances, hints } = this.files
+    const { store, outbox, journal, peerRecords, hints } = this.files
     this.texts.stop()
-    await Promise.all([store.close(), outbox.close(), acquaintances.close(), hints.close()])
+    await Promise.all([store.close(), outbox.close(), peerRecords.close(), hints.close()])
     await journal.close()
     await this.start()
   }

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device.ts'
 import type { HostDisk } from '../../../src-main/app/directory/layout.ts'
-import { diskRetryMs } from '../../../src-main/app/writing/blockage.ts'
+import { diskRetryMs } from '../../../src-main/app/writing/disk-retry.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Fault, LyingDisk } from '../../support/lying-disk.ts'
 import { Desk, turns } from '../support/desk.ts'
@@ -27,7 +27,7 @@ async function typing(device: Device, id: string) {
   const { version } = value(await device.windows.open(id, 'w'))
   const state = { isAnswered: false }
   const answer = device.windows.push(
-    { id, version, updates: [{ client: 'w', changes: [[0, 'x']] }] },
+    { id, version, steps: [{ client: 'w', changes: [[0, 'x']] }] },
     'w',
   )
   const done = answer.then((answered) => {
@@ -76,8 +76,8 @@ test('a courier that goes home while the disk is full answers nobody with a yes'
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
   desk.disk.capacity = 0
   const version = desk.documents.openFor(id, 'w')?.version ?? 0
-  const updates = [{ client: 'w', changes: [[0, 'x']] as never }]
-  value(desk.documents.push({ id, version, updates }, 'w'))
+  const steps = [{ client: 'w', changes: [[0, 'x']] as never }]
+  value(desk.documents.push({ id, version, steps }, 'w'))
   const kept = desk.documents.kept(id).then(
     () => 'yes',
     ({ name }: Error) => name,
@@ -95,8 +95,8 @@ test('each step of a burst is durable before the burst is over, and leaves with 
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
   let version = desk.documents.openFor(id, 'w')?.version ?? 0
   for (const [at, letter] of [...'abc'].entries()) {
-    const updates = [{ client: 'w', changes: replacing(at, at, at, letter) }]
-    version = value(desk.documents.push({ id, version, updates }, 'w')).version
+    const steps = [{ client: 'w', changes: replacing(at, at, at, letter) }]
+    version = value(desk.documents.push({ id, version, steps }, 'w')).version
     await desk.documents.kept(id)
     const again = await Desk.open(
       '1',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { diskRetryMs } from '../../../src-main/app/writing/blockage.ts'
 import {
   flyingNotesMax,
   resendBytesPerMs,
   resendMs,
   resendMsMax,
 } from '../../../src-main/app/writing/courier.ts'
+import { diskRetryMs } from '../../../src-main/app/writing/disk-retry.ts'
 import { burstMs } from '../../../src-main/app/writing/documents.ts'
 import { Desk, deskWithNote, PaperLog, turns } from '../support/desk.ts'
 import { value } from '../support/devices.ts'
@@ -84,8 +84,8 @@ test('the first keystroke leaves at once, those within 50 ms after it as one com
   let version = document?.version ?? 0
   const type = (text: string, at: number): void => {
     const changes = at === 0 ? [[0, text]] : [at, [0, text]]
-    const updates = [{ client: 'w', changes: changes as never }]
-    version = value(desk.documents.push({ id, version, updates }, 'w')).version
+    const steps = [{ client: 'w', changes: changes as never }]
+    version = value(desk.documents.push({ id, version, steps }, 'w')).version
   }
   type('a', 0)
   await turns()
@@ -110,7 +110,7 @@ test('what a burst gathered is durable although it may not leave yet', async () 
   const push = (at: number, from: number) =>
     value(
       desk.documents.push(
-        { id, version: from, updates: [{ client: 'w', changes: [...keep(at), [0, 'x']] }] },
+        { id, version: from, steps: [{ client: 'w', changes: [...keep(at), [0, 'x']] }] },
         'w',
       ),
     ).version

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diskRetryMs } from '../../../src-main/app/writing/blockage.ts'
+import { diskRetryMs } from '../../../src-main/app/writing/disk-retry.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { awake } from '../../../src-shared/notes/resting.ts'
@@ -126,8 +126,8 @@ class Scene {
     for (let left = this.#dice.below(4); left > 0; left--) {
       const { version, text } = documents.openFor(id, 'w') as Document
       const word = this.#word()
-      const updates = [{ client: 'w', changes: replacing(text.length, 0, 0, `${word}\n`) }]
-      value(documents.push({ id, version, updates }, 'w'))
+      const steps = [{ client: 'w', changes: replacing(text.length, 0, 0, `${word}\n`) }]
+      value(documents.push({ id, version, steps }, 'w'))
       const isFull = disk.capacity === 0
       if (!isFull) await documents.kept(id)
       this.#wrote(written, word, !isFull)

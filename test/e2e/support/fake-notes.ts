@@ -12,9 +12,9 @@ import type {
   OpenedNote,
   Refusal,
   SearchAnswer,
-  UpdatesFrom,
-  WindowStep,
+  StepBatch,
 } from '../../../src-shared/ipc/contract.ts'
+import type { TextStep } from '../../../src-shared/notes/editing/document.ts'
 import { type FieldValues, fieldsIn, shownFields } from '../../../src-shared/notes/fields.ts'
 import { editedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
@@ -33,7 +33,7 @@ export interface FakeNote extends FieldValues {
   durability: Durability
   /** Of the first update that is remembered. */
   since: number
-  updates: WindowStep[]
+  steps: TextStep[]
 }
 
 export interface NewFakeNote extends Partial<FieldValues> {
@@ -81,7 +81,7 @@ export class FakeNotes {
       reviews: note.reviews ?? 0,
       durability: note.durability ?? this.durabilityOfEdit,
       since: 7,
-      updates: [],
+      steps: [],
     })
     return id
   }
@@ -97,26 +97,26 @@ export class FakeNotes {
     return ok({ summary: summaryOf(note), epoch: String(this.#lives), version, text })
   }
 
-  push({ id, version, updates }: UpdatesFrom) {
+  push({ id, version, steps }: StepBatch) {
     const note = this.all.get(id)
     if (note === undefined) return gone
     if (version !== versionOf(note)) {
-      const missed = this.pull(id, version) ?? { id, version, updates: [] }
+      const missed = this.pull(id, version) ?? { id, version, steps: [] }
       return fail({ kind: 'behind' as const, missed })
     }
-    for (const update of updates) {
+    for (const update of steps) {
       note.text = ChangeSet.fromJSON(update.changes).apply(note.text)
-      note.updates.push(update)
+      note.steps.push(update)
     }
     this.touched(note)
-    this.#tell('note', { id, version, updates })
+    this.#tell('note', { id, version, steps })
     return ok({ version: versionOf(note) })
   }
 
-  pull(id: NoteId, version: number): UpdatesFrom | null {
+  pull(id: NoteId, version: number): StepBatch | null {
     const note = this.all.get(id)
     if (note === undefined || version < note.since || version > versionOf(note)) return null
-    return { id, version, updates: note.updates.slice(version - note.since) }
+    return { id, version, steps: note.steps.slice(version - note.since) }
   }
 
   /** Someone else's change: `client` is the device that made it. */
@@ -126,7 +126,7 @@ export class FakeNotes {
       { from, to, insert: Text.of(insert.split('\n')) },
       note.text.length,
     )
-    this.push({ id, version: versionOf(note), updates: [{ client, changes: changes.toJSON() }] })
+    this.push({ id, version: versionOf(note), steps: [{ client, changes: changes.toJSON() }] })
   }
 
   /** A restart: the text stays, its versions count anew. */
@@ -134,7 +134,7 @@ export class FakeNotes {
     this.#lives += 1
     for (const note of this.all.values()) {
       note.since = 0
-      note.updates = []
+      note.steps = []
     }
   }
 
@@ -200,7 +200,7 @@ export class FakeNotes {
 const gone = fail<Refusal>({ kind: 'not-found', message: 'This note is no more.' })
 
 function versionOf(note: FakeNote): number {
-  return note.since + note.updates.length
+  return note.since + note.steps.length
 }
 
 function summaryOf(note: FakeNote): NoteSummary {
@@ -209,7 +209,7 @@ function summaryOf(note: FakeNote): NoteSummary {
     id: note.id,
     ...head,
     titleDerived: note.title === null,
-    rev: note.updates.length + 1,
+    rev: note.steps.length + 1,
     index: 1,
     tags: note.tags,
     trashed: note.trashed,

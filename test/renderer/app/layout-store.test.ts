@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type LayoutState, panesShown } from '../../../src-renderer/app/layout-store.ts'
 
 const wide: LayoutState = {
-  room: 'wide',
+  mode: 'wide',
   sidebar: true,
   list: true,
   isSidebarOver: false,
@@ -19,13 +19,13 @@ test('three panes where there is room, and those that were put away are not', ()
 })
 
 test('in the middle the sidebar comes over the rest when it is asked for', () => {
-  const middle: LayoutState = { ...wide, room: 'middle' }
+  const middle: LayoutState = { ...wide, mode: 'middle' }
   expect(panesShown(middle)).toEqual(['list', 'main'])
   expect(panesShown({ ...middle, isSidebarOver: true })).toEqual(['sidebar', 'list', 'main'])
 })
 
 test('where it is narrow there is one pane at a time', () => {
-  const narrow: LayoutState = { ...wide, room: 'narrow', pane: 'sidebar' }
+  const narrow: LayoutState = { ...wide, mode: 'narrow', pane: 'sidebar' }
   expect(panesShown(narrow)).toEqual(['sidebar'])
 })
 

@@ -34,12 +34,12 @@ export class Window {
 
   /** Pushes what it has; with `isAnswerLost` it never learns what became of it. Answers the document afterwards. */
   push(document: Document, at: string, isAnswerLost: boolean): Document {
-    const updates = sendableUpdates(this.#state).map(({ clientID, changes }) => ({
+    const steps = sendableUpdates(this.#state).map(({ clientID, changes }) => ({
       client: clientID,
       changes: changes.toJSON() as unknown,
     }))
-    if (updates.length === 0) return document
-    const pushed = push(document, getSyncedVersion(this.#state), updates, at)
+    if (steps.length === 0) return document
+    const pushed = push(document, getSyncedVersion(this.#state), steps, at)
     if (pushed.ok) {
       if (!isAnswerLost) this.pull(pushed.value)
       return pushed.value
@@ -58,9 +58,9 @@ export class Window {
     this.#receive(missed)
   }
 
-  #receive(updates: readonly TextStep[]): void {
-    if (updates.length === 0) return
-    const received = updates.map(({ client, changes }) => ({
+  #receive(steps: readonly TextStep[]): void {
+    if (steps.length === 0) return
+    const received = steps.map(({ client, changes }) => ({
       clientID: client,
       changes: ChangeSet.fromJSON(changes as Changes),
     }))

@@ -10,14 +10,14 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'a file is called safe before its bytes are synced',
     file: contents,
-    from: '    await this.#synced(syncForGood(this.#disk, temporary))\n',
+    from: '    await this.#synced(syncOrFail(this.#disk, temporary))\n',
     to: '',
     tests: ['test/files/contents.test.ts'],
   },
   {
     name: 'the name of a content is not synced',
     file: contents,
-    from: '    await this.#synced(syncDirForGood(this.#disk, contentsDir))\n',
+    from: '    await this.#synced(syncDirOrFail(this.#disk, contentsDir))\n',
     to: '',
     tests: ['test/files/contents.test.ts'],
   },

@@ -30,7 +30,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'a power cut takes the invitation of whoever is joining',
     file: memberships,
-    from: "    await syncDirForGood(disk, '') // or a power cut takes the directory, with all that is durable in it\n",
+    from: "    await syncDirOrFail(disk, '') // or a power cut takes the directory, with all that is durable in it\n",
     to: '',
     tests,
   },

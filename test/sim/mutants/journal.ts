@@ -6,37 +6,37 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'the log is not synced',
     file: log,
-    from: '    await this.#writeInOne(segment.name, offset, cut)\n    await syncForGood(disk, segment.name)\n',
+    from: '    await this.#writeInOne(segment.name, offset, cut)\n    await syncOrFail(disk, segment.name)\n',
     to: '    await this.#writeInOne(segment.name, offset, cut)\n',
   },
   {
     name: 'a new name is not synced with its directory',
     file: 'src-main/disk/durable.ts',
-    from: '  await placeFile(disk, name, bytes)\n  await syncDirForGood(disk, directoryOf(name))\n',
+    from: '  await placeFile(disk, name, bytes)\n  await syncDirOrFail(disk, directoryOf(name))\n',
     to: '  await placeFile(disk, name, bytes)\n',
   },
   {
     name: 'a new file is not synced before it has its name',
     file: 'src-main/disk/durable.ts',
-    from: '  await syncForGood(disk, fresh)\n',
+    from: '  await syncOrFail(disk, fresh)\n',
     to: '',
   },
   {
     name: 'the name of a snapshot is not synced',
     file: 'src-main/journal/snapshot-shelf.ts',
-    from: "    await syncDirForGood(this.#disk, 'snap')\n    this.#files.add(name)",
+    from: "    await syncDirOrFail(this.#disk, 'snap')\n    this.#files.add(name)",
     to: '    this.#files.add(name)',
   },
   {
     name: 'a snapshot is not synced',
     file: 'src-main/journal/snapshot-writer.ts',
-    from: '  await syncForGood(disk, temporary)\n',
+    from: '  await syncOrFail(disk, temporary)\n',
     to: '',
   },
   {
     name: 'a snapshot that arrived is not synced',
     file: 'src-main/journal/snapshot-receiver.ts',
-    from: '      await this.#guard(syncForGood(this.#disk, this.#file))\n',
+    from: '      await this.#guard(syncOrFail(this.#disk, this.#file))\n',
     to: '',
   },
   {
@@ -56,7 +56,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'files of the log go in any order',
     file: 'src-main/journal/journal.ts',
-    from: "        await syncDirForGood(disk, 'wal')\n        segments.shift()",
+    from: "        await syncDirOrFail(disk, 'wal')\n        segments.shift()",
     to: '        segments.shift()',
     tests: ['test/torture/crash-images.test.ts'],
   },
@@ -77,7 +77,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a batch that the disk had no room for is not cut off',
     file: log,
-    from: '      await disk.truncate(segment.name, offset)\n      await syncForGood(disk, segment.name)\n    }\n',
+    from: '      await disk.truncate(segment.name, offset)\n      await syncOrFail(disk, segment.name)\n    }\n',
     to: '    }\n',
     tests: ['test/torture/enospc.test.ts', 'test/journal/failures.test.ts'],
   },

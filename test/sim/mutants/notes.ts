@@ -6,19 +6,19 @@ const outbox: readonly Mutant[] = [
   {
     name: 'the outbox answers before its disk does',
     file: 'src-main/outbox/outbox-writer.ts',
-    from: '    await syncForGood(this.#disk, name)\n    this.#size += frame.length',
+    from: '    await syncOrFail(this.#disk, name)\n    this.#size += frame.length',
     to: '    this.#size += frame.length',
   },
   {
     name: 'the new file of the outbox is not synced',
     file: 'src-main/outbox/outbox-writer.ts',
-    from: '      await syncForGood(this.#disk, half)\n',
+    from: '      await syncOrFail(this.#disk, half)\n',
     to: '',
   },
   {
     name: 'the new name of the outbox is not synced',
     file: 'src-main/outbox/outbox-writer.ts',
-    from: '    await syncDirForGood(this.#disk, this.#dir)\n  }\n\n  /** Takes',
+    from: '    await syncDirOrFail(this.#disk, this.#dir)\n  }\n\n  /** Takes',
     to: '  }\n\n  /** Takes',
   },
   {

@@ -6,14 +6,14 @@ export const replicaMutants: readonly Mutant[] = [
   {
     name: 'a vote leaves before it is on disk',
     file: replica,
-    from: '    if (batch.some((append) => isPromise(append, this.#saved))) await this.#save(batch)',
-    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgVoteResp'))\n    if (batch.some((append) => isPromise(append, this.#saved))) await this.#save(batch)",
+    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)',
+    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgVoteResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)",
   },
   {
     name: 'an entry is acknowledged before it is on disk',
     file: replica,
-    from: '    if (batch.some((append) => isPromise(append, this.#saved))) await this.#save(batch)',
-    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgAppResp'))\n    if (batch.some((append) => isPromise(append, this.#saved))) await this.#save(batch)",
+    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)',
+    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgAppResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)",
   },
   {
     name: 'a vote in a term that is known is not written',

@@ -5,7 +5,8 @@ import { actHistory } from '../../../../src-renderer/notes/editor/acts.ts'
 import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
-import type { UpdatesFrom, WindowStep } from '../../../../src-shared/ipc/contract.ts'
+import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
+import type { TextStep } from '../../../../src-shared/notes/editing/document.ts'
 
 export const id = 'a'.repeat(32)
 
@@ -15,10 +16,10 @@ export class Authority {
   since: number
   /** Of its life. */
   epoch = 'first'
-  updates: WindowStep[] = []
+  steps: TextStep[] = []
   /** Calls wait here until the test lets them go: a network of its own pace. */
   readonly waiting: (() => void)[] = []
-  readonly pushes: UpdatesFrom[] = []
+  readonly pushes: StepBatch[] = []
   readonly titles: (string | null)[] = []
   refusal: { kind: string; message: string } | null = null
   isCut = false
@@ -32,7 +33,7 @@ export class Authority {
   }
 
   get version(): number {
-    return this.since + this.updates.length
+    return this.since + this.steps.length
   }
 
   session(client: string, isDraft = false): NoteSession {
@@ -78,12 +79,12 @@ export class Authority {
       case 'notes/pull': {
         const { version } = ask as { version: number }
         if (version < this.since || version > this.version) return null
-        return { id, version, updates: this.updates.slice(version - this.since) }
+        return { id, version, steps: this.steps.slice(version - this.since) }
       }
       case 'notes/kept':
         return ok(null)
       case 'notes/push':
-        return this.take(ask as UpdatesFrom)
+        return this.take(ask as StepBatch)
       case 'notes/edit':
         if (this.refusal !== null) return fail(this.refusal)
         this.titles.push((ask as { title: string | null }).title)
@@ -93,25 +94,25 @@ export class Authority {
     }
   }
 
-  take(push: UpdatesFrom) {
+  take(push: StepBatch) {
     this.pushes.push(push)
     if (this.refusal !== null) return fail(this.refusal)
     if (push.version !== this.version) {
-      const updates = this.updates.slice(push.version - this.since)
-      return fail({ kind: 'behind', missed: { id, version: push.version, updates } })
+      const steps = this.steps.slice(push.version - this.since)
+      return fail({ kind: 'behind', missed: { id, version: push.version, steps } })
     }
-    this.apply(push.updates)
+    this.apply(push.steps)
     return ok({ version: this.version })
   }
 
-  apply(updates: readonly WindowStep[]): void {
+  apply(steps: readonly TextStep[]): void {
     const { version } = this
-    for (const update of updates) {
+    for (const update of steps) {
       this.text = ChangeSet.fromJSON(update.changes).apply(this.text)
-      this.updates.push(update)
+      this.steps.push(update)
     }
     if (this.isMute) return
-    for (const session of this.sessions) session.receive({ id, version, updates })
+    for (const session of this.sessions) session.receive({ id, version, steps })
   }
 
   elsewhere(from: number, to: number, insert: string): void {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { inOneGo, undoAct } from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
 import { pushStepsMax } from '../../../../src-renderer/notes/session/session.ts'
-import type { UpdatesFrom } from '../../../../src-shared/ipc/contract.ts'
+import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
 test('what is typed shows at once, and reaches the main process as steps', async () => {
@@ -24,7 +24,7 @@ test('what is typed while a push is on its way goes with the next one, and nothi
   for (const [at, letter] of [...'hello'].entries()) view.type(at, letter)
   await authority.settle()
   expect(authority.text.toString()).toBe('hello')
-  expect(authority.pushes.map(({ updates }) => updates.length)).toEqual([1, 4])
+  expect(authority.pushes.map(({ steps }) => steps.length)).toEqual([1, 4])
 })
 
 test('two who type in one place both keep their words, and see the same', async () => {
@@ -163,7 +163,7 @@ test('what a main process did not have durably when it was killed is sent to the
   authority.answer('notes/push', {
     id,
     version: view.session.version,
-    updates: [{ client: 'window-1', changes: [1, [0, 'b']] }],
+    steps: [{ client: 'window-1', changes: [1, [0, 'b']] }],
   })
   expect(authority.text.toString()).toBe('ab')
   expect(view.session.status.get().unsent).toBe(1)
@@ -173,7 +173,7 @@ test('what a main process did not have durably when it was killed is sent to the
   authority.isCut = false
   authority.epoch = 'second'
   authority.since = 900
-  authority.updates = []
+  authority.steps = []
   authority.text = Text.of(['a'])
   void view.session.resume()
   await authority.settle()
@@ -186,10 +186,10 @@ test('what others do while an own step waits for its answer comes after it, in o
   const authority = new Authority('a')
   const view = await openView(authority)
   view.type(1, 'b')
-  const push: UpdatesFrom = {
+  const push: StepBatch = {
     id,
     version: view.session.version,
-    updates: [{ client: 'window-1', changes: [1, [0, 'b']] }],
+    steps: [{ client: 'window-1', changes: [1, [0, 'b']] }],
   }
   const [answered] = authority.waiting.splice(0)
   authority.answer('notes/push', push)
@@ -212,7 +212,7 @@ test('a main process of another life has other versions, whatever their numbers'
   // It was restarted: the same number of versions, another history.
   authority.epoch = 'second'
   authority.since = 2
-  authority.updates = [
+  authority.steps = [
     { client: 'other-device', changes: ChangeSet.of({ from: 0, insert: 'zz' }, 1).toJSON() },
   ]
   authority.text = Text.of(['zza'])
@@ -232,7 +232,7 @@ test('after a restart, a push whose answer was lost is still not made again', as
   authority.isMute = false
   authority.epoch = 'second'
   authority.since = 900
-  authority.updates = []
+  authority.steps = []
   void view.session.resume()
   await authority.settle()
   expect(view.text).toBe('first line, longer\nsecond')
@@ -339,7 +339,7 @@ test('a push carries at most its limit of steps, and the rest follows', async ()
   authority.isCut = false
   void view.session.resume()
   await authority.settle()
-  expect(authority.pushes.map(({ updates }) => updates.length)).toEqual([pushStepsMax, 1])
+  expect(authority.pushes.map(({ steps }) => steps.length)).toEqual([pushStepsMax, 1])
   expect(authority.text.length).toBe(pushStepsMax + 1)
 })
 

@@ -3,7 +3,7 @@ import {
   keepPlace,
   keptPlacesMax,
   placeOf,
-} from '../../../../src-renderer/notes/editor/places-kept.ts'
+} from '../../../../src-renderer/notes/editor/cursor-memory.ts'
 
 function storage(start: string | null = null): Storage {
   let text = start

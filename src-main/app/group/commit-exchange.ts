@@ -16,7 +16,7 @@ const shape = z.strictObject({
   term: z.int().min(1).max(logIndexMax),
 })
 
-export interface AgreementPorts {
+export interface CommitExchangePorts {
   readonly replica: Pick<Replica, 'agreed' | 'learnAgreed'>
   readonly peers: Peers
 }
@@ -25,11 +25,11 @@ export interface AgreementPorts {
  * Members exchange their commit index when they connect [R2]. Normally the leader spreads it, but after a removal the remaining
  * members may be unable to elect a leader until they learn that the removal is committed.
  */
-export class Agreement {
-  readonly #ports: AgreementPorts
+export class CommitExchange {
+  readonly #ports: CommitExchangePorts
   #ticksAlone = 0
 
-  constructor(ports: AgreementPorts) {
+  constructor(ports: CommitExchangePorts) {
     this.#ports = ports
     ports.peers.on(agreedAsk, shape, (agreed) => {
       ports.replica.learnAgreed(agreed)

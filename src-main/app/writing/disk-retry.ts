@@ -4,7 +4,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 export const diskRetryMs = 1_000
 
 /** Tracks a period in which the disk refuses writes. */
-export class Blockage {
+export class DiskRetry {
   readonly #clock: Clock
   readonly #told: (why: 'full' | 'read-only' | null) => void
   /** Time of the last attempt; null: the disk accepts writes. */

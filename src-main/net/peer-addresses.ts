@@ -11,7 +11,7 @@ export interface Search {
 }
 
 /** Addresses at which members were reached or that they advertise. Only hints: the handshake identifies the peer. */
-export class Whereabouts {
+export class PeerAddresses {
   /** Newest first. */
   readonly #met = new Map<DeviceId, readonly string[]>()
   /** Addresses of each member's current run. They are not dialled in search of other members. */

@@ -4,7 +4,7 @@ import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { readSmallFile, replaceFile, syncDirForGood } from '../../disk/durable.ts'
+import { readSmallFile, replaceFile, syncDirOrFail } from '../../disk/durable.ts'
 import type { PastLife } from '../../net/hello-verdict.ts'
 import type { StatusTable } from '../../net/network.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -15,7 +15,7 @@ const version = 1
 /** Interval for saving acknowledged indices. A peer's restart is saved at once. */
 export const acknowledgedEveryMs = 10_000
 
-export interface AcquaintancesPorts {
+export interface PeerRecordsPorts {
   readonly disk: Disk
   readonly clock: Clock
   readonly log: Log
@@ -27,30 +27,30 @@ export interface AcquaintancesPorts {
  *
  * {"version": 1, "met": {ID: [boot, session, acknowledged]}, "crc32": of the JSON of `met`}
  */
-export class Acquaintances {
-  readonly #ports: AcquaintancesPorts
+export class PeerRecords {
+  readonly #ports: PeerRecordsPorts
   readonly #lives: Map<DeviceId, PastLife>
   #writing: Promise<void> | null = null
   #isChanged = false
   #stopClock: (() => void) | null = null
 
-  private constructor(ports: AcquaintancesPorts, lives: Map<DeviceId, PastLife>) {
+  private constructor(ports: PeerRecordsPorts, lives: Map<DeviceId, PastLife>) {
     this.#ports = ports
     this.#lives = lives
   }
 
   /** Fails if a newer version wrote the file. A damaged file is set aside, and its facts are learned again from the peers. */
-  static async open(ports: AcquaintancesPorts): Promise<Outcome<Acquaintances, 'newer'>> {
+  static async open(ports: PeerRecordsPorts): Promise<Outcome<PeerRecords, 'newer'>> {
     const { disk, log } = ports
     const bytes = await readSmallFile(disk, file)
-    if (bytes === null) return ok(new Acquaintances(ports, new Map()))
+    if (bytes === null) return ok(new PeerRecords(ports, new Map()))
     const read = parse(bytes)
     if (read === 'newer') return fail('newer')
-    if (read !== null) return ok(new Acquaintances(ports, read))
+    if (read !== null) return ok(new PeerRecords(ports, read))
     log.warn(`app: ${file} cannot be read; it is set aside as ${file}.unreadable`)
     await disk.rename(file, `${file}.unreadable`)
-    await syncDirForGood(disk, 'identity')
-    return ok(new Acquaintances(ports, new Map()))
+    await syncDirOrFail(disk, 'identity')
+    return ok(new PeerRecords(ports, new Map()))
   }
 
   get(id: DeviceId): PastLife | undefined {

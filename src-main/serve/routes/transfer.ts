@@ -8,7 +8,7 @@ import { streamed } from '../streamed.ts'
 
 const zipTypes = /^application\/(zip|x-zip-compressed|octet-stream)\s*(;|$)/i
 
-export function fileRoutes(app: Api, device: Device): void {
+export function transferRoutes(app: Api, device: Device): void {
   app.get('/v1/export', () => zipOf(device.transfer.exportZip()))
 
   app.post('/v1/export', async (c) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Acquaintances, acknowledgedEveryMs } from '../../../src-main/app/group/acquaintances.ts'
+import { acknowledgedEveryMs, PeerRecords } from '../../../src-main/app/group/peer-records.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { turns } from '../support/desk.ts'
@@ -17,7 +17,7 @@ async function newDisk(): Promise<LyingDisk> {
 }
 
 async function opened(disk: LyingDisk, clock = new HandClock()) {
-  const outcome = await Acquaintances.open({ disk, clock, log: silent })
+  const outcome = await PeerRecords.open({ disk, clock, log: silent })
   if (!outcome.ok) throw new Error(outcome.error)
   return outcome.value
 }
@@ -95,6 +95,6 @@ test('a damaged file is set aside, a newer one refuses the start', async () => {
   expect((await opened(disk)).get('2')).toBe(undefined)
   expect((await disk.list('identity')).map(({ name }) => name)).toEqual(['met.json.unreadable'])
   await disk.write('identity/met.json', 0, new TextEncoder().encode('{"version": 2}'))
-  const newer = await Acquaintances.open({ disk, clock: new HandClock(), log: silent })
+  const newer = await PeerRecords.open({ disk, clock: new HandClock(), log: silent })
   expect(newer).toEqual({ ok: false, error: 'newer' })
 })

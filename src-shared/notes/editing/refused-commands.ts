@@ -6,7 +6,7 @@ import { tagsMax } from '../replicated/limits.ts'
 import { sha256Hex } from '../replicated/sha256.ts'
 import { areEqual, type Changes, invert, removedBy } from '../replicated/splice.ts'
 import { pendingCreation } from './creation.ts'
-import { type Document, draftOfDocument, isPurging, withUpdates } from './document.ts'
+import { type Document, draftOfDocument, isPurging, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import type { PendingNote } from './pending.ts'
 import { hasText, withCommands } from './queue.ts'
@@ -73,7 +73,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Answere
   })
   const back = wayBack(pending)
   const cleared: Document = {
-    ...withUpdates(document, [{ client: document.client, changes: back }]),
+    ...withSteps(document, [{ client: document.client, changes: back }]),
     pending: withCommands(pending, commands),
     text: pending.baseText,
     proposedSeq: 0,

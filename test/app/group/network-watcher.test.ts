@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { lookMs, Surroundings } from '../../../src-main/app/group/surroundings.ts'
+import { lookMs, NetworkWatcher } from '../../../src-main/app/group/network-watcher.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 
 function scene() {
   const clock = new HandClock()
   const at = { networks: '192.168.1.7' }
   let moves = 0
-  const surroundings = new Surroundings({
+  const surroundings = new NetworkWatcher({
     clock,
     networks: () => at.networks,
     moved: () => {

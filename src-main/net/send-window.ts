@@ -18,7 +18,7 @@ export function widening(tookMs: number, slowMs: number): number {
  * heartbeat queued behind them causes an election. So a numbered ping follows the data, its pong acknowledges the data, and
  * only one window may be unacknowledged. The window doubles on quick pongs and halves on slow ones.
  */
-export class Pace {
+export class SendWindow {
   readonly #clock: Clock
   #window = paceBytesStart
   #sent = 0

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import { Bucket } from '../../src-main/net/bucket.ts'
 import { framesAtOnceMax, framesPerMs } from '../../src-main/net/limits.ts'
+import { RateLimit } from '../../src-main/net/rate-limit.ts'
 import { HandClock } from './hand-clock.ts'
 
-const take = (bucket: Bucket, count: number) =>
+const take = (bucket: RateLimit, count: number) =>
   Array.from({ length: count }, () => bucket.take()).at(-1)
 
 test('a burst is taken at once, and one frame more has to wait', () => {
-  const bucket = new Bucket(new HandClock())
+  const bucket = new RateLimit(new HandClock())
   expect(take(bucket, framesAtOnceMax)).toBe(0)
   expect(bucket.take()).toBe(1)
 })
 
 test('what was used comes back with time, and no more than a burst of it', () => {
   const clock = new HandClock()
-  const bucket = new Bucket(clock)
+  const bucket = new RateLimit(clock)
   take(bucket, framesAtOnceMax)
   clock.advance(10)
   expect(take(bucket, 10 * framesPerMs)).toBe(0)
@@ -25,6 +25,6 @@ test('what was used comes back with time, and no more than a burst of it', () =>
 })
 
 test('who says ten times as much is heard as much later', () => {
-  const bucket = new Bucket(new HandClock())
+  const bucket = new RateLimit(new HandClock())
   expect(take(bucket, framesAtOnceMax + 10 * framesPerMs)).toBe(10)
 })

@@ -3,7 +3,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 /** Poll interval for network changes; Node gets no notification of them. */
 export const lookMs = 2_000
 
-export interface SurroundingsPorts {
+export interface NetworkWatcherPorts {
   readonly clock: Clock
   /** A fingerprint of this machine's networks. */
   networks(): string
@@ -12,12 +12,12 @@ export interface SurroundingsPorts {
 }
 
 /** Detects changes of this machine's networks and addresses by polling. */
-export class Surroundings {
-  readonly #ports: SurroundingsPorts
+export class NetworkWatcher {
+  readonly #ports: NetworkWatcherPorts
   readonly #stopTimer: () => void
   #networks: string
 
-  constructor(ports: SurroundingsPorts) {
+  constructor(ports: NetworkWatcherPorts) {
     this.#ports = ports
     this.#networks = ports.networks()
     this.#stopTimer = ports.clock.every(lookMs, () => this.#look())

@@ -7,11 +7,11 @@ import {
   paceMs,
   partBytesMax,
 } from '../../src-main/net/limits.ts'
-import { Pace } from '../../src-main/net/pace.ts'
+import { SendWindow } from '../../src-main/net/send-window.ts'
 import { HandClock } from './hand-clock.ts'
 
 /** Sends until there is no room; answers how much that was and what the way was asked with. */
-function fill(pace: Pace): { bytes: number; marks: readonly number[] } {
+function fill(pace: SendWindow): { bytes: number; marks: readonly number[] } {
   const marks: number[] = []
   let bytes = 0
   while (pace.hasRoom) {
@@ -23,7 +23,7 @@ function fill(pace: Pace): { bytes: number; marks: readonly number[] } {
 }
 
 /** So many full windows, each answered after so long. */
-function windows(pace: Pace, clock: HandClock, count: number, ms: number): number {
+function windows(pace: SendWindow, clock: HandClock, count: number, ms: number): number {
   let last = 0
   for (let at = 0; at < count; at++) {
     const { bytes, marks } = fill(pace)
@@ -35,14 +35,14 @@ function windows(pace: Pace, clock: HandClock, count: number, ms: number): numbe
 }
 
 test('at first 32 KiB leave before the way has answered, and it was asked before they were all gone', () => {
-  const { bytes, marks } = fill(new Pace(new HandClock()))
+  const { bytes, marks } = fill(new SendWindow(new HandClock()))
   expect(bytes).toBe(paceBytesStart)
   expect(marks.length).toBe(2)
 })
 
 test('a quick way carries up to 2 MiB ahead of its answers, a slow one 8 KiB', () => {
   const clock = new HandClock()
-  const pace = new Pace(clock)
+  const pace = new SendWindow(clock)
   expect(windows(pace, clock, 10, 1)).toBe(paceBytesMax)
   expect(pace.partBytes).toBe(partBytesMax)
   expect(windows(pace, clock, 10, paceMs + 1)).toBe(paceBytesMin)
@@ -51,13 +51,13 @@ test('a quick way carries up to 2 MiB ahead of its answers, a slow one 8 KiB', (
 
 test('between the two the window stays as it is', () => {
   const clock = new HandClock()
-  const pace = new Pace(clock)
+  const pace = new SendWindow(clock)
   expect(windows(pace, clock, 5, paceMs / 2)).toBe(paceBytesStart)
   expect(windows(pace, clock, 5, paceMs)).toBe(paceBytesStart)
 })
 
 test('a way that does not answer carries nothing more, and what was never asked is no answer', () => {
-  const pace = new Pace(new HandClock())
+  const pace = new SendWindow(new HandClock())
   const { marks } = fill(pace)
   for (const mark of [0, 1, 2 ** 40, Number.NaN]) pace.arrived(mark)
   expect(pace.hasRoom).toBe(false)
@@ -69,13 +69,13 @@ test('a way that does not answer carries nothing more, and what was never asked 
 
 test('a way that was not used for a second counts as new, a slow one as slow', () => {
   const clock = new HandClock()
-  const quick = new Pace(clock)
+  const quick = new SendWindow(clock)
   windows(quick, clock, 10, 1)
   clock.advance(paceIdleMs - 1)
   expect(windows(quick, clock, 1, 1)).toBe(paceBytesMax)
   clock.advance(paceIdleMs)
   expect(windows(quick, clock, 1, paceMs)).toBe(paceBytesStart)
-  const slow = new Pace(clock)
+  const slow = new SendWindow(clock)
   windows(slow, clock, 10, paceMs + 1)
   clock.advance(paceIdleMs)
   expect(windows(slow, clock, 1, paceMs)).toBe(paceBytesMin)

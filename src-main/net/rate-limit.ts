@@ -2,7 +2,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { framesAtOnceMax, framesPerMs } from './limits.ts'
 
 /** Token bucket that limits the rate of frames from one member. */
-export class Bucket {
+export class RateLimit {
   readonly #clock: Clock
   #left = framesAtOnceMax
   #at: number

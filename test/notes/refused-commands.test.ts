@@ -1,6 +1,6 @@
 /** Words that the old note cannot take become a note of their own. */
 import { expect, test } from 'vitest'
-import { answered } from '../../src-shared/notes/editing/giving-up.ts'
+import { answered } from '../../src-shared/notes/editing/refused-commands.ts'
 import { create, Log, one } from './commands.ts'
 import { Desk } from './desk.ts'
 

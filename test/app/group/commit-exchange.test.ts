@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { Agreement, agreedAgainTicks, agreedAsk } from '../../../src-main/app/group/agreement.ts'
+import {
+  agreedAgainTicks,
+  agreedAsk,
+  CommitExchange,
+} from '../../../src-main/app/group/commit-exchange.ts'
 import { Peers } from '../../../src-main/app/member/peers.ts'
 
 function agreement() {
@@ -12,7 +16,7 @@ function agreement() {
       return { ok: true, value: null }
     },
   })
-  const subject = new Agreement({
+  const subject = new CommitExchange({
     replica: {
       agreed: () => ({ index: 7, term: 2 }),
       learnAgreed: (agreed) => learned.push(agreed),
