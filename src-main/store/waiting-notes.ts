@@ -40,7 +40,7 @@ export class WaitingNotes {
   put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
-    return this.#units > waitingUnitsMax ? now : due
+    return this.#units > waitingUnitsMax ? now : this.#inAPause(due)
   }
 
   /** Requeues a note after a failed write. A newer waiting state wins. */
@@ -71,7 +71,11 @@ export class WaitingNotes {
     if (this.#units > waitingUnitsMax) return 0
     let next = Number.POSITIVE_INFINITY
     for (const { due } of this.#notes.values()) next = Math.min(next, due)
-    return Math.max(next, Math.min(this.#changedAt + settleMs, next + this.#putOffMs))
+    return this.#inAPause(next)
+  }
+
+  #inAPause(due: number): number {
+    return Math.max(due, Math.min(this.#changedAt + settleMs, due + this.#putOffMs))
   }
 
   /** Null when nothing waits. */
