@@ -26,9 +26,7 @@ async function losing(dir: string, write: () => Promise<void>): Promise<void> {
   await copyFile(kept, segment)
 }
 
-test('[22] a device in a group whose log ends before its mark stands still, stays readable, and comes back under a new id', {
-  timeout: 300_000,
-}, async () => {
+test('[22] a device in a group whose log ends before its mark stands still, stays readable, and comes back under a new id', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
   const [a, c] = [await household.start('A', dirs[0]), await household.start('C')]
   let b = await household.start('B', dirs[1])

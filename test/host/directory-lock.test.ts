@@ -128,4 +128,4 @@ test('who takes over from an owner that gives no sign has files of its own: a la
   closeSync(late)
   expect(readFileSync(file, 'utf8')).toBe('as it was')
   if (locked.ok) await locked.value.release()
-}, 30_000)
+})

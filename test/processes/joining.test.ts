@@ -141,7 +141,7 @@ test('two devices that type each other’s code end in one group, or are both re
   }
   await areOne([one, other], 2)
   await haveAll([one, other], ['of the NAS', 'of the laptop'])
-}, 90_000)
+})
 
 test('silent connections keep no newcomer out, and after guesses the next code bears any number of them', async () => {
   const [member, newcomer] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
@@ -163,7 +163,7 @@ test('silent connections keep no newcomer out, and after guesses the next code b
   for (let tries = 0; tries < 8; tries++) expect(await guess(wrong(long.body.code))).toBe(403)
   expect(await guess(long.body.code)).toBe(201)
   for (const socket of silent) socket.destroy()
-}, 60_000)
+})
 
 for (const victim of ['the device that adds it', 'the leader'] as const) {
   test(`with three devices, ${victim} dies while a fourth joins: the others go on, and all come together`, async () => {

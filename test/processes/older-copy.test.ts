@@ -13,7 +13,7 @@ import {
 const ends: (() => Promise<void> | void)[] = []
 afterEach(async () => {
   for (const end of ends.splice(0)) await end()
-}, 30_000)
+})
 
 type Status = StatusBody & { readonly trouble: string | null }
 const statusOf = async (device: HeadlessDevice) =>
@@ -66,7 +66,7 @@ test('of three devices one is restored from a backup: the others stop counting i
       .map(({ name }) => name)
       .sort(),
   ).toEqual(['Desktop', 'Laptop', 'NAS'])
-}, 120_000)
+})
 
 test('of two devices one is restored from a backup: the other one says to recover, and that works', async () => {
   const { first, last, id, newest } = await restored('Laptop', 'NAS')
@@ -79,4 +79,4 @@ test('of two devices one is restored from a backup: the other one says to recove
   expect(await textAt(first, id)).toBe(newest)
   const { body } = await first.call<{ notes: unknown[] }>('GET', '/v1/notes')
   expect(body.notes).toHaveLength(1)
-}, 120_000)
+})

@@ -40,7 +40,7 @@ test('with --quiet-token the printed address has none, and api.json has it', asy
   expect(quiet.ready.open).toBe(`${quiet.ready.api}/`)
   expect((await quiet.call('GET', '/v1/status')).status).toBe(200)
   await quiet.end('SIGKILL')
-}, 30_000)
+})
 
 test('api.json is the owner’s alone, and names what runs', () => {
   const file = join(device.dataDir, 'api.json')

@@ -17,7 +17,7 @@ async function twoMachines(tell?: (line: string) => void) {
 const membersAt = async (world: JoiningWorld, { device }: Machine) =>
   (await world.ask(device?.status(), 1_000))?.members.filter(({ removed }) => !removed).length
 
-test('two devices come together by code, with the words of both', { timeout: 60_000 }, async () => {
+test('two devices come together by code, with the words of both', async () => {
   const { world, machines } = await twoMachines()
   expect(await world.ask(world.pair(...machines), 60_000)).toBe(true)
   await wayBack(world)
@@ -26,9 +26,7 @@ test('two devices come together by code, with the words of both', { timeout: 60_
   expect([world.violations, world.words.length]).toEqual([[], 2])
 })
 
-test('a word that is nowhere is missed, and a device without a way out is seen', {
-  timeout: 300_000,
-}, async () => {
+test('a word that is nowhere is missed, and a device without a way out is seen', async () => {
   const { world, machines } = await twoMachines()
   const [writer] = machines
   const status = await world.ask(writer.device?.status(), 1_000)
@@ -40,9 +38,7 @@ test('a word that is nowhere is missed, and a device without a way out is seen',
   expect(waysNamed({ ...status, trouble: 'Add it again with a new code.' })).toEqual(['code'])
 })
 
-test('a copy whose leader is gone for good says that nobody answers, and may recover', {
-  timeout: 60_000,
-}, async () => {
+test('a copy whose leader is gone for good says that nobody answers, and may recover', async () => {
   const { world, machines } = await twoMachines()
   const [host, copy] = machines
   void world.pair(host, copy)
@@ -72,9 +68,6 @@ test('a copy whose leader is gone for good says that nobody answers, and may rec
 
 test.each([0, 3, 6, 9])(
   'a device that dies %i changes after its memberships began to change places finishes that',
-  {
-    timeout: 60_000,
-  },
   async (changes) => {
     const { world, machines } = await twoMachines()
     const [host, newcomer] = machines
@@ -90,9 +83,7 @@ test.each([0, 3, 6, 9])(
   },
 )
 
-test('a directory was copied and both were written in, alone: added by code, the copy brings its words', {
-  timeout: 60_000,
-}, async () => {
+test('a directory was copied and both were written in, alone: added by code, the copy brings its words', async () => {
   const { world, machines } = await twoMachines()
   const [original] = machines
   const copy = world.add(original.disk.copy())
@@ -117,9 +108,7 @@ test('a directory was copied and both were written in, alone: added by code, the
   expect(read?.ok === true && read.value.body).toContain('and the copy')
 })
 
-test('a member that is typed in again, because it seemed to be asleep, stays the one that it is', {
-  timeout: 60_000,
-}, async () => {
+test('a member that is typed in again, because it seemed to be asleep, stays the one that it is', async () => {
   const told: string[] = []
   const { world, machines } = await twoMachines((line) => told.push(line))
   const [host, member] = machines
@@ -167,9 +156,7 @@ async function lostWithSafeWord() {
   return { world, member }
 }
 
-test('a word that was safe on two devices is there when one is lost and the other recovers', {
-  timeout: 60_000,
-}, async () => {
+test('a word that was safe on two devices is there when one is lost and the other recovers', async () => {
   const { world, member } = await lostWithSafeWord()
   const would = await world.ask(member.device?.group.recovering(), 1_000)
   const recovered = await world.ask(member.device?.group.recover(would?.confirm ?? ''), 30_000)
@@ -178,9 +165,7 @@ test('a word that was safe on two devices is there when one is lost and the othe
   expect(world.violations).toEqual([])
 })
 
-test('a word that was safe on two devices comes along when one is lost and the other joins another group', {
-  timeout: 60_000,
-}, async () => {
+test('a word that was safe on two devices comes along when one is lost and the other joins another group', async () => {
   const { world, member } = await lostWithSafeWord()
   const third = world.add()
   await world.run(1_000)
@@ -189,9 +174,7 @@ test('a word that was safe on two devices comes along when one is lost and the o
   expect(world.violations).toEqual([])
 })
 
-test('of two processes on one directory one goes on, and the other ends as soon as it wakes', {
-  timeout: 60_000,
-}, async () => {
+test('of two processes on one directory one goes on, and the other ends as soon as it wakes', async () => {
   const world = new JoiningWorld(1)
   const machine = world.add(undefined, true)
   await world.run(2_000)
@@ -212,9 +195,7 @@ test('of two processes on one directory one goes on, and the other ends as soon 
   expect([world.violations, world.words.length]).toEqual([[], 2])
 })
 
-test('a joining goes on after a power cut that left only what was durable', {
-  timeout: 60_000,
-}, async () => {
+test('a joining goes on after a power cut that left only what was durable', async () => {
   const { world, machines } = await twoMachines()
   const [host, newcomer] = machines
   void world.pair(host, newcomer)
@@ -228,7 +209,7 @@ test('a joining goes on after a power cut that left only what was durable', {
   expect(await Promise.all(machines.map((machine) => membersAt(world, machine)))).toEqual([2, 2])
 })
 
-test('the same seed is the same run of whole devices', { timeout: 60_000 }, async () => {
+test('the same seed is the same run of whole devices', async () => {
   const hashes = [await runJoining(6), await runJoining(6)].map(({ hash }) => hash)
   expect(hashes[0]).toBe(hashes[1])
 })

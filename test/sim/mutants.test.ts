@@ -55,7 +55,7 @@ for (const name of [
   'an entry is acknowledged before it is on disk',
   'a command that was applied is applied again',
 ]) {
-  test(`the seeds see it: ${name}`, { timeout: 90_000 }, async () => {
+  test(`the seeds see it: ${name}`, async () => {
     const takeOut = plant(copy.directory, named(name))
     const { killedBy } = await tryMutant(copy.directory, named(name), seedsMax)
     takeOut()

@@ -12,7 +12,7 @@ test('seeds 1 to 150: nobody breaks a rule, nothing acknowledged is lost', {
   expect(totals.acknowledged).toBeGreaterThan(50)
 })
 
-test('the same seed is the same run, another one is another', { timeout: 60_000 }, async () => {
+test('the same seed is the same run, another one is another', async () => {
   const hashes: number[] = []
   for (const seed of [7, 7, 8, 8]) hashes.push((await runSeed(seed)).hash)
   expect(hashes[0]).toBe(hashes[1])

@@ -10,4 +10,4 @@ test('a newcomer that is killed while it joins leaves one group or two, each wit
   })
   expect(failures, said.join('\n')).toEqual([])
   expect(counts).toMatchObject({ moments: 4, stuck: 0, lost: 0 })
-}, 300_000)
+})

@@ -18,9 +18,7 @@ async function trouble(device: Device): Promise<string | null> {
   return (await device.status()).trouble
 }
 
-test('[22] a device restored from a backup is refused under its old id, also by those that were started since; added anew it has everything, and its unsent words come along', {
-  timeout: 300_000,
-}, async () => {
+test('[22] a device restored from a backup is refused under its old id, also by those that were started since; added anew it has everything, and its unsent words come along', async () => {
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])

@@ -98,4 +98,4 @@ test('one of a group whose key is lost keeps what it had not sent, and is let in
   await until('A has both', async () => (await textOf(back, fresh.id)) === 'only on B')
   expect(await textOf(back, id)).toBe('agreed')
   expect(await back.notes.all()).toHaveLength(2)
-}, 120_000)
+})
