@@ -13,7 +13,7 @@ import { getU64, putU64 } from './u64.ts'
  *   24  u32  the closing checksum of the record before
  *   28  u32  checksum of the 28 bytes above
  *   32       payload
- *    …  u32  closing checksum: the payload's, begun with the header's
+ *    …  u32  checksum of the payload, seeded with the header's checksum
  *
  * The header has a checksum of its own, so that a damaged length is never taken for the end of the
  * log. `durable` distinguishes a torn write from an acknowledged record that was corrupted:

@@ -17,7 +17,7 @@ import { bufferOf, getU64, putU64 } from './u64.ts'
  *   12  u32  the closing checksum of the frame before (of the preamble, for the first)
  *   16  u32  checksum of the 16 bytes above
  *   20       body: key, then bytes
- *    …  u32  closing checksum: the body's, begun with the header's
+ *    …  u32  checksum of the body, seeded with the header's checksum
  *
  * First a `head` (the metadata), then records and deleted keys, then a `foot` (the part that
  * this one builds on, if any). Newer parts override older ones; the oldest part is a full snapshot.

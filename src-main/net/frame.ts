@@ -6,7 +6,7 @@
  *   3 status   JSON                       8 ack     u32 stream, u48 offset, u8: 1 send again from here, 0 have all up to here
  *   4 ask      u32 id, JSON {name, body}  9 done    u32 stream, u8: 1 arrived, 0 not wanted any more, UTF-8 reason
  *   5 answer   u32 id, JSON Outcome      10 bye     JSON
- *  11 part     u8: 1 the last of its frame; the bytes of a longer frame, kind byte included
+ *  11 part     u8 (1: this is the last part), then the next slice of a long frame's bytes
  *  12 bytes    u32 id, the bytes that an ask is answered with
  *
  * Decoding checks only the shape. The caller checks whether the frame is valid in the current state.

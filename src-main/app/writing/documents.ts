@@ -193,7 +193,7 @@ export class Documents {
     return steps === null ? null : { id, version, steps }
   }
 
-  // ---- edits by name -----------------------------------------------------------------------------------------------
+  // ---- edits from scripts and menus ---------------------------------------------------------------------------------
 
   /** Opens the note if needed; its text must be in memory. Null: no such note. Release it with `letGo`. */
   find(id: NoteId): OpenNote | null {

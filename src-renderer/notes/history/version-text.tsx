@@ -22,7 +22,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   const take = useRef(onPart)
   take.current = onPart
   const hasParts = onPart !== null
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text as it is now changes under the comparison, which stays.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
     if (place.current === null) return
     const state = EditorState.create({

@@ -24,7 +24,7 @@ export const pathLengthMax = 1024
 export const notebookLengthMax = pathLengthMax
 /** Applies to every field value, including those of unknown fields. */
 export const fieldLengthMax = 4096
-/** Limit on the `weightOf` of `Taken.changes`, so that the command fits in one entry. */
+/** Size of the change set that a note keeps about its last imported file, so that the command fits in one entry. */
 export const takenLengthMax = 8_000
 /** Sections (kept, replaced) of one change set. */
 export const sectionsMax = 100_000
