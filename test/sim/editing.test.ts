@@ -33,6 +33,7 @@ test.each([
   [1798147213, 'one joins a line with the one before it, and the other moves it'],
   [1798147727, 'one joins two lines between which the other moves others'],
   [1799200473, 'both split a line alike, and one puts a heading before it'],
+  [801714771, 'one indents a new line under a line that the other rewrites, which comes back'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

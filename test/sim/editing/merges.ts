@@ -60,7 +60,23 @@ function versionsOf({ base, mine, theirs }: Omit<Merge, 'merged'>): readonly str
   const common = without(untouched, without(untouched, others))
   const moved = [...movedIn(before, own, others), ...movedIn(before, others, own)]
   const headings = [...headingsOf(before, own, others), ...headingsOf(before, others, own)]
-  return [...common, ...without(own, before), ...without(others, before), ...moved, ...headings]
+  const parents = [...parentsOf(before, mine, others), ...parentsOf(before, theirs, own)]
+  const written = [...without(own, before), ...without(others, before)]
+  return [...common, ...written, ...moved, ...headings, ...parents]
+}
+
+/** Lines that the other rewrote, and right under which one put a new, indented line: they come back with it (rule 5). */
+function parentsOf(
+  before: readonly string[],
+  one: string,
+  other: readonly string[],
+): readonly string[] {
+  const raw = one.split('\n')
+  return linesIn(one).filter((line, at) => {
+    const [own = '', next = ''] = raw.slice(at, at + 2)
+    const hasNewChild = next.search(/\S/) > own.search(/\S/) + 1 && !before.includes(next.trim())
+    return hasNewChild && before.includes(line) && !other.includes(line)
+  })
 }
 
 /** Headings that one rewrote and under which the other put something: they come back with it. */
