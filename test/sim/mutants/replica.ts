@@ -99,6 +99,7 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/replica/reads.ts',
     from: 'BigInt(++this.#asked)',
     to: 'BigInt(1)',
+    tests: ['test/replica/reads.test.ts'],
   },
   {
     name: 'who asks while a round is out is answered by it',
