@@ -6,6 +6,8 @@ import * as calls from './file-calls.ts'
 import { OpenFiles } from './open-files.ts'
 
 const privateDirectory = 0o700
+/** A sync waits in the same thread pool, and each request takes memory that the process never gives back. */
+const statsAtOnce = 32
 /** A sync of this many ms is reported, because every save waits for a sync and the user will notice. */
 export const slowSyncMs = 500
 
@@ -117,14 +119,17 @@ export class NodeDisk implements Disk {
 
   async list(dir: string): Promise<readonly DiskEntry[]> {
     const names = await this.names(dir)
-    return this.#guard(dir, (path) =>
-      Promise.all(
-        names.map(async (name) => {
-          const size = name.endsWith('/') ? 0 : (await promises.lstat(`${path}/${name}`)).size
-          return { name, size }
-        }),
-      ),
-    )
+    return this.#guard(dir, async (path) => {
+      const sized = async (name: string): Promise<DiskEntry> => {
+        const size = name.endsWith('/') ? 0 : (await promises.lstat(`${path}/${name}`)).size
+        return { name, size }
+      }
+      const entries: DiskEntry[] = []
+      for (let at = 0; at < names.length; at += statsAtOnce) {
+        entries.push(...(await Promise.all(names.slice(at, at + statsAtOnce).map(sized))))
+      }
+      return entries
+    })
   }
 
   async makeDir(dir: string): Promise<void> {

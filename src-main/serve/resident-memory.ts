@@ -11,5 +11,8 @@ export const settledMs: readonly number[] = [15_000, 50_000, 100_000]
 export function keepMemorySmall(): void {
   setFlagsFromString('--expose-gc')
   const collect: unknown = runInNewContext('gc')
+  // Evicted texts leave half-empty pages, which an ordinary collection keeps.
+  setFlagsFromString('--compact-on-every-full-gc')
   if (typeof collect === 'function') collect()
+  setFlagsFromString('--no-compact-on-every-full-gc')
 }
