@@ -34,6 +34,8 @@ test.each([
   [1798147727, 'one joins two lines between which the other moves others'],
   [1799200473, 'both split a line alike, and one puts a heading before it'],
   [801714771, 'one indents a new line under a line that the other rewrites, which comes back'],
+  [801717377, 'one moves an item and writes into it, and the other puts it into another list'],
+  [801719632, 'one joins a line with one of plain words, and the other moves it'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

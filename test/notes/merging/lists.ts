@@ -290,4 +290,18 @@ export const lists: readonly Case[] = [
       '# Monday\nAnn has\nthe tent and four pegs\nthe tent and five pegs\n',
     ],
   },
+  {
+    name: 'one moves a task and writes a word into it, one ticks it',
+    base: '- [ ] call the bank\n- [ ] water all the plants\n- [ ] pay rent\n',
+    one: '- [ ] water all the plants\n- [ ] pay rent\n- [ ] call the bank today\n',
+    other: '- [x] call the bank\n- [ ] water all the plants\n- [ ] pay rent\n',
+    is: ['- [ ] water all the plants\n- [ ] pay rent\n- [x] call the bank today\n'],
+  },
+  {
+    name: 'one deletes a task and adds another that has its few words, one ticks the first',
+    base: '- [ ] buy milk\n- [ ] water all the plants\n',
+    one: '- [ ] water all the plants\n- [ ] buy milk powder\n',
+    other: '- [x] buy milk\n- [ ] water all the plants\n',
+    is: ['- [x] buy milk\n- [ ] water all the plants\n- [ ] buy milk powder\n'],
+  },
 ]

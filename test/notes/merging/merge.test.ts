@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { movedPairsMax } from '../../../src-shared/notes/editing/merging/blocks.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/notes/editing/merging/tokens.ts'
 import { everyday } from './everyday.ts'
@@ -92,3 +93,15 @@ test('places name what both sides made of it, in order', () => {
 function wordsOf(text: string): readonly string[] {
   return tokensOf(text).flatMap(({ kind, text }) => (kind === 'word' ? [text] : []))
 }
+
+test('a line that was moved and written into is looked for among so many new ones, and else kept twice', () => {
+  const timesAmong = (length: number) => {
+    const news = Array.from({ length: length - 1 }, (_, n) => `- new${n}\n`).join('')
+    const stays = '- water all the plants\n'
+    const moved = `${stays}${news}- call the bank today\n`
+    return merge(`- call the bank\n${stays}`, moved, `- Call the bank\n${stays}`).text.match(
+      /bank/g,
+    )?.length
+  }
+  expect([timesAmong(movedPairsMax), timesAmong(movedPairsMax + 1)]).toEqual([1, 2])
+})

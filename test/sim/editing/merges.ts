@@ -61,8 +61,25 @@ function versionsOf({ base, mine, theirs }: Omit<Merge, 'merged'>): readonly str
   const moved = [...movedIn(before, own, others), ...movedIn(before, others, own)]
   const headings = [...headingsOf(before, own, others), ...headingsOf(before, others, own)]
   const parents = [...parentsOf(before, mine, others), ...parentsOf(before, theirs, own)]
+  const relisted = [...relistedIn(before, own, others), ...relistedIn(before, others, own)]
   const written = [...without(own, before), ...without(others, before)]
-  return [...common, ...written, ...moved, ...headings, ...parents]
+  return [...common, ...written, ...moved, ...headings, ...parents, ...relisted]
+}
+
+/** Items that the other rewrote, and that one has under another of the old lines now: that is an edit (rule 5). */
+function relistedIn(
+  before: readonly string[],
+  one: readonly string[],
+  other: readonly string[],
+): readonly string[] {
+  const isItem = (line: string) => line.startsWith('- ')
+  const leadIn = (lines: readonly string[], item: string) =>
+    lines.slice(0, lines.indexOf(item)).findLast((line) => !isItem(line)) ?? ''
+  return before.filter((line) => {
+    if (!isItem(line) || !one.includes(line) || other.includes(line)) return false
+    const [was, is] = [leadIn(before, line), leadIn(one, line)]
+    return was !== is && one.includes(was) && before.includes(is)
+  })
 }
 
 /** Lines that the other rewrote, and right under which one put a new, indented line: they come back with it (rule 5). */
@@ -118,7 +135,9 @@ function movedIn(
   const isThere = (line: string) => {
     const words = line.match(/[a-z0-9]+|\p{L}/gu) ?? []
     const elsewhere = without(before, [line]).join('\n')
+    const next = before[before.indexOf(line) + 1]?.match(/[a-z0-9]+/g) ?? []
     const isJoined = (text: string) =>
+      next.some((word) => text.includes(word) && !line.includes(word)) ||
       (text.match(/\p{sc=Han}/gu) ?? []).some(
         (token) => !line.includes(token) && elsewhere.includes(token),
       )

@@ -147,7 +147,7 @@ function withMoves(
     if (places === undefined) newOnes.set(said, [at])
     else places.push(at)
   })
-  return ranges.map(({ from, to }, at) => {
+  const found = ranges.map(({ from, to }, at) => {
     const known = became[at] ?? null
     if (known !== null) return known
     const said = base.slice(from, to).map(wordsIn)
@@ -160,6 +160,33 @@ function withMoves(
     isTaken.fill(1, place, place + to - from)
     return { from: place, to: place + to - from, isMoved: true }
   })
+  const free = words.flatMap((said, at) => (said === '' || isTaken[at] === 1 ? [] : at))
+  if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
+  return ranges.map(({ from, to }, at) => {
+    const [known = null, unit] = [found[at], base[from] as Unit]
+    if (known !== null || to - from > 1) return known
+    const said = wordsIn(unit)
+    const [place, rival] = free.filter(
+      (each) =>
+        isTaken[each] === 0 &&
+        side[each]?.form === unit.form &&
+        isWrittenInto(said, words[each] as string),
+    )
+    if (place === undefined || rival !== undefined) return null
+    isTaken[place] = 1
+    return { from: place, to: place + 1, isMoved: true }
+  })
+}
+
+/** Pairs of a deleted and a new unit that are compared, to find units that were moved and written into. */
+export const movedPairsMax = 10_000
+
+/** Whether `longer` has all words of `said` in order, and at most one more for every three of them. */
+function isWrittenInto(said: string, longer: string): boolean {
+  if (longer.length <= said.length) return false
+  const [words, others] = [said.split(' '), longer.split(' ')]
+  const matched = others.reduce((count, word) => count + Number(word === words[count]), 0)
+  return matched === words.length && 3 * others.length <= 4 * words.length
 }
 
 /** A row gets a prefix, so that it matches only other rows. */
