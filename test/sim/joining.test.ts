@@ -213,3 +213,21 @@ test('the same seed is the same run of whole devices', async () => {
   const hashes = [await runJoining(6), await runJoining(6)].map(({ hash }) => hash)
   expect(hashes[0]).toBe(hashes[1])
 })
+
+test('what a restored backup wrote alone comes along into the recovered group (seed 801736606)', async () => {
+  const { world, machines } = await twoMachines()
+  const [host, newcomer] = machines
+  const backup = host.disk.copy()
+  await world.ask(world.pair(host, newcomer), 60_000)
+  await world.run(5_000)
+  world.end(host, false)
+  host.disk = backup
+  world.isMaimed = true
+  world.start(host)
+  await world.run(2_000)
+  world.write(host)
+  await wayBack(world)
+  await world.ask(world.pair(newcomer, host), 60_000)
+  await reunite(world)
+  expect(world.violations).toEqual([])
+})

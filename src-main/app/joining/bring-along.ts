@@ -129,8 +129,10 @@ function bringSince(
   const theirs = awakeNote(to.machine.state, id)
   if (mine === undefined) return null
   const left = from.pending.get(id)
-  // Our version is in the log prefix that both groups share, so their note descends from it or was deleted.
-  const isOlder = from.clusterId === parent?.clusterId && mine.index <= parent.index
+  // Our version is in the log prefix that both groups share, so their note descends from it or was deleted. The index alone
+  // does not prove that: a directory restored from a backup may have gone on alone under the same group id.
+  const isOlder =
+    from.clusterId === parent?.clusterId && mine.index <= parent.index && isPastOf(from, to, id)
   const unsent = () => (left === undefined ? 'nothing' : to.documents.adopt(left, from.selfId))
   if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
   if (theirs === undefined) return null

@@ -40,6 +40,8 @@ export class JoiningWorld {
   isMaimed = false
   readonly #tell: ((line: string) => void) | undefined
   #written = 0
+  /** The first machine that lost its copy of a word. */
+  readonly #lostWith = new Map<Word, Machine>()
   /** Processes whose directory another one has taken over. */
   readonly #replaced = new Set<Life>()
   /** The last computer that opened a directory of another one. */
@@ -237,7 +239,7 @@ export class JoiningWorld {
     this.start(machine)
   }
 
-  /** What was written there since, and is shown as safe by no window, was nowhere else. */
+  /** What was written there since, and is shown as safe by no window, was nowhere else. And "safe" outlives one loss, not two. */
   async #forgive(machine: Machine, since: number): Promise<void> {
     const notes = (await this.ask(machine.device?.notes.all(), 500)) ?? []
     const isSafe = new Set(
@@ -245,7 +247,13 @@ export class JoiningWorld {
         .filter(({ durability }) => ['safe', 'all'].includes(durability.state))
         .map(({ id }) => id),
     )
+    const files = [...machine.disk.files().values()]
     for (const word of this.words) {
+      if (word.at >= since && files.some((file) => file.includes(word.text))) {
+        const first = this.#lostWith.get(word) ?? machine
+        this.#lostWith.set(word, first)
+        if (first !== machine) word.isForgiven = true
+      }
       if (word.writer !== machine || word.at < since || isSafe.has(word.noteId)) continue
       word.isForgiven = true
     }
@@ -275,12 +283,21 @@ export class JoiningWorld {
     const shown = await newcomer.device?.pairing.open()
     if (shown?.ok !== true || shown.value.code === null) return false
     const { code, address } = shown.value
+    void this.#noteDesertion(host, newcomer)
     this.tell(`${host.name} adds ${newcomer.name}`)
     const added = await host.device?.pairing.add({ ref: null, address, code, bring: true })
     if (life?.isAlive === true) {
       this.tell(`${host.name} is told: ${added?.ok ? 'added' : added?.error.message}`)
     }
     return added?.ok === true
+  }
+
+  /** A person may take a device out of a group without a leader into another: for the first group it is lost. */
+  async #noteDesertion(host: Machine, newcomer: Machine): Promise<void> {
+    const [to, from] = await Promise.all([host.device?.status(), newcomer.device?.status()])
+    if (to === undefined || from === undefined || to.cluster.id === from.cluster.id) return
+    const voters = from.members.filter(({ removed, role }) => !removed && role === 'voter')
+    if (voters.length > 1 && from.cluster.leaderId === null) this.isMaimed = true
   }
 
   /** Of a process that may be dead by now, or die of it. */
