@@ -31,8 +31,8 @@ export class Arriving {
     return this.at >= this.#ports.size
   }
 
-  take(bytes: Uint8Array): Promise<void> {
-    return this.#file.append(bytes)
+  take(bytes: Uint8Array, isSynced = false): Promise<void> {
+    return this.#file.append(bytes, isSynced)
   }
 
   /** Returns false and discards the bytes if size or hash is wrong. */

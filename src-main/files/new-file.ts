@@ -27,10 +27,11 @@ export class NewFile {
     return this.#size
   }
 
-  async append(bytes: Uint8Array): Promise<void> {
+  /** `isSynced`: syncs at once, which is slower in all but holds up no other sync for long. */
+  async append(bytes: Uint8Array, isSynced = false): Promise<void> {
     await writeAll(this.#disk, this.#name, this.#size, bytes)
     this.count(bytes)
-    if (this.#size - this.#synced < syncStepBytes) return
+    if (!isSynced && this.#size - this.#synced < syncStepBytes) return
     await this.#sync(this.#name)
     this.#synced = this.#size
   }

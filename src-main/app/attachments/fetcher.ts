@@ -37,7 +37,7 @@ const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
-/** For this long after an edit, the fetcher requests one piece at a time and pauses `restMs` before each. */
+/** For this long after an edit, the fetcher requests one piece at a time, pauses `restMs` before each and syncs each. */
 export const givingWayMs = 1_000
 export const restMs = 40
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
@@ -191,7 +191,7 @@ export class Fetcher {
       const piece = await underWay.shift()
       const isNext = piece?.length === Math.min(pieceBytes, size - arriving.at)
       if (!isNext || piece === undefined) return
-      await arriving.take(piece)
+      await arriving.take(piece, isGivingWay)
     }
   }
 
@@ -223,7 +223,7 @@ export class Fetcher {
     }
     try {
       for (let bytes = await next(); bytes !== null; ) {
-        const [following] = await Promise.all([next(), arriving.take(bytes)])
+        const [following] = await Promise.all([next(), arriving.take(bytes, this.#isGivingWay)])
         bytes = following
       }
     } finally {
@@ -231,10 +231,14 @@ export class Fetcher {
     }
   }
 
+  get #isGivingWay(): boolean {
+    return this.#ports.clock.now() - this.#writtenAt < givingWayMs
+  }
+
   /** If a note was edited recently, pauses and returns true. */
   async #givesWay(): Promise<boolean> {
     const { clock } = this.#ports
-    const isGivingWay = clock.now() - this.#writtenAt < givingWayMs
+    const isGivingWay = this.#isGivingWay
     if (isGivingWay) await new Promise<void>((resume) => void clock.after(restMs, resume))
     return isGivingWay
   }
