@@ -57,9 +57,10 @@ export class NoteLinks {
   }
 
   /** The notes that contain links. */
-  get noteIds(): Iterable<NoteId> {
+  *noteIds(): Iterable<NoteId> {
+    // A generator, so that a start, which has no listener yet, scans no text.
     this.settle()
-    return this.#links.keys()
+    yield* this.#links.keys()
   }
 
   filesOf(id: NoteId): readonly FileRecord[] {

@@ -144,7 +144,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     changed: () => {
       events.files()
       // A note's badge also depends on which devices hold its attachments.
-      events.notes(member.attachments.links.noteIds)
+      events.notes(member.attachments.links.noteIds())
     },
   })
 }

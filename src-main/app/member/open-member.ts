@@ -28,6 +28,8 @@ export async function openMember(
     restored: (metadata) => member?.machineEvents.restored(metadata),
     outdated: (version, index) => member?.machineEvents.outdated(version, index),
   })
+  // The disk lists the files while the log is read. `Attachments.start` awaits the same promise, and reports its failure.
+  options.contents.hashes().catch(() => undefined)
   const recovered = await recover({ ...options, machine })
   if (!recovered.ok) return recovered
   const { storage, applied } = recovered.value

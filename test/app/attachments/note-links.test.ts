@@ -45,5 +45,5 @@ test('after a start the notes that mention anything are known at once', () => {
     () => [log.note],
   )
   links.reset()
-  expect([...links.noteIds]).toEqual([noteId])
+  expect([...links.noteIds()]).toEqual([noteId])
 })
