@@ -100,7 +100,7 @@ export class Memberships {
   #opening: Promise<void> | null
   #hasOpened: () => void = () => undefined
   /** Blocks reads and writes while one membership replaces another. */
-  #switching: Promise<void> | null = null
+  #switching: Promise<unknown> | null = null
   #isClosed = false
 
   constructor(ports: MembershipsPorts) {
@@ -186,6 +186,8 @@ export class Memberships {
    */
   async join({ idleMs, progressed, ...joining }: Joining): Promise<Outcome<null, string>> {
     const { disk, clock } = this.#ports
+    // A new join empties the directory from which the takeover is just moving its files.
+    if (this.#switching !== null) return fail('This device is moving to another group already.')
     try {
       const { member, host, ended } = await this.#begin(joining)
       const look = () => arrivedAt(member)
@@ -254,24 +256,31 @@ export class Memberships {
 
   /** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
   async #entered(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
-    const { disk, log } = this.#ports
+    const { log } = this.#ports
     const { host } = kept
     const isOver = () => kept.isHeard || joining.isHeard || joining.isRemoved || joining.isDisowned
+    const leftOff = fail(`The joining to the group of ${host} was left off.`)
     while (!(await joining.conditions.until(isOver, enteringLookMs))) {
-      if (joining.isClosed) return fail(`The joining to the group of ${host} was left off.`)
+      if (joining.isClosed) return leftOff
     }
+    if (this.#entering?.member !== joining || this.#switching !== null) return leftOff
     if (joining.isRemoved || joining.isDisowned) {
       log.warn(`app: ${joining.selfId} is no member of ${joining.identity.clusterId} any more`)
       await this.abandonJoin()
       return fail(takenBack(host))
     }
+    return this.#switch(this.#moveIn(joining, kept))
+  }
+
+  async #moveIn(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
+    const { disk, log } = this.#ports
     await keepInvitation(disk, { ...kept, isHeard: true })
     if (this.#isClosed) return fail('This device is closing; it goes on at the next start.')
     log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
     // Even if this device had no notes when it paired: the user may have written one since.
     const parent = await readParent(diskUnder(disk, joiningDir))
     const bring = (before: Member) => bringAlong(before, joining, parent)
-    await this.#switch(this.#takeOver(joining, { bring, aside: this.current.selfId }))
+    await this.#takeOver(joining, { bring, aside: this.current.selfId })
     return ok(null)
   }
 
@@ -359,12 +368,12 @@ export class Memberships {
   }
 
   /** Blocks reads and writes until `switching` settles. */
-  async #switch(switching: Promise<void>): Promise<void> {
+  #switch<T>(switching: Promise<T>): Promise<T> {
     const done = switching.finally(() => {
       this.#switching = null
     })
     this.#switching = done.catch(() => undefined) // the caller gets the error
-    await done
+    return done
   }
 
   /**

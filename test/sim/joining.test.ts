@@ -231,3 +231,26 @@ test('what a restored backup wrote alone comes along into the recovered group (s
   await reunite(world)
   expect(world.violations).toEqual([])
 })
+
+test('a new code that is typed while an earlier join takes over harms nothing (seed 801736775)', async () => {
+  const { world, machines } = await twoMachines()
+  const [host, newcomer] = machines
+  const other = world.add()
+  const invitation = () => String(newcomer.disk.files().get('joining/invitation.json'))
+  void world.pair(host, newcomer)
+  while (!invitation().includes('"isHeard":false')) await world.step()
+  world.end(newcomer, false)
+  world.start(newcomer)
+  while (newcomer.device === null) await world.step()
+  const shown = await world.ask(newcomer.device.pairing.open(), 1_000)
+  if (!shown?.ok) throw new Error('it shows a code')
+  while (!invitation().includes('"isHeard":true')) await world.step()
+  const { address, code } = shown.value
+  await world.ask(
+    other.device?.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
+    120_000,
+  )
+  await wayBack(world)
+  await reunite(world)
+  expect(world.violations).toEqual([])
+})

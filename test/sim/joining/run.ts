@@ -78,6 +78,7 @@ async function heal(world: JoiningWorld): Promise<void> {
   world.isTroubled = false
   world.wires.heal()
   for (const machine of world.machines) machine.changesLeft = Number.POSITIVE_INFINITY
-  await world.run(100)
+  const pausedUntil = Math.max(...world.kept.map(({ life }) => life?.pausedUntil ?? 0))
+  await world.run(100 + Math.max(0, pausedUntil - world.schedule.now) / 1_000)
   for (const machine of world.kept) world.start(machine)
 }

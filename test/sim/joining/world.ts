@@ -96,7 +96,7 @@ export class JoiningWorld {
     const { life, share, name } = machine
     if (share === null || life?.isAlive !== true) return
     this.tell(`${name} is stopped for ${pausedMs} ms, and its directory opened elsewhere`)
-    life.pausedUntil = this.schedule.now + pausedMs * usPerMs
+    life.pausedUntil = Math.max(life.pausedUntil, this.schedule.now + pausedMs * usPerMs)
     this.#begin(machine, newLife(machine), addressOf(++this.#elsewhere))
   }
 
@@ -232,7 +232,7 @@ export class JoiningWorld {
       this.add(image)
       return
     }
-    await this.#forgive(machine, at)
+    await this.#forgive(machine, at, image)
     this.tell(`${machine.name} is as it was`)
     this.end(machine, false)
     machine.disk = image
@@ -240,16 +240,17 @@ export class JoiningWorld {
   }
 
   /** What was written there since, and is shown as safe by no window, was nowhere else. And "safe" outlives one loss, not two. */
-  async #forgive(machine: Machine, since: number): Promise<void> {
+  async #forgive(machine: Machine, since: number, left?: Machine['disk']): Promise<void> {
     const notes = (await this.ask(machine.device?.notes.all(), 500)) ?? []
     const isSafe = new Set(
       notes
         .filter(({ durability }) => ['safe', 'all'].includes(durability.state))
         .map(({ id }) => id),
     )
-    const files = [...machine.disk.files().values()]
+    const isOn = (disk: typeof left, { text }: Word) =>
+      [...(disk?.files().values() ?? [])].some((file) => file.includes(text))
     for (const word of this.words) {
-      if (word.at >= since && files.some((file) => file.includes(word.text))) {
+      if (isOn(machine.disk, word) && !isOn(left, word)) {
         const first = this.#lostWith.get(word) ?? machine
         this.#lostWith.set(word, first)
         if (first !== machine) word.isForgiven = true
