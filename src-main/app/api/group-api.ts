@@ -104,7 +104,12 @@ export class GroupApi {
     if (refused?.kind === 'stopped') {
       return { allowed: false, lines: [refused.message], confirm: name }
     }
-    return recovering(this.#view(member), name)
+    const view = this.#view(member)
+    // In a dispute a leader is of no use: no member accepts anything.
+    return recovering(
+      member.trouble?.kind === 'disputed' ? { ...view, leaderId: null } : view,
+      name,
+    )
   }
 
   /** Founds a new group of one with this device's data, under a new id. `backup`: the path of the old files. */
@@ -152,5 +157,6 @@ export class GroupApi {
 
 function refusalToRecover(member: Member): Refused | null {
   const refused = refusalOf(member)
-  return refused?.kind === 'stopped' && isLeftBehind(member.trouble) ? null : refused
+  const isWayOut = isLeftBehind(member.trouble) || member.trouble?.kind === 'disputed'
+  return refused?.kind === 'stopped' && isWayOut ? null : refused
 }

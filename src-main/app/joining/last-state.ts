@@ -62,7 +62,7 @@ export function isStillLast({ agreedIndex, logEnd }: LastState, member: Member):
   const { machine, replica, leaderId } = member
   const { index, term } = replica.logEnd
   const isSame = machine.index === agreedIndex && index === logEnd.index && term === logEnd.term
-  return isSame && (leaderId === null || member.isAlone())
+  return isSame && (leaderId === null || member.isAlone() || member.trouble?.kind === 'disputed')
 }
 
 function copyOf(state: NotesState): NotesState {

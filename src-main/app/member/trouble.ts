@@ -94,6 +94,6 @@ export function differenceTrouble(
   const names = others.map(nameOf).join(' and ')
   return {
     kind: 'disputed',
-    message: `This device and ${names} hold different notes, and nothing tells which of them is right. Neither takes anything in for now. Export the notes on both before you go on; your unsent edits are kept.`,
+    message: `This device and ${names} hold different notes, and nothing tells which of them is right. Neither takes anything in for now. Export the notes on both; your unsent edits are kept. Then use Recover with this copy on both (Devices, Advanced), and add one to the other with its notes.`,
   }
 }

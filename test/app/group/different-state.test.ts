@@ -12,15 +12,11 @@ afterEach(async () => {
   household = new Household()
 })
 
-const patience = 60_000
-
 async function comparedOf(device: Device) {
   return (await device.status()).diagnostics.stateHash.compared
 }
 
-test('a device whose state differs from the others is mended from them; what it showed is set aside and its unsent words are kept', {
-  timeout: patience,
-}, async () => {
+test('a device whose state differs from the others is mended from them; what it showed is set aside and its unsent words are kept', async () => {
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])
@@ -50,9 +46,7 @@ test('a device whose state differs from the others is mended from them; what it 
   expect(aside.filter((name) => /^differing-at-\d+\.zip$/.test(name))).toHaveLength(1)
 })
 
-test('two devices that differ are both not believed: both say so, take nothing in, and can be exported', {
-  timeout: patience,
-}, async () => {
+test('two devices that differ are both not believed: both say so, take nothing in, can be exported, and come together by the way that they name', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
   let [a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
   await household.pair(a, b)
@@ -77,4 +71,10 @@ test('two devices that differ are both not believed: both say so, take nothing i
     expect(bytes).toBeGreaterThan(100)
   }
   expect([await textOf(a, id), await textOf(b, id)]).toEqual(['sound', 'rotten'])
+  // Each hands the lead to the other when it learns of the dispute; meanwhile Recover asks to look again.
+  await until('A has recovered', async () => (await a.group.recover('A')).ok)
+  await until('B has recovered', async () => (await b.group.recover('B')).ok)
+  await household.pair(a, b, true)
+  await until('both texts are there', async () => (await textOf(a, id))?.includes('rotten'))
+  expect(await textOf(a, id)).toContain('sound')
 })
