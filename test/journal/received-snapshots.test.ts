@@ -122,7 +122,7 @@ test('a received snapshot with any byte changed, cut or added is refused and cha
   for (const wrong of wrongs) {
     const receiver = await journal.receiveSnapshot(metadata(9))
     await receiver.write(0, wrong)
-    await expect(receiver.finish()).rejects.toMatchObject({ name: 'SnapshotRefused' })
+    await expect(receiver.finish()).rejects.toMatchObject({ name: 'SnapshotUnusable' })
   }
   expect(await disk.list('snap')).toEqual([])
   const { recovered } = await opened(disk.crash(() => true))
