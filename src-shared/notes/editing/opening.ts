@@ -38,7 +38,8 @@ export function openDocument(opening: Opening): Document {
     client,
     note: opening.pending === null ? note : null,
     pending,
-    apartUpTo: noneApart,
+    // Kept on the document, because the note may still be behind `pending.base` while the log is replayed.
+    apartUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneApart) : noneApart,
     apart: [],
     text: textOf(pending),
     version,
