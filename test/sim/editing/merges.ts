@@ -141,7 +141,8 @@ function movedIn(
       (text.match(/\p{sc=Han}/gu) ?? []).some(
         (token) => !line.includes(token) && elsewhere.includes(token),
       )
-    return other.some((each) => words.every((word) => each.includes(word)) && !isJoined(each))
+    const found = other.filter((each) => words.every((word) => each.includes(word)))
+    return found.length > 0 && !found.some(isJoined)
   }
   return now.slice(now.findIndex(isElsewhere), last + 1).filter((line) => !isThere(line))
 }
