@@ -73,7 +73,8 @@ async function takeWay(
   const { device, name } = machine
   const status = await statusOf(world, device)
   if (status === null) return
-  const [way] = waysNamed(status)
+  const isLastOne = world.kept.length === 1 && status.trouble?.includes('If all others are lost')
+  const way = isLastOne ? 'recover' : waysNamed(status)[0]
   world.tell(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
   switch (way) {
     case undefined:
