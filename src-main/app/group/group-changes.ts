@@ -78,7 +78,8 @@ export class GroupChanges {
   readonly #ports: GroupChangesPorts
   readonly #awaited = new AwaitedMembers()
   #changing: Promise<unknown> = Promise.resolve()
-  #busy = false
+  /** Changes queued or in progress. A role change decided meanwhile would be out of date when its turn came. */
+  #pending = 0
 
   constructor(ports: GroupChangesPorts) {
     this.#ports = ports
@@ -110,7 +111,7 @@ export class GroupChanges {
    */
   settleRoles(): void {
     const roles = this.#ports.roles()
-    if (roles === null || this.#busy) return
+    if (roles === null || this.#pending > 0) return
     const silent = this.#awaited.tick(roles.members)
     if (silent !== null) {
       void this.#oneAtATime(() => this.#takeOut(silent, this.#ports.selfId))
@@ -286,13 +287,12 @@ export class GroupChanges {
   }
 
   async #oneAtATime(change: () => Promise<Answer>): Promise<Answer> {
-    const before = this.#changing
-    const turn = before.then(async () => {
-      this.#busy = true
+    this.#pending++
+    const turn = this.#changing.then(async () => {
       try {
         return await change()
       } finally {
-        this.#busy = false
+        this.#pending--
       }
     })
     this.#changing = turn

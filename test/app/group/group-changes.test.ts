@@ -234,6 +234,7 @@ test('a voter that was away for a day and a copy change places in one change, an
     ],
   }
   leader.changes.settleRoles()
+  leader.changes.settleRoles() // seed 801751943: two ticks in one turn of the event loop
   await turns()
   leader.changes.settleRoles()
   await turns()
