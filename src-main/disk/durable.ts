@@ -85,7 +85,8 @@ export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): 
 /** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
 export async function placeFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   const fresh = `${name}${temporarySuffix}`
-  await removeIfThere(disk, fresh) // a longer one of an earlier attempt
+  // Durably, so that no crash can put the remains of an earlier attempt in place.
+  await removeForGood(disk, fresh)
   await writeAll(disk, fresh, 0, bytes)
   await syncOrFail(disk, fresh)
   await disk.rename(fresh, name)

@@ -73,3 +73,15 @@ test('a file that is replaced is the old one or the new one after a power cut at
     expect([isDone ? 'new' : 'old and longer', 'new']).toContain(await textOf(after, 'file'))
   }
 })
+
+test('seed 801771821: no crash puts the temporary file of an earlier attempt in place', async () => {
+  const disk = new LyingDisk()
+  disk.tamper('file', Buffer.from('old'))
+  disk.tamper('file.tmp', Buffer.from('half'))
+  await placeFile(disk, 'file', Buffer.from('new'))
+  const found = Array.from({ length: 2 ** disk.pending }, (_, kept) => {
+    const after = disk.crash((nth) => (kept >> nth) % 2 === 1)
+    return String(after.files().get('file'))
+  })
+  expect(new Set(found)).toEqual(new Set(['old', 'new']))
+})
