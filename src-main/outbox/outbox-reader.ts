@@ -97,7 +97,10 @@ function take({ notes, behind }: Said, update: OutboxChange, sequence: number): 
   const { noteId, after } = update
   const before = notes.get(noteId)
   if (after !== 0 && after !== before?.sequence) {
-    behind.add(noteId)
+    if (hasCommands(update)) return void behind.add(noteId)
+    // The base is not needed to see that nothing is pending. The older commands would otherwise be sent a second time.
+    notes.delete(noteId)
+    behind.delete(noteId)
     return
   }
   const updates = after === 0 || before === undefined ? [] : before.updates
@@ -109,7 +112,10 @@ function take({ notes, behind }: Said, update: OutboxChange, sequence: number): 
 }
 
 function isPending({ updates }: History): boolean {
-  const { kept, commands } = updates.at(-1) as OutboxChange
+  return hasCommands(updates.at(-1) as OutboxChange)
+}
+
+function hasCommands({ kept, commands }: OutboxChange): boolean {
   return kept[1] + commands.length > 0
 }
 

@@ -260,3 +260,26 @@ test('a length that damage made enormous asks for no memory', () => {
   bytes[3] = 0xff
   expect(decodeFrameHeader(1, bytes)).toBeNull()
 })
+
+test('seed 801771560: damage behind an agreed command does not make it pending again', async () => {
+  const disk = new WatchedDisk()
+  const { outbox } = await opened(disk)
+  const id = noteId(1)
+  const ends: number[] = []
+  for (const rev of [1, 2]) {
+    const commands = [typed(id, rev, rev, [[0, 'x'], 2340])]
+    await outbox.put(pendingNote(id, { base: rev, baseText: text, commands }))
+    ends.push(disk.get(file).length)
+    await outbox.put(nothingOf(id, text))
+  }
+  await outbox.close()
+  const at = (ends[0] as number) + frameHeaderBytes
+  disk.put(
+    file,
+    disk
+      .get(file)
+      .slice()
+      .fill(0, at, at + 1),
+  )
+  expect(await opened(disk)).toMatchObject({ pending: [], notices: [{ kind: 'damaged' }] })
+})
