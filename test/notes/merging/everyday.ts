@@ -491,4 +491,11 @@ export const everyday: readonly Case[] = [
     other: 'Call Ann\nor Bob\nor little Tom about the trip\n',
     is: ['Call Ann or little Tom about the trip\n'],
   },
+  {
+    name: 'one takes out two lines of a sentence, one adds a line between them',
+    base: 'Call Ann\nor Bob\nor Tom about the trip\n',
+    one: 'Call Ann about the trip\n',
+    other: 'Call Ann\nor Bob\nmaybe Eve\nor Tom about the trip\n',
+    is: ['Call Ann about the trip\nmaybe Eve\n', 'maybe Eve\nCall Ann about the trip\n'],
+  },
 ]

@@ -273,11 +273,21 @@ function settle(old: readonly Token[], group: Group): readonly Token[] | null {
   if (group.edits.every(({ put }) => put.length === 0)) return withoutBoth(old, group)
   if (isSame(committed, before)) return own
   if (isSame(own, before)) return committed
+  // An edit beside a deleted line is no edit of that line, and must not restore it.
+  if (committed.length === 0 && sharesLine(own, before)) return null
+  if (own.length === 0 && sharesLine(committed, before)) return null
   return (
     longer(committed, own) ??
     listOfBoth(group, committed, own) ??
     marksAndWords(old, group, committed, own)
   )
+}
+
+/** Whether both have an equal line that is not blank. */
+function sharesLine(one: readonly Token[], other: readonly Token[]): boolean {
+  const linesOf = (tokens: readonly Token[]) => textOf(tokens).split('\n').slice(0, -1)
+  const lines = new Set(linesOf(one))
+  return linesOf(other).some((line) => line.trim() !== '' && lines.has(line))
 }
 
 /** The tokens of the group's range as one side has them; null: it changed nothing there. */
