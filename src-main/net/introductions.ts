@@ -135,7 +135,9 @@ export class Introductions {
     const { bye } = verdict
     log.info(`net: refused ${hello.id} at ${masked(link.address)}: ${bye.reason}`)
     link.close(bye)
-    if (bye.reason === 'clone' || bye.reason === 'forgetful') events.onDisowned(hello.id)
+    const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
+    // A copy of this device says nothing against the files of this device.
+    if (isOutdated && hello.id !== self.nodeId) events.onDisowned(hello.id)
     return false
   }
 
