@@ -187,6 +187,10 @@ async function heardFrom(
   const record = () => member.machine.state.members.get(id)
   const isGone = () => record() === undefined || record()?.removedAt !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
+    if (member.isRemoved) {
+      const message = `This device left its group before ${name} answered.`
+      return fail({ kind: 'removed', message })
+    }
     if (member.leaderId !== null && !member.isClosed) continue
     const message = `${name} was added, and your devices do not agree on anything at the moment. It goes on by itself when they do.`
     return fail({ kind: 'unavailable', message })
