@@ -211,7 +211,7 @@ export function refusalToRemove(
   const left = voters.filter((member) => member !== target)
   if (members.length === 1) return onlyDevice
   if (left.length === 0) {
-    return `${target.name} is the only device that can decide; the others only keep copies so far.`
+    return `${target.name} is the only device that can decide; the others only keep copies so far. Wait until one of them votes, or remove them first.`
   }
   const reachable = left.filter(isHere)
   if (reachable.length < majority(left.length)) {
