@@ -232,7 +232,8 @@ function decodeStatus(body: Uint8Array): StatusTable | null {
     const boot = row.boot ?? null
     if (typeof row.online !== 'boolean' || (boot !== null && !isCount(boot))) return null
     const silence = isCount(row.silence) ? { silence: row.silence } : {}
-    const said = { ...hoursIn(row), ...silence }
+    const joining = row.isJoining === true ? { isJoining: true as const } : {}
+    const said = { ...hoursIn(row), ...silence, ...joining }
     rows.push({ id: row.id, match: row.match, online: row.online, boot, ...said })
   }
   const { term, commit } = value

@@ -95,6 +95,8 @@ export interface StatusRow {
   readonly hours?: HoursOn
   /** Whole hours since the leader heard of it; absent likewise. */
   readonly silence?: number
+  /** The member has not taken over its membership yet. It may still discard its log, so its copy does not count. */
+  readonly isJoining?: true
 }
 
 /** Both wall clocks at one moment, apart from network delay. ISO 8601 UTC; the peer's value is not validated. */

@@ -17,6 +17,8 @@ async function twoMachines(tell?: (line: string) => void) {
 const membersAt = async (world: JoiningWorld, { device }: Machine) =>
   (await world.ask(device?.status(), 1_000))?.members.filter(({ removed }) => !removed).length
 
+const invitationAt = ({ disk }: Machine) => String(disk.files().get('joining/invitation.json'))
+
 test('two devices come together by code, with the words of both', async () => {
   const { world, machines } = await twoMachines()
   expect(await world.ask(world.pair(...machines), 60_000)).toBe(true)
@@ -236,15 +238,14 @@ test('a new code that is typed while an earlier join takes over harms nothing (s
   const { world, machines } = await twoMachines()
   const [host, newcomer] = machines
   const other = world.add()
-  const invitation = () => String(newcomer.disk.files().get('joining/invitation.json'))
   void world.pair(host, newcomer)
-  while (!invitation().includes('"isHeard":false')) await world.step()
+  while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
   world.end(newcomer, false)
   world.start(newcomer)
   while (newcomer.device === null) await world.step()
   const shown = await world.ask(newcomer.device.pairing.open(), 1_000)
   if (!shown?.ok) throw new Error('it shows a code')
-  while (!invitation().includes('"isHeard":true')) await world.step()
+  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
   const { address, code } = shown.value
   await world.ask(
     other.device?.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
@@ -253,4 +254,48 @@ test('a new code that is typed while an earlier join takes over harms nothing (s
   await wayBack(world)
   await reunite(world)
   expect(world.violations).toEqual([])
+})
+
+test('the copy of a newcomer makes no note safe before it has taken over (seed 801737147)', async () => {
+  const { world, machines } = await twoMachines()
+  const [host, newcomer] = machines
+  const badges = async () =>
+    new Set((await host.device?.notes.all())?.map(({ durability }) => durability.state))
+  void world.pair(host, newcomer)
+  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
+  world.end(newcomer, false)
+  await world.run(5_000)
+  expect(await badges()).toEqual(new Set(['saved']))
+  world.start(newcomer)
+  await world.run(20_000)
+  expect(await badges()).toEqual(new Set(['all']))
+})
+
+test('a device that is called by its own copy stays in its group (seed 801760000)', async () => {
+  const { world, machines } = await twoMachines()
+  const [original, other] = machines
+  const copy = world.add(original.disk.copy())
+  await world.run(1_000)
+  void world.pair(copy, original)
+  while (!original.disk.files().has('joining/identity/identity.json')) await world.step()
+  world.end(original, false)
+  world.start(original)
+  await world.run(2_000)
+  await world.ask(world.pair(original, other), 60_000)
+  await world.run(60_000)
+  expect(await membersAt(world, other)).toBe(2)
+})
+
+test('a device that left while it waited for a newcomer can be added again (seed 801761485)', async () => {
+  const { world, machines } = await twoMachines()
+  const [host, other] = machines
+  const silent = world.add()
+  await world.ask(world.pair(host, other), 60_000)
+  await world.run(3_000)
+  void world.pair(host, silent)
+  while (!invitationAt(silent).includes('"isHeard":false')) await world.step()
+  world.end(silent, true)
+  await world.ask(host.device?.group.remove(host.device.id), 60_000)
+  await world.run(15_000)
+  expect(await world.ask(world.pair(other, host), 60_000)).toBe(true)
 })

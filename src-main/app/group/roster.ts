@@ -56,6 +56,10 @@ export class Roster {
     else this.#joining.delete(id)
   }
 
+  isJoining(id: DeviceId): boolean {
+    return this.#joining.has(id)
+  }
+
   joined(id: DeviceId): RoleView['joined'] {
     if (!hasSpoken(this.#ports.table().get(id))) return 'silent'
     return this.#joining.has(id) ? 'heard' : 'whole'

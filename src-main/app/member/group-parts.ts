@@ -54,6 +54,7 @@ export function makeProgress(member: Member, inside: Inside): ProgressReports {
     applied: () => machine.index,
     present: () => member.roster.memberIds(),
     isOnline: (id) => member.network.isOnline(id),
+    isJoining: (id) => member.roster.isJoining(id),
     broadcast: (table) => member.network.broadcastStatus(table),
     heard: (table) => peerRecords.heard(table),
     bootOf: (id) =>

@@ -30,11 +30,11 @@ export class Holdings {
     this.#rows = new Map(table.rows.map((row) => [row.id, row]))
     let from = Number.POSITIVE_INFINITY
     let to = 0
-    for (const { id, match } of table.rows) {
+    for (const { id, match, isJoining } of table.rows) {
       // Beyond the commit index a log may still be overwritten: holding that proves nothing.
       const held = Math.min(match, table.commit)
       const before = this.#floor.get(id) ?? 0
-      if (held <= before || this.#lost.has(id)) continue
+      if (held <= before || isJoining || this.#lost.has(id)) continue
       this.#floor.set(id, held)
       from = Math.min(from, before)
       to = Math.max(to, held)
@@ -94,7 +94,12 @@ export class Holdings {
   holds(id: DeviceId, index: number, appliedHere: number): boolean {
     // Applied here means durable here: raft hands out for applying only what our own disk has.
     if (id === this.#selfId && index <= appliedHere) return true
-    return (this.#floor.get(id) ?? 0) >= index
+    return this.confirmed(id) >= index
+  }
+
+  /** The highest committed index that the member is known to hold for good; 0: none. */
+  confirmed(id: DeviceId): number {
+    return this.#floor.get(id) ?? 0
   }
 }
 

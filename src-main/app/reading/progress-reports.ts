@@ -22,6 +22,7 @@ export interface ProgressReportsPorts {
   applied(): number
   present(): readonly DeviceId[]
   isOnline(id: DeviceId): boolean
+  isJoining(id: DeviceId): boolean
   /** The boot counter that the member reported, if any. */
   bootOf(id: DeviceId): number | null
   broadcast(table: StatusTable): void
@@ -98,7 +99,7 @@ export class ProgressReports {
     const { holdings, byIndex, present, selfId } = this.#ports
     let elsewhere = 0
     for (const id of present()) {
-      if (id !== selfId) elsewhere = Math.max(elsewhere, holdings.row(id)?.match ?? 0)
+      if (id !== selfId) elsewhere = Math.max(elsewhere, holdings.confirmed(id))
     }
     return byIndex.between(elsewhere, Number.POSITIVE_INFINITY).length
   }
@@ -111,7 +112,7 @@ export class ProgressReports {
     const rows = [...status.progress].map(([nodeId, { match }]) => {
       const id = String(nodeId)
       const boot = bootOf(id)
-      if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#timesOf(id) }
+      if (id !== selfId) return { id, match, online: isOnline(id), boot, ...this.#factsOf(id) }
       // Raft counts a new leader's whole log as held. What its disk does not have yet may be gone after a crash.
       const held = Math.min(match, status.basic.durable)
       return { id, match: held, online: true, boot, hours: hours.own }
@@ -119,8 +120,12 @@ export class ProgressReports {
     return { term, commit, heartbeatMs: this.#ports.heartbeatMs(), rows }
   }
 
-  #timesOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence'> {
+  #factsOf(id: DeviceId): Pick<StatusRow, 'hours' | 'silence' | 'isJoining'> {
     const [hours, silence] = [this.#ports.hours.of(id), this.#ports.hours.silence(id)]
-    return { ...(hours === null ? {} : { hours }), ...(silence === null ? {} : { silence }) }
+    return {
+      ...(hours === null ? {} : { hours }),
+      ...(silence === null ? {} : { silence }),
+      ...(this.#ports.isJoining(id) ? { isJoining: true } : {}),
+    }
   }
 }

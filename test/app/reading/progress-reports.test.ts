@@ -38,6 +38,7 @@ test('a new leader does not say that it holds what its own disk has yet to take'
     raft: () => ({ ...status, progress }),
     applied: () => match,
     present: () => ['1', '2', '3'],
+    isJoining: () => false,
     isOnline: () => true,
     bootOf: () => 1,
     broadcast: (table) => told.push(table),
