@@ -43,7 +43,10 @@ async function leave(world: JoiningWorld, { device, name }: Machine): Promise<vo
   const members = status?.members.filter(({ removed }) => !removed) ?? []
   if (status === null || members.length < 2 || status.device.role === 'removed') return
   // Where something was lost its former name may stand there for ever; a person takes it out.
-  const ghosts = members.filter(({ isSelf, online }) => world.isMaimed && !isSelf && !online)
+  // So may a newcomer that gave up its join at the last moment: the refusal to leave says to remove it.
+  const ghosts = members.filter(
+    ({ isSelf, online, role }) => (world.isMaimed || role === 'learner') && !isSelf && !online,
+  )
   for (const { id } of ghosts) await world.ask(device?.group.remove(id), 60_000)
   const left = await world.ask(device?.group.remove(status.device.id), 60_000)
   world.tell(`${name} leaves: ${left?.ok ? 'done' : left?.error.message}`)

@@ -78,8 +78,8 @@ async function takeWay(
   world.tell(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
   switch (way) {
     case undefined:
-      // It may have come to rest since.
-      if (await isUsable(world, machine)) return
+      // It may have come to rest since, or a dead link may not have timed out yet.
+      if ((await isUsable(world, machine)) || (await namesWaySoon(world, machine))) return
       return world.accuse('every state has a way back', await describe(world, machine))
     case 'restart':
       return world.crash(machine, 10)
@@ -98,6 +98,12 @@ async function takeWay(
       if (host !== undefined) await world.ask(world.pair(host, machine), 120_000)
     }
   }
+}
+
+async function namesWaySoon(world: JoiningWorld, machine: Machine): Promise<boolean> {
+  await world.run(maimedMsMax)
+  const status = await statusOf(world, machine.device)
+  return status !== null && waysNamed(status).length > 0
 }
 
 async function describe(world: JoiningWorld, { name, device }: Machine): Promise<string> {

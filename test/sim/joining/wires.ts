@@ -90,7 +90,7 @@ export class Wires {
     from.arrival = at
     const arrive = (): void => {
       if (this.#isCut(from.host, other.host)) this.#held.push(arrive)
-      else if (!other.destroyed) deliver()
+      else if (!other.destroyed && other.life.isAlive) deliver()
     }
     this.#schedule.after(at - this.#schedule.now, what, other.life, arrive)
   }
