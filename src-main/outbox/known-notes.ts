@@ -37,6 +37,14 @@ export class KnownNotes {
     return { after: isWhole ? 0 : known.sequence, agreed, ...update }
   }
 
+  /** Drops a base text that would not shorten the next update: a short one, or that of a note just created (an import). */
+  withoutIdleText(pending: PendingNote): PendingNote {
+    const { noteId, commands, baseText } = pending
+    if (commands.length > 0) return pending
+    const isNew = this.#pending.get(noteId)?.pending.base === 0
+    return isNew || baseText.length <= wholeUnitsMax ? noneOf(noteId) : pending
+  }
+
   /** Whether all logged commands of the note have been sent. */
   hasLeft(noteId: NoteId): boolean {
     const { commands, sentCount } = this.#pending.get(noteId)?.pending ?? noneOf(noteId)

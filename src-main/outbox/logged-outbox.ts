@@ -95,7 +95,9 @@ export class LoggedOutbox {
       const batch = this.#takeBatch()
       try {
         if (this.#failed !== null) throw this.#failed.cause
-        await this.#write(Array.from(batch.values(), ({ pending }) => pending))
+        await this.#write(
+          Array.from(batch.values(), ({ pending }) => this.#known.withoutIdleText(pending)),
+        )
         for (const { callers } of batch.values()) for (const each of callers) each.resolve()
       } catch (cause) {
         if (!isTransient(cause)) this.#failed ??= { cause }

@@ -158,3 +158,9 @@ test('of so many notes the text stays known when nothing of them is pending any 
   expect(await again(ids[0] as string)).toBeGreaterThan(2_000)
   expect(await again(ids[1] as string)).toBeLessThan(500)
 })
+
+test('the text of a new note is not written a second time when the group has agreed to it', async () => {
+  const { outbox, written } = await counted()
+  await outbox.put(pendingNote(id, { base: 0, baseText: '', commands: [created(id, megabytes)] }))
+  expect(await written(() => outbox.put(nothingOf(id, megabytes)))).toBeLessThan(400)
+})
