@@ -35,16 +35,29 @@ export function recordToTuple(record: FileRecord): readonly unknown[] {
   return [...namedToTuple(record), state, client, at, changedAt]
 }
 
-/** `isOwn`: this device wrote the record and its checksum matched, so the name is not validated again. */
-export function recordFrom(value: unknown, isOwn = false): FileRecord | null {
+/** Null if malformed. */
+export function recordFrom(value: unknown): FileRecord | null {
   if (!Array.isArray(value) || value.length !== 9) return null
   const named = namedFrom(value.slice(0, 5))
   const [state, client, at, changedAt] = value.slice(5) as readonly unknown[]
-  if (named === null || !isState(state) || (!isOwn && fileFault(named) !== null)) return null
-  if (!isClient(client) || !isWallTime(at) || !isCount(changedAt)) return null
-  // Startup may read ten thousand records, and an object spread makes that four times slower.
-  const { source, path, hash, size, type } = named
-  return { source, path, hash, size, type, state, client, at, changedAt }
+  if (named === null || !isState(state) || fileFault(named) !== null) return null
+  return isClient(client) && isWallTime(at) && isCount(changedAt) ? ownRecordFrom(value) : null
+}
+
+/** Without validation, for a record that this device wrote and whose checksum matched. A start may read ten thousand. */
+export function ownRecordFrom(value: unknown): FileRecord | null {
+  if (!Array.isArray(value)) return null
+  return {
+    source: value[0],
+    path: value[1],
+    hash: value[2],
+    size: value[3],
+    type: value[4],
+    state: value[5],
+    client: value[6],
+    at: value[7],
+    changedAt: value[8],
+  }
 }
 
 function namedToTuple({ source, path, hash, size, type }: NamedFile): readonly unknown[] {
