@@ -39,7 +39,7 @@ export const rangeBytesMax = 4 * 1024 * 1024
 
 /** For this long after an edit, the fetcher requests one piece at a time, pauses `restMs` before each and syncs each. */
 export const givingWayMs = 1_000
-export const restMs = 40
+export const restMs = 160
 /** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
 export const lookSoonMs = 200
 /** Retry interval while a content is still missing. */

@@ -175,6 +175,7 @@ test('while somebody writes a pipe brings one piece at a time, with a rest befor
   await turns()
   expect(seen.ranges).toHaveLength(0)
   for (let n = 1; n <= 10; n++) {
+    fetcher.giveWay()
     clock.advance(restMs)
     await turns()
     expect(seen.ranges).toHaveLength(n)
