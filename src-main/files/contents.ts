@@ -96,7 +96,10 @@ export class Contents {
       if (!written.ok) return written
       const { hash } = written.value
       this.#unnamed.set(hash, (this.#unnamed.get(hash) ?? 0) + 1)
-      await this.#place(temporary, hash)
+      await this.#place(temporary, hash).catch((cause: unknown) => {
+        this.named(hash) // the caller never learns the hash
+        throw cause
+      })
       return written
     })
   }

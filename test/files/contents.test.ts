@@ -184,3 +184,14 @@ test('a content that is removed while somebody reads it is whole or gone, and no
   }
   expect(found).toEqual(new Set([null, 'words']))
 })
+
+test('an addition that failed does not keep an equal content from being removed', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const { hash } = await added(contents, 'hello')
+  contents.named(hash)
+  disk.fault = ({ verb }) => (verb === 'rename' ? { kind: 'fail', failure: 'full' } : null)
+  expect((await contents.add('again.txt', pieces('hello'))).ok).toBe(false)
+  await contents.remove(hash)
+  expect(await contents.has(hash)).toBe(false)
+})
