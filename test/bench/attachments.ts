@@ -2,48 +2,59 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { chromium } from '@playwright/test'
+import { setTimeout as wait } from 'node:timers/promises'
+import { type Browser, chromium } from '@playwright/test'
 import { findChromium } from '../e2e/support/chromium.ts'
 import { HeadlessDevice, type StatusBody, startGroup, until } from '../support/headless-device.ts'
 import { rounded } from './editing/figures.ts'
 import { keysAcross } from './keystroke.ts'
+import { inTurns } from './speed/turns.ts'
 
 const mebibyte = 1024 * 1024
-const filmBytes = 4 * 1024 * mebibyte
+const filmBytes = 1536 * mebibyte
 const filmPieceBytes = mebibyte / 4
 const pictures = 10_000
 const notes = 10_000
 const atOnce = 32
-const starts = 15
+const snapshotEntries = 5_000
+const starts = 61
 
 export async function benchAttachments(print: (line: object) => void): Promise<void> {
   await whileTyping(print)
   await atAStart(print)
 }
 
-/** The other device is away while the film is added, so that only its transfer meets the typing. */
+/** In turns: the p99 of one turn is its third worst key, which one hiccup of the machine decides. */
 async function whileTyping(print: (line: object) => void): Promise<void> {
   const group = await startGroup(['Laptop', 'Desktop'])
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
   const [from, to] = [group.device(0), group.device(1)]
   try {
-    const quiet = await keysAcross(browser, from, to)
-    await to.end('SIGTERM')
-    await put(from, 'film.bin', film())
-    await to.start()
-    await until('the film to be on its way', async () => (await arrived(to)) === false)
-    const before = await termOf(from)
-    const meanwhile = await keysAcross(browser, from, to)
-    const isUnderWay = !(await arrived(to))
-    const elections = (await termOf(from)) - before
-    print({ what: 'a key to another screen', in: 'quiet', ...quiet })
-    print({ what: 'a key to another screen', in: 'a transfer', ...meanwhile, isUnderWay })
-    const timesOfQuiet = rounded(meanwhile.p99Ms / quiet.p99Ms)
-    print({ what: 'p99 of a key in a transfer', timesOfQuiet, goal: 1.5, elections })
+    const before = (await clusterOf(from)).term
+    const ways = {
+      quiet: () => keysAcross(browser, from, to),
+      transfer: () => inATransfer(browser, from, to),
+    }
+    await ways.quiet() // The compiler warms up.
+    const { quiet, transfer } = await inTurns(ways, async (type) => ({ ...(await type()) }))
+    const timesOfQuiet = rounded(Number(transfer?.p99Ms) / Number(quiet?.p99Ms))
+    const elections = (await clusterOf(from)).term - before
+    print({ what: 'a key to another screen', quiet, transfer, timesOfQuiet, goal: 1.5, elections })
   } finally {
     await browser.close()
     await group.close()
   }
+}
+
+async function inATransfer(browser: Browser, from: HeadlessDevice, to: HeadlessDevice) {
+  await put(from, 'film.bin', film())
+  await until('the film to be on its way', async () => (await arrived(to)) === false)
+  const figures = await keysAcross(browser, from, to)
+  if (await arrived(to)) throw new Error('the film arrived before the last key')
+  await until('the film to arrive', async () => (await arrived(to)) === true)
+  await from.call('DELETE', '/v1/files/film.bin?purge=true')
+  await wait(5_000) // until the file system has freed it
+  return figures
 }
 
 async function* film(): AsyncGenerator<Uint8Array> {
@@ -65,8 +76,8 @@ async function arrived(device: HeadlessDevice): Promise<boolean | undefined> {
   return body.files[0]?.here
 }
 
-async function termOf(device: HeadlessDevice): Promise<number> {
-  return (await device.call<StatusBody>('GET', '/v1/status')).body.cluster.term
+async function clusterOf(device: HeadlessDevice) {
+  return (await device.call<StatusBody>('GET', '/v1/status')).body.cluster
 }
 
 /** Two devices with the same notes, one of them with pictures, started in turns. */
@@ -84,7 +95,9 @@ async function atAStart(print: (line: object) => void): Promise<void> {
       })
     }
     await inParallel(pictures, (n) => put(full, `${n}.png`, `the picture ${n}`))
-    for (const device of [plain, full]) await upToASnapshot(device)
+    await upToASnapshot(full, 0)
+    await upToASnapshot(plain, (await clusterOf(full)).appliedIndex - snapshotEntries / 2)
+    for (const device of [plain, full]) await device.end('SIGTERM')
     const times = { plain: [] as number[], full: [] as number[] }
     for (let turn = 0; turn < starts; turn++) {
       times.plain.push(await startMs(plain))
@@ -99,33 +112,31 @@ async function atAStart(print: (line: object) => void): Promise<void> {
   }
 }
 
-/** Behind its snapshot a device may have five thousand commands to read, of whatever kind: here neither has. */
-async function upToASnapshot(device: HeadlessDevice): Promise<void> {
-  const newest = () =>
-    readdirSync(join(device.dataDir, 'snap'))
-      .filter((name) => !name.endsWith('.tmp'))
-      .sort()
-      .at(-1)
-  const before = newest()
-  const { body } = await device.call<{ notes: { id: string }[] }>(
-    'GET',
-    `/v1/notes?limit=${atOnce}`,
-  )
+/**
+ * A start reads the log and applies what follows the snapshot, whatever kind of command it is. So both devices get logs of about
+ * the same length that end with a snapshot: notes are pinned and unpinned up to the first one after `index`.
+ */
+async function upToASnapshot(device: HeadlessDevice, index: number): Promise<void> {
+  const newest = () => readdirSync(join(device.dataDir, 'snap')).sort().at(-1) ?? ''
+  const after = Math.max(index, (await clusterOf(device)).appliedIndex)
+  const { body } = await device.call<{ notes: { id: string }[] }>('GET', '/v1/notes?limit=4')
   const pinInTurns = async ({ id }: { id: string }): Promise<void> => {
-    for (let turn = 0; newest() === before; turn++) {
+    for (let turn = 0; Number.parseInt(newest(), 10) < after; turn++) {
       await device.call('PATCH', `/v1/notes/${id}`, { pinned: turn % 2 === 0 })
     }
   }
   await Promise.all(body.notes.map(pinInTurns))
+  await until('the snapshot to be written', async () => !newest().endsWith('.tmp'))
 }
 
 /** Until the notes can be asked for. */
 async function startMs(device: HeadlessDevice): Promise<number> {
-  await device.end('SIGTERM')
   const begun = performance.now()
   await device.start()
   await device.call('GET', '/v1/notes?limit=1')
-  return performance.now() - begun
+  const ms = performance.now() - begun
+  await device.end('SIGTERM') // or its checks in the background would slow the start of the other
+  return ms
 }
 
 async function inParallel(count: number, act: (n: number) => Promise<void>): Promise<void> {
