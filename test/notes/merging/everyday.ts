@@ -492,6 +492,20 @@ export const everyday: readonly Case[] = [
     is: ['Call Ann or little Tom about the trip\n'],
   },
   {
+    name: 'one moves a line into a line that it splits, one changes the moved line',
+    base: 'Pack the tent and the stove\nThe lake was cold that day\nBuy 6 eggs\n',
+    one: 'Pack the tent\nBuy 6 eggs\nand the stove\nThe lake was cold that day\n',
+    other: 'Pack the tent and the stove\nThe lake was cold that day\nBuy 8 eggs\n',
+    is: ['Pack the tent\nBuy 8 eggs\nand the stove\nThe lake was cold that day\n'],
+  },
+  {
+    name: 'one moves a line away and joins its neighbours, one changes the moved line',
+    base: 'Pack the tent\nBuy 6 eggs\nand the stove\nThe lake was cold that day\n',
+    one: 'Pack the tent and the stove\nThe lake was cold that day\nBuy 6 eggs\n',
+    other: 'Pack the tent\nBuy 8 eggs\nand the stove\nThe lake was cold that day\n',
+    is: ['Pack the tent and the stove\nThe lake was cold that day\nBuy 8 eggs\n'],
+  },
+  {
     name: 'one takes out two lines of a sentence, one adds a line between them',
     base: 'Call Ann\nor Bob\nor Tom about the trip\n',
     one: 'Call Ann about the trip\n',

@@ -108,13 +108,35 @@ function reworded(
   const known = new Set([...alike].map(({ unit }) => unit))
   const parts = new Map<number, number>()
   for (const { unit, letters } of pairs) parts.set(unit, (parts.get(unit) ?? 0) + letters)
-  const links: UnitLink[] = []
-  for (const both of pairs) {
+  const linked = pairs.filter((both) => {
     const { unit } = both
     const isPart = !known.has(unit) && isEnough(parts.get(unit) ?? 0, letters.get(unit) ?? 0, both)
-    if (isPart || alike.has(both)) add(links, unit, both.other)
-  }
+    return isPart || alike.has(both)
+  })
+  const links: UnitLink[] = []
+  for (const both of withoutMovesInside(linked, moved)) add(links, both.unit, both.other)
   return withRows(old, other, range, links)
+}
+
+/**
+ * The parts of a split or joined unit must not enclose a moved unit, which would then count as deleted and new. Of two such parts
+ * the more similar one stays.
+ */
+function withoutMovesInside(pairs: readonly Both[], moved: Moved): readonly Both[] {
+  const hasBetween = (units: ReadonlySet<number>, from: number, to: number) => {
+    for (let at = from + 1; at < to; at++) if (units.has(at)) return true
+    return false
+  }
+  const encloses = (last: Both, next: Both) =>
+    (last.unit === next.unit && hasBetween(moved.other, last.other, next.other)) ||
+    (last.other === next.other && hasBetween(moved.old, last.unit, next.unit))
+  const kept: Both[] = []
+  for (const next of pairs) {
+    const rivals = kept.splice(kept.findLastIndex((last) => !encloses(last, next)) + 1)
+    const isBest = rivals.every(({ letters }) => letters < next.letters)
+    for (const each of isBest ? [next] : rivals) kept.push(each)
+  }
+  return kept
 }
 
 /** Rows match one to one, best match first: users do not split or join rows, and rows of numbers all look similar. */
