@@ -13,6 +13,8 @@ export interface BasicStatus {
   readonly applied: number
   /** The last index that is known to be on this member's own disk. A new leader's own `match` may be ahead of it. */
   readonly durable: number
+  /** The end of the log, durable or not. */
+  readonly lastIndex: number
   readonly leadTransferee: NodeId
   /** Elections started since startup. */
   readonly campaigns: number
@@ -32,6 +34,7 @@ export function basicStatusOf(raft: Raft): BasicStatus {
     hardState: hardStateOf(raft),
     softState: softStateOf(raft),
     applied: raft.log.applied,
+    lastIndex: raft.log.lastIndex(),
     durable: raft.log.unstable.offset - 1,
     leadTransferee: raft.role.kind === 'leader' ? raft.role.transferee : nobody,
     campaigns: raft.campaigns,

@@ -90,6 +90,7 @@ describe('[B60] the status', () => {
     const leader = leaderOf({ confState: votersAlone(1n) })
     expect(leader.node.basicStatus()).toEqual({
       id: 1n,
+      lastIndex: 1,
       hardState: { term: 1, vote: 1n, commit: 1 },
       softState: { lead: 1n, raftState: 'StateLeader' },
       applied: 1,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { forgetful } from '../../src-main/app/member/trouble.ts'
 import type { Machine } from './joining/machine.ts'
 import { reunite } from './joining/reunion.ts'
 import { runJoining } from './joining/run.ts'
@@ -298,4 +299,22 @@ test('a device that left while it waited for a newcomer can be added again (seed
   await world.ask(host.device?.group.remove(host.device.id), 60_000)
   await world.run(15_000)
   expect(await world.ask(world.pair(other, host), 60_000)).toBe(true)
+})
+
+test('a sole voter that comes back from a backup learns it from its copy (seed 802100482)', async () => {
+  const { world, machines } = await twoMachines()
+  const [host, newcomer] = machines
+  void world.pair(host, newcomer)
+  while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
+  const backup = host.disk.copy()
+  for (let words = 0; words < 5; words++) world.write(host)
+  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
+  while (newcomer.disk.files().has('joining/invitation.json')) await world.step()
+  for (const machine of machines) world.end(machine, false)
+  host.disk = backup
+  newcomer.disk.tamper('identity/met.json', null) // it is written seconds later
+  for (const machine of machines) world.start(machine)
+  await world.run(20_000)
+  expect(world.violations).toEqual([])
+  expect((await host.device?.status())?.trouble).toBe(forgetful.message)
 })

@@ -194,6 +194,10 @@ export function makeReplica(member: Member, inside: Inside, raw: RawNode): Repli
 export function networkEvents(member: Member, inside: Inside): NetworkEvents {
   return {
     onMessage: (message) => {
+      if (provesLostEntries(member, message)) {
+        const from = String(message.from)
+        return inside.refused({ reason: 'forgetful', from, index: null, by: null }, true)
+      }
       if (!isPlainHeartbeat(message)) member.ticker.wake()
       if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
       member.replica.receive(message)
@@ -237,6 +241,17 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
     onSnapshot: (message, staged) => member.replica.receiveSnapshot(message, staged),
     onBroken: (error) => member.halt(error),
   }
+}
+
+/**
+ * A leader has every committed entry, so no member acknowledges more than its log. Unless it is a sole voter that was restored
+ * from a backup, and elected itself.
+ */
+function provesLostEntries({ replica }: Member, { type, reject, term, index }: Message): boolean {
+  if (type !== 'MsgAppResp' || reject) return false
+  const status = replica.basicStatus()
+  if (status?.softState.raftState !== 'StateLeader') return false
+  return term === status.hardState.term && index > status.lastIndex
 }
 
 async function receiveSnapshot(
