@@ -7,13 +7,17 @@ import { tokensOf } from '../../../src-shared/notes/editing/merging/tokens.ts'
 import { everyday } from './everyday.ts'
 import { lists } from './lists.ts'
 import { markup } from './markup.ts'
+import { splits } from './splits.ts'
 import { tables } from './tables.ts'
 import { editedApart } from './texts.ts'
 
-test.each([...everyday, ...markup, ...lists, ...tables])('$name', ({ base, one, other, is }) => {
-  expect(is).toContain(merge(base, one, other).text)
-  expect(is).toContain(merge(base, other, one).text)
-})
+test.each([...everyday, ...markup, ...lists, ...splits, ...tables])(
+  '$name',
+  ({ base, one, other, is }) => {
+    expect(is).toContain(merge(base, one, other).text)
+    expect(is).toContain(merge(base, other, one).text)
+  },
+)
 
 test('a heading that both renamed: the committed name comes first, whatever the levels are', () => {
   const [base, one, other] = ['# Plan\ntext\n', '# Trip\ntext\n', '## Journey\ntext\n']

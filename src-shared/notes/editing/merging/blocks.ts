@@ -23,7 +23,7 @@ export interface Block extends Range {
 
 export function blocksOf(versions: TextVersions): readonly Block[] {
   const [base, committed, own] = [versions.base.units, versions.committed.units, versions.own.units]
-  const [all, allOwn] = [linksBetween(base, committed), linksBetween(base, own)]
+  const [all, allOwn] = [linksBetween(base, committed, own), linksBetween(base, own, committed)]
   const links = withoutMovesBetween(base, all, own, allOwn)
   const ownLinks = withoutMovesBetween(base, allOwn, committed, all)
   const ranges = joined(base.length, [...links, ...ownLinks])

@@ -11,8 +11,12 @@ export interface UnitLink {
   readonly otherTo: number
 }
 
-/** In order. Units without a link were deleted from the old text or added to the new one. */
-export function linksBetween(old: readonly Unit[], other: readonly Unit[]): readonly UnitLink[] {
+/** In order. Units without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
+export function linksBetween(
+  old: readonly Unit[],
+  other: readonly Unit[],
+  rival: readonly Unit[] = old,
+): readonly UnitLink[] {
   const names = new Map<string, number>()
   const items = (units: readonly Unit[]) =>
     units.map(({ text }) => itemFor(names, text, text.length))
@@ -21,9 +25,13 @@ export function linksBetween(old: readonly Unit[], other: readonly Unit[]): read
   const [all, others] = [items(old), items(other)]
   const same = match(all, others)
   const moved = movedAmong(all, others, same)
+  const left = new Set(moved.old.size === 0 ? [] : rival.map(({ text }) => text))
+  const changedOf = (units: readonly Unit[], places: ReadonlySet<number>) =>
+    new Set([...places].filter((place) => !left.has((units[place] as Unit).text)))
+  const contested = { old: changedOf(old, moved.old), other: changedOf(other, moved.other) }
   for (const [from, otherFrom] of [...same, [old.length, other.length] as const]) {
     const between = { from: at, to: from, otherFrom: otherAt, otherTo: otherFrom }
-    links.push(reworded(old, other, between, moved))
+    links.push(reworded(old, other, between, { moved, contested }))
     if (from < old.length) {
       links.push([{ from, to: from + 1, otherFrom, otherTo: otherFrom + 1 }])
     }
@@ -80,7 +88,7 @@ function reworded(
   old: readonly Unit[],
   other: readonly Unit[],
   range: UnitLink,
-  moved: Moved,
+  { moved, contested }: Readonly<Record<'moved' | 'contested', Moved>>,
 ): readonly UnitLink[] {
   const { from, to, otherFrom, otherTo } = range
   if (from === to || otherFrom === otherTo) return []
@@ -114,13 +122,13 @@ function reworded(
     return isPart || alike.has(both)
   })
   const links: UnitLink[] = []
-  for (const both of withoutMovesInside(linked, moved)) add(links, both.unit, both.other)
+  for (const both of withoutMovesInside(linked, contested)) add(links, both.unit, both.other)
   return withRows(old, other, range, links)
 }
 
 /**
- * The parts of a split or joined unit must not enclose a moved unit, which would then count as deleted and new. Of two such parts
- * the more similar one stays.
+ * The parts of a split or joined unit must not enclose a moved unit that the other side changed, or the change would not follow
+ * the move. Of two such parts only the more similar one stays linked.
  */
 function withoutMovesInside(pairs: readonly Both[], moved: Moved): readonly Both[] {
   const hasBetween = (units: ReadonlySet<number>, from: number, to: number) => {

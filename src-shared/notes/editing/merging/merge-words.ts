@@ -274,8 +274,8 @@ function settle(old: readonly Token[], group: Group): readonly Token[] | null {
   if (isSame(committed, before)) return own
   if (isSame(own, before)) return committed
   // An edit beside a deleted line is no edit of that line, and must not restore it.
-  if (committed.length === 0 && sharesLine(own, before)) return null
-  if (own.length === 0 && sharesLine(committed, before)) return null
+  if (!committed.some(isWord) && sharesLine(own, before)) return null
+  if (!own.some(isWord) && sharesLine(committed, before)) return null
   return (
     longer(committed, own) ??
     listOfBoth(group, committed, own) ??
