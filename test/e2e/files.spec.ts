@@ -159,9 +159,7 @@ test('what is no picture is a card that can be saved, and what is nowhere is nam
 })
 
 test('all files are listed, and one that is deleted comes back', async () => {
-  await here.keyboard.press('Control+k')
-  await here.keyboard.type('Pictures and files')
-  await here.keyboard.press('Enter')
+  await here.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
   const list = here.getByRole('dialog', { name: 'Pictures and files' })
   const row = list.getByRole('listitem').filter({ hasText: /report\.bin\s*9 bytes/ })
   await expect(row).toContainText('9 bytes · on 2 of 2')

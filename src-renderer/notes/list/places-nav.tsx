@@ -4,6 +4,7 @@ import {
   Hash,
   type LucideIcon,
   NotebookText,
+  Paperclip,
   Pin,
   Plus,
   Trash2,
@@ -24,7 +25,7 @@ interface PlacesNavProps {
   readonly onChosen: () => void
 }
 
-/** The sidebar's filters: all notes, pinned, trash, notebooks and tags. Most are drop targets for notes. */
+/** The sidebar's filters: all notes, pinned, trash, notebooks and tags; and the list of files. Most are drop targets for notes. */
 export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
   const notes = useNotes()
   const { organise } = notes
@@ -53,6 +54,19 @@ export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
       <ul>
         {item({ kind: 'all' }, { label: 'All notes', icon: NotebookText, number: places.all })}
         {item({ kind: 'pinned' }, { label: 'Pinned', icon: Pin, number: places.pinned })}
+        <li>
+          <button
+            type="button"
+            className="place depth-0"
+            aria-haspopup="dialog"
+            onClick={() => {
+              notes.asked.set('files')
+              onChosen()
+            }}
+          >
+            <PlaceLabel icon={Paperclip} label="Files" number={0} />
+          </button>
+        </li>
         {item(
           { kind: 'trash' },
           {
