@@ -77,6 +77,7 @@ export class Attachments {
     const here = () => this.#here
     this.#holders = new Holders({
       ...{ selfId, clock, peers, applied, records, here },
+      memberIds: () => ports.memberIds(),
       changed: () => ports.changed(),
     })
   }

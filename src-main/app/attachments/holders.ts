@@ -11,6 +11,7 @@ export interface HoldersPorts {
   readonly peers: Peers
   /** The last applied log index. */
   applied(): number
+  memberIds(): readonly DeviceId[]
   records(): Iterable<FileRecord>
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
@@ -70,15 +71,25 @@ export class Holders {
     return isSilent || this.has(id, record)
   }
 
-  /** True if this device lacks a content, or a peer has reported lacking one. */
+  /** True if this device lacks a content, or a member's last report does not cover all contents. */
   get isAnyLacking(): boolean {
-    for (const { lacks } of this.#told.values()) if (lacks.size > 0) return true
+    if (this.#ports.memberIds().some((id) => this.#isLacking(id))) return true
     const here = this.#ports.here()
     if (here === null || this.#isWhole(here)) return false
     for (const { hash, state } of this.#ports.records()) {
       if (state !== 'purged' && !here.has(hash)) return true
     }
     this.#whole = { newest: this.#newest, held: here.size }
+    return false
+  }
+
+  #isLacking(id: DeviceId): boolean {
+    const told = this.#told.get(id)
+    if (told === undefined) return false
+    if (told.index >= this.#newest) return told.lacks.size > 0
+    for (const record of this.#ports.records()) {
+      if (record.state === 'kept' && !this.has(id, record)) return true
+    }
     return false
   }
 

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { Holders } from '../../../src-main/app/attachments/holders.ts'
+import { Peers } from '../../../src-main/app/member/peers.ts'
+import { systemClock } from '../../../src-main/host/system-clock.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+
+const hash = 'a'.repeat(64)
+const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
+const picture: FileRecord = { ...named, state: 'kept', client: '1', at: '', changedAt: 5 }
+
+/** Device 1 has the picture, and has heard what device 2 lacks. */
+async function told(lacks: readonly string[]) {
+  const [members, records] = [['1', '2'], [picture]]
+  const ask = async () => ok({ index: 5, lacks, isAll: true })
+  const holders = new Holders({
+    selfId: '1',
+    clock: systemClock,
+    peers: new Peers({ online: () => ['2'], ask }),
+    applied: () => 5,
+    memberIds: () => members,
+    records: () => records,
+    here: () => new Set([hash]),
+    changed: () => undefined,
+  })
+  holders.named(5)
+  holders.tick()
+  await new Promise(setImmediate)
+  return { holders, members, records }
+}
+
+test('a new file is on its way for the sentence as soon as for the badge', async () => {
+  const { holders, records } = await told([])
+  expect(holders.isAnyLacking).toBe(false)
+  const added = { ...picture, path: 'b.png', changedAt: 6 }
+  records.push(added)
+  holders.named(6)
+  expect([holders.has('2', added), holders.isAnyLacking]).toEqual([false, true])
+})
+
+test('no file is on its way to a device that was removed', async () => {
+  const { holders, members } = await told([hash])
+  expect(holders.isAnyLacking).toBe(true)
+  members.pop()
+  expect(holders.isAnyLacking).toBe(false)
+})
