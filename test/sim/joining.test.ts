@@ -301,20 +301,30 @@ test('a device that left while it waited for a newcomer can be added again (seed
   expect(await world.ask(world.pair(other, host), 60_000)).toBe(true)
 })
 
-test('a sole voter that comes back from a backup learns it from its copy (seed 802100482)', async () => {
-  const { world, machines } = await twoMachines()
-  const [host, newcomer] = machines
-  void world.pair(host, newcomer)
-  while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
-  const backup = host.disk.copy()
-  for (let words = 0; words < 5; words++) world.write(host)
-  while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
-  while (newcomer.disk.files().has('joining/invitation.json')) await world.step()
-  for (const machine of machines) world.end(machine, false)
-  host.disk = backup
-  newcomer.disk.tamper('identity/met.json', null) // it is written seconds later
-  for (const machine of machines) world.start(machine)
-  await world.run(20_000)
-  expect(world.violations).toEqual([])
-  expect((await host.device?.status())?.trouble).toBe(forgetful.message)
-})
+test.each([
+  [802100482, 0],
+  [802101617, 20],
+])(
+  'seed %i: a sole voter that comes back from a backup and writes %i notes is stopped',
+  async (_, notes) => {
+    const { world, machines } = await twoMachines()
+    const [host, newcomer] = machines
+    void world.pair(host, newcomer)
+    while (!invitationAt(newcomer).includes('"isHeard":false')) await world.step()
+    const backup = host.disk.copy()
+    for (let words = 0; words < 5; words++) world.write(host)
+    while (!invitationAt(newcomer).includes('"isHeard":true')) await world.step()
+    while (newcomer.disk.files().has('joining/invitation.json')) await world.step()
+    for (const machine of machines) world.end(machine, false)
+    host.disk = backup
+    newcomer.disk.tamper('identity/met.json', null) // it is written seconds later
+    world.start(host)
+    await world.run(1_000)
+    for (let words = 0; words < notes; words++) world.write(host)
+    await world.run(1_000)
+    world.start(newcomer)
+    await world.run(20_000)
+    expect(world.violations).toEqual([])
+    expect((await host.device?.status())?.trouble).toBe(forgetful.message)
+  },
+)

@@ -1,5 +1,8 @@
-/** Creates and wires the parts of a membership that deal with the other members. */
+/** Creates and wires the parts of a membership that deal with the other members. Over 300 lines, to show the wiring in one place. */
+
+import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
 import { votersWish } from '../../../src-shared/members/table.ts'
 import { isTransient } from '../../disk/durable.ts'
 import type { NetworkEvents, StatusTable } from '../../net/network.ts'
@@ -7,6 +10,7 @@ import { isPlainHeartbeat, type Message } from '../../raft/message.ts'
 import type { RawNode } from '../../raft/raw-node.ts'
 import { Replica } from '../../replica/replica.ts'
 import { writeAside } from '../directory/write-aside.ts'
+import { forkedAsk, forkedMs, provesLeadersFork, provesOwnFork } from '../group/forked-log.ts'
 import { Group } from '../group/group.ts'
 import { GroupChanges } from '../group/group-changes.ts'
 import { OutdatedMembers } from '../group/outdated-members.ts'
@@ -167,6 +171,10 @@ export function makeGroup(member: Member, inside: Inside): Group {
 
 export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
   const { events } = inside.options
+  member.peers.on(forkedAsk, z.null(), (_, from) => {
+    standStill(inside, from)
+    return ok(null)
+  })
   return new OutdatedMembers({
     conditions: member.conditions,
     isOnline: (id) => member.network.isOnline(id),
@@ -194,10 +202,7 @@ export function makeReplica(member: Member, inside: Inside, raw: RawNode): Repli
 export function networkEvents(member: Member, inside: Inside): NetworkEvents {
   return {
     onMessage: (message) => {
-      if (provesLostEntries(member, message)) {
-        const from = String(message.from)
-        return inside.refused({ reason: 'forgetful', from, index: null, by: null }, true)
-      }
+      if (stopsForkedLeader(member, inside, message)) return
       if (!isPlainHeartbeat(message)) member.ticker.wake()
       if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
       member.replica.receive(message)
@@ -243,15 +248,23 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
   }
 }
 
-/**
- * A leader has every committed entry, so no member acknowledges more than its log. Unless it is a sole voter that was restored
- * from a backup, and elected itself.
- */
-function provesLostEntries({ replica }: Member, { type, reject, term, index }: Message): boolean {
-  if (type !== 'MsgAppResp' || reject) return false
-  const status = replica.basicStatus()
-  if (status?.softState.raftState !== 'StateLeader') return false
-  return term === status.hardState.term && index > status.lastIndex
+/** True: the message must not reach raft. */
+function stopsForkedLeader(member: Member, inside: Inside, message: Message): boolean {
+  const status = member.replica.basicStatus()
+  if (status === null) return false
+  const termAt = (index: number) => {
+    const found = inside.files.storage.term(index)
+    return found.ok ? found.value : null
+  }
+  if (provesOwnFork(message, status)) standStill(inside, String(message.from))
+  else if (provesLeadersFork(message, status, termAt)) {
+    void member.peers.ask(String(message.from), forkedAsk, null, forkedMs)
+  } else return false
+  return true
+}
+
+function standStill(inside: Inside, from: DeviceId): void {
+  inside.refused({ reason: 'forgetful', from, index: null, by: null }, true)
 }
 
 async function receiveSnapshot(
