@@ -40,6 +40,7 @@ test.each([
   [801744694, 'one moves a line that the other has twice, once joined with the line before'],
   [801745806, 'one adds a line below a line that the other takes out of a sentence'],
   [802002689, 'one moves a line between the parts of a split one, and the other writes into it'],
+  [802032627, 'both add an equal item, each to another list'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

@@ -72,7 +72,6 @@ function relistedIn(
   one: readonly string[],
   other: readonly string[],
 ): readonly string[] {
-  const isItem = (line: string) => line.startsWith('- ')
   const leadIn = (lines: readonly string[], item: string) =>
     lines.slice(0, lines.indexOf(item)).findLast((line) => !isItem(line)) ?? ''
   return before.filter((line) => {
@@ -114,6 +113,10 @@ function headingsOf(
       !other.includes(line) &&
       without(under(one, line), under(before, line)).length > 0,
   )
+}
+
+function isItem(line: string): boolean {
+  return line.startsWith('- ')
 }
 
 function isHeading(line: string): boolean {
@@ -173,6 +176,8 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
   for (const line of linesIn(merged)) {
     const isLeft = before.includes(line) && own.includes(line) && others.includes(line)
     if (isLeft || isHeading(line)) near = []
+    // Equal items in two lists are two items (rule 2).
+    if (line !== '' && !isItem(line)) near = near.filter((each) => !isItem(each))
     near.push(line)
     const most = Math.max(1, mostIn(own, others, line), mostIn(others, own, line))
     if (countIn(near, line) > most) repeated.push(line)
