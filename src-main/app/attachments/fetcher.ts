@@ -61,6 +61,8 @@ export class Fetcher {
   #isClosed = true
   /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
   #wanted: readonly string[] = []
+  /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
+  #large: { readonly hash: string; isOvertaken: boolean } | null = null
   #writtenAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FetcherPorts) {
@@ -92,6 +94,11 @@ export class Fetcher {
 
   /** Moves these contents to the front of the queue. */
   want(hashes: readonly string[]): void {
+    const isNews = hashes.some((hash) => !this.#wanted.includes(hash))
+    if (isNews && this.#large !== null && !hashes.includes(this.#large.hash)) {
+      this.#large.isOvertaken = true
+      this.#isDue = true
+    }
     this.#wanted = [...new Set([...hashes, ...this.#wanted])].slice(0, wantedMax)
     this.look(0)
   }
@@ -137,10 +144,18 @@ export class Fetcher {
     while (!this.#isClosed && peers.online().length > 0) {
       const next = this.#wanted.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
       if (next === undefined) break
-      if (await this.#fetch(next, lacking.get(next) ?? 0)) missing--
+      const size = lacking.get(next) ?? 0
+      this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
+      if (await this.#fetch(next, size)) missing--
       lacking.delete(next)
+      if (this.#isInterrupted) break // the next round resumes it
     }
+    this.#large = null
     return missing === 0
+  }
+
+  get #isInterrupted(): boolean {
+    return this.#isClosed || this.#large?.isOvertaken === true
   }
 
   async #fetch(hash: string, size: number): Promise<boolean> {
@@ -182,7 +197,7 @@ export class Fetcher {
     }
     const underWay: Promise<Uint8Array | null>[] = []
     let asked = arriving.at
-    while (!arriving.isWhole && !this.#isClosed) {
+    while (!arriving.isWhole && !this.#isInterrupted) {
       const isGivingWay = await this.#givesWay()
       while (underWay.length < (isGivingWay ? 1 : piecesAhead) && asked < size) {
         underWay.push(ask(asked))
@@ -207,7 +222,7 @@ export class Fetcher {
     let asked = arriving.at
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
-      if (asked === size || this.#isClosed) return null
+      if (asked === size || this.#isInterrupted) return null
       const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, pieceBytes) : rangeBytes
       const bytes = buffer.subarray(0, Math.min(bytesMax, size - asked))
       const range = { hash, from: asked, to: asked + bytes.length }

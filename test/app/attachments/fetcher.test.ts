@@ -82,6 +82,13 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   if (!added.ok) throw new Error(added.error.kind)
   there.named(added.value.hash)
   const record = { ...added.value, state: 'kept' } as unknown as FileRecord
+  const records = [record]
+  const addPicture = async (): Promise<string> => {
+    const picture = await there.add('picture', [Buffer.from('a picture')])
+    if (!picture.ok) throw new Error(picture.error.kind)
+    records.push({ ...record, ...picture.value })
+    return picture.value.hash
+  }
   let into: Uint8Array = new Uint8Array(0)
   let filled = 0
   let left = bytesMax
@@ -120,14 +127,14 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     },
   })
   const fetcher = new Fetcher({
-    ...{ contents: here, clock, log, peers, records: () => [record] },
+    ...{ contents: here, clock, log, peers, records: () => records },
     ...{ arrived: () => seen.arrived++, pipes: { pipeFrom, pipeTo: () => null } },
   })
   const isHere = async (): Promise<boolean> => {
     const bytes = await here.read(record.hash, 0, film.length)
     return bytes !== null && Buffer.compare(bytes, film) === 0
   }
-  return { clock, fetcher, seen, isHere, forget: () => there.remove(record.hash) }
+  return { clock, fetcher, seen, isHere, addPicture, forget: () => there.remove(record.hash) }
 }
 
 test('a large file comes through a pipe, in ranges that grow while the way is quick', async () => {
@@ -181,5 +188,25 @@ test('while somebody writes a pipe brings one piece at a time, with a rest befor
     expect(seen.ranges).toHaveLength(n)
   }
   expect(Math.max(...seen.ranges)).toBe(pieceBytes)
+  fetcher.close()
+})
+
+test('a picture that a window wants overtakes a film, which then goes on where it was', async () => {
+  const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
+  const pass = async (rests: number): Promise<void> => {
+    for (let n = 0; n < rests; n++) {
+      fetcher.giveWay()
+      clock.advance(restMs)
+      await turns()
+    }
+  }
+  fetcher.start()
+  await pass(5)
+  fetcher.want([await addPicture()])
+  await pass(5)
+  expect([seen.arrived, await isHere()]).toEqual([1, false])
+  await pass(film.length / pieceBytes + 5)
+  expect([seen.arrived, await isHere()]).toEqual([2, true])
+  expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
   fetcher.close()
 })
