@@ -50,10 +50,12 @@ export interface ContentsPorts {
  *
  * [P1] A content counts as stored only when all its bytes are durable and match its hash.
  * [P2] A partial file never counts as a content; the next start reports the interrupted addition.
- * [P3] A content is verified against its hash before any byte is served, once per run.
+ * [P3] A content is verified against its hash before any byte is served: once per run, and after each `verifyAgain`.
  * [P4] After a failed fsync the store accepts nothing more in this run.
  */
 export class Contents {
+  /** Called when a content was found damaged, and no longer counts as stored. */
+  readonly onDamage = new Set<() => void>()
   readonly #disk: Disk
   readonly #warn: ContentsPorts['warn']
   readonly #bytesMax: number
@@ -171,6 +173,11 @@ export class Contents {
     await removeForGood(this.#disk, fileOf(hash))
   }
 
+  /** The next read of each content checks its hash anew. */
+  verifyAgain(): void {
+    this.#sound.clear()
+  }
+
   /** Resets the caches after the device was erased. */
   erased(): void {
     this.#held = null
@@ -270,8 +277,12 @@ export class Contents {
     if (await isSoundIn(this.#disk, hash)) return true
     if (!held.delete(hash)) return false // removed meanwhile
     this.#warn(`files: ${fileOf(hash)} is damaged; set aside, and fetched from another device`)
-    await makeDurableDir(this.#disk, damagedDir)
-    await this.#disk.rename(fileOf(hash), `${damagedDir}/${hash}`)
+    try {
+      await makeDurableDir(this.#disk, damagedDir)
+      await this.#disk.rename(fileOf(hash), `${damagedDir}/${hash}`)
+    } finally {
+      for (const tell of this.onDamage) tell()
+    }
     return false
   }
 }

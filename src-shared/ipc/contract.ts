@@ -232,6 +232,8 @@ export interface FileFacts {
   readonly holders: number
   readonly members: number
   readonly on: readonly string[]
+  /** Only if no holder is known: the device on which the file was added. */
+  readonly addedOn?: string
 }
 
 /** A file and the notes that link to it, including trashed notes. */

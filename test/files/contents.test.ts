@@ -195,3 +195,12 @@ test('an addition that failed does not keep an equal content from being removed'
   await contents.remove(hash)
   expect(await contents.has(hash)).toBe(false)
 })
+
+test('a content that rots while the device runs is found at the next verification', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const content = await added(contents, 'hello')
+  disk.tamper(`files/${content.hash}`, Buffer.from('hallo'))
+  contents.verifyAgain()
+  expect(await all(contents, content)).toBeNull()
+})

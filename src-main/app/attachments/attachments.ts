@@ -8,6 +8,7 @@ import {
   addressOf,
   type FileRecord,
   fileBytesMax,
+  fileKey,
   type NamedFile,
 } from '../../../src-shared/files/file.ts'
 import { folded } from '../../../src-shared/files/fold.ts'
@@ -59,9 +60,9 @@ export class Attachments {
     this.#ports = ports
     const { contents, clock, log, peers, pipes, selfId, state, applied } = ports
     const records = () => state().files.values()
-    this.naming = new Naming(ports)
+    this.naming = new Naming({ ...ports, changed: () => this.#namesChanged() })
     this.links = new NoteLinks(
-      () => state().files.size > 0,
+      () => state().files.size > 0 || this.naming.hasPending,
       () => this.names,
       () => [...state().notes.values()].filter(isAwake),
     )
@@ -86,15 +87,24 @@ export class Attachments {
   async start(): Promise<void> {
     await this.naming.open()
     this.#here = await this.#ports.contents.hashes()
+    this.#ports.contents.onDamage.add(this.#damaged)
     this.renamed()
+  }
+
+  readonly #damaged = (): void => {
+    this.#holders.tellOfLoss()
+    this.#fetcher.look()
+    this.#ports.changed()
   }
 
   /** Call when a peer may have become available to fetch from. */
   meet(): void {
+    this.#holders.doubt()
     this.#fetcher.start()
   }
 
   close(): void {
+    this.#ports.contents.onDamage.delete(this.#damaged)
     this.#fetcher.close()
   }
 
@@ -104,6 +114,7 @@ export class Attachments {
     this.#holders.tick()
     this.#ticks++
     if (this.#ticks % linksTicks === 0) this.links.settle()
+    if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
   }
 
   /** Some device is known to lack the bytes of a file. */
@@ -143,26 +154,41 @@ export class Attachments {
 
   /** `index`: log index of the latest file change. */
   #renamed(index: number): void {
-    this.#names = null
     this.#holders.named(index)
     this.#fetcher.look()
+    this.#namesChanged()
+  }
+
+  #namesChanged(): void {
+    this.#names = null
     this.#ports.changed()
   }
 
+  /** All files that this device shows: the group's, and its own whose names are still pending. */
+  *records(): Iterable<FileRecord> {
+    for (const record of this.#ports.state().files.values()) {
+      if (record.state !== 'purged') yield record
+    }
+    yield* this.naming.records
+  }
+
   get names(): FileNames {
-    this.#names ??= new FileNames(this.#ports.state().files.values())
+    this.#names ??= new FileNames(this.records())
     return this.#names
   }
 
   at(address: string): FileRecord | null {
+    const isIt = (record: FileRecord) => fileKey(record) === folded(address)
+    return this.agreedAt(address) ?? this.naming.records.find(isIt) ?? null
+  }
+
+  agreedAt(address: string): FileRecord | null {
     const record = this.#ports.state().files.get(folded(address))
     return record === undefined || record.state === 'purged' ? null : record
   }
 
   withHash(hash: string): FileRecord | null {
-    for (const record of this.#ports.state().files.values()) {
-      if (record.hash === hash && record.state !== 'purged') return record
-    }
+    for (const record of this.records()) if (record.hash === hash) return record
     return null
   }
 
@@ -183,6 +209,7 @@ export class Attachments {
       holders: holders.length,
       members: members.length,
       on: holders.map(nameOf),
+      ...(holders.length === 0 ? { addedOn: nameOf(record.client) } : {}),
     }
   }
 
@@ -199,8 +226,8 @@ export class Attachments {
   /** Names of the files that this member may hold and no other member is known to hold. */
   onlyOn(member: DeviceId): readonly string[] {
     const others = this.#ports.memberIds().filter((id) => id !== member)
-    return [...this.#ports.state().files.values()]
-      .filter((record) => record.state !== 'purged' && this.#holders.mayHave(member, record))
+    return [...this.records()]
+      .filter((record) => this.#holders.mayHave(member, record))
       .filter((record) => !others.some((id) => this.#holders.has(id, record)))
       .map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
   }
@@ -252,9 +279,9 @@ export class Attachments {
 
   /** For an export. */
   get out(): FilesOut {
-    const { contents, state } = this.#ports
+    const { contents } = this.#ports
     return {
-      records: state().files.values(),
+      records: [...this.records()],
       isHere: async ({ hash }) => (await contents.read(hash, 0, 0)) !== null,
       stream: ({ hash, size }) => contents.stream(hash, 0, size),
     }
@@ -277,6 +304,8 @@ export class Attachments {
 
 /** Ticks between scans of changed texts for links. */
 const linksTicks = 10
+/** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
+const verifiedTicks = 36_000
 
 const notAgreed: Refused = {
   kind: 'not-now',

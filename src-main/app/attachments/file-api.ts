@@ -89,13 +89,13 @@ export class FileApi {
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#ports.member()
-    const { attachments, machine } = member
+    const { attachments } = member
     const notesOf = await mentions(member)
     const listed: ListedFile[] = []
-    for (const record of machine.state.files.values()) {
+    for (const record of attachments.records()) {
       const notes = notesOf.get(record) ?? []
       const isWanted = note === null || notes.includes(note)
-      if (record.state === 'purged' || !isWanted) continue
+      if (!isWanted) continue
       if (unused !== null && unused !== (notes.length === 0)) continue
       listed.push({ ...attachments.facts(record), notes })
     }
@@ -162,16 +162,17 @@ export class FileApi {
     const fault = pathFault(address)
     if (fault !== null) return fail({ kind: 'malformed', message: `It cannot be taken: ${fault}.` })
     const { attachments, conditions } = member
-    const before = attachments.at(address)
+    const before = attachments.agreedAt(address)
     const named = before ?? { source: '', path: address }
     const added = await attachments.put({ source: named.source, path: named.path }, bytes)
     if (!added.ok) return added
     const path = addressOf(added.value)
     const isSame = before?.hash === added.value.hash && addressOf(before) === path
-    await conditions.until(() => attachments.at(path) !== null, wait.ms)
+    const isAgreed = await conditions.until(() => attachments.agreedAt(path) !== null, wait.ms)
     const record = attachments.at(path)
-    const state = isSame ? 'unchanged' : record === null ? 'saved' : 'applied'
-    return ok({ facts: attachments.facts(record ?? pendingRecord(added.value)), state })
+    if (record === null) return fail(noSuchFile) // another device has deleted it already
+    const state = isSame ? 'unchanged' : isAgreed ? 'applied' : 'saved'
+    return ok({ facts: attachments.facts(record), state })
   }
 
   /** Trashes, restores or purges a file. */
@@ -191,13 +192,6 @@ export class FileApi {
     if (refused !== null) return fail(refused)
     return member.attachments.add(homeIn(member, note), name, bytes)
   }
-}
-
-/** A placeholder record for a name that is not committed yet. */
-function pendingRecord(
-  file: Omit<FileRecord, 'state' | 'client' | 'at' | 'changedAt'>,
-): FileRecord {
-  return { ...file, state: 'kept', client: '', at: '', changedAt: Number.POSITIVE_INFINITY }
 }
 
 function homeIn(member: Member, note: NoteId): LinkHome {
@@ -234,7 +228,7 @@ const givenUp: Refused = {
 
 const noSuchFile: Refused = { kind: 'no-such-file', message: 'There is no such file.' }
 
-function notHere({ path, on }: FileFacts): Refused {
-  const where = on.length === 0 ? 'no device that is awake has it' : `it is on ${on.join(', ')}`
+function notHere({ path, on, addedOn }: FileFacts): Refused {
+  const where = on.length === 0 ? `it was last seen on ${addedOn}` : `it is on ${on.join(', ')}`
   return { kind: 'not-now', message: `“${path}” is not on this device yet: ${where}.` }
 }

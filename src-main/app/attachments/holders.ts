@@ -20,10 +20,11 @@ export interface HoldersPorts {
 }
 
 const lackingAsk = 'files/lacking'
+const lossAsk = 'files/lost'
 const lackingMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */
 export const lackingMax = 5_000
-/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command. */
+/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new link or a loss. */
 export const askAgainMs = 2_000
 
 const answerShape = z.strictObject({
@@ -44,6 +45,8 @@ export class Holders {
   readonly #ports: HoldersPorts
   readonly #told = new Map<DeviceId, Told>()
   readonly #askedAt = new Map<DeviceId, number>()
+  /** Peers whose report may be out of date. */
+  readonly #doubted = new Set<DeviceId>()
   /** Log index of the latest file command. */
   #newest = 0
   /** Cache key of the last check in which this device lacked nothing. */
@@ -52,6 +55,21 @@ export class Holders {
   constructor(ports: HoldersPorts) {
     this.#ports = ports
     ports.peers.on(lackingAsk, z.null(), () => ok(this.#lacking()))
+    ports.peers.on(lossAsk, z.null(), (_, from) => {
+      this.#doubted.add(from)
+      return ok(null)
+    })
+  }
+
+  /** Asks all peers anew: one that was away may have lost a content meanwhile. */
+  doubt(): void {
+    for (const id of this.#told.keys()) this.#doubted.add(id)
+  }
+
+  /** Makes the peers ask anew, because this device has lost a content. */
+  tellOfLoss(): void {
+    const { peers } = this.#ports
+    for (const id of peers.online()) void peers.ask(id, lossAsk, null, lackingMs)
   }
 
   /** Records that file names changed at this log index. */
@@ -65,10 +83,11 @@ export class Holders {
     return told?.isAll === true && told.index >= changedAt && !told.lacks.has(hash)
   }
 
-  /** True if the device holds the content or has not sent a complete report yet. */
+  /** True if the device holds the content or has not reported on it yet. */
   mayHave(id: DeviceId, record: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
-    const isSilent = id !== this.#ports.selfId && this.#told.get(id)?.isAll !== true
-    return isSilent || this.has(id, record)
+    const told = this.#told.get(id)
+    const isReported = told?.isAll === true && told.index >= record.changedAt
+    return (id !== this.#ports.selfId && !isReported) || this.has(id, record)
   }
 
   /** True if this device lacks a content, or a member's last report does not cover all contents. */
@@ -106,7 +125,7 @@ export class Holders {
       const told = this.#told.get(id)
       const isKnown = told !== undefined && told.index >= this.#newest && told.lacks.size === 0
       const askedAt = this.#askedAt.get(id) ?? Number.NEGATIVE_INFINITY
-      if (isKnown || clock.now() - askedAt < askAgainMs) continue
+      if ((isKnown && !this.#doubted.has(id)) || clock.now() - askedAt < askAgainMs) continue
       this.#askedAt.set(id, clock.now())
       void this.#ask(id)
     }
@@ -118,6 +137,7 @@ export class Holders {
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data
     const before = this.#told.get(id)
+    this.#doubted.delete(id)
     this.#told.set(id, { index, lacks: new Set(lacks), isAll })
     if (before?.lacks.size !== lacks.length || before.index < this.#newest) this.#ports.changed()
   }

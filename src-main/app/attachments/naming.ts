@@ -27,6 +27,8 @@ export interface NamingPorts {
   /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
+  /** Called when `records` has changed, other than by an applied command. */
+  changed(): void
 }
 
 /** Holds one numbered file for each uncommitted command. */
@@ -45,6 +47,7 @@ const markMs = 5_000
 interface Pending {
   readonly file: string
   readonly command: AddFiles
+  readonly records: readonly FileRecord[]
   proposedAt: number
 }
 
@@ -77,9 +80,20 @@ export class Naming {
     }
   }
 
+  get hasPending(): boolean {
+    return this.#pending.size > 0
+  }
+
   /** Files that have no name in the group yet. */
   get pending(): readonly NamedFile[] {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
+  }
+
+  /** The pending names as this device shows them. No other device holds them: they lie beyond every log index. */
+  get records(): readonly FileRecord[] {
+    return [...this.#pending.values()]
+      .filter(({ command }) => !this.#isOver(command))
+      .flatMap(({ records }) => records.filter((file) => this.#recordOf(file) === undefined))
   }
 
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
@@ -183,8 +197,12 @@ export class Naming {
   }
 
   #keep(file: string, command: AddFiles): Pending {
-    const pending = { file, command, proposedAt: Number.NEGATIVE_INFINITY }
+    const { client, at } = command
+    const facts = { state: 'kept', client, at, changedAt: Number.POSITIVE_INFINITY } as const
+    const records = command.files.map((named) => ({ ...named, ...facts }))
+    const pending = { file, command, records, proposedAt: Number.NEGATIVE_INFINITY }
     this.#pending.set(file, pending)
+    this.#ports.changed()
     return pending
   }
 

@@ -56,13 +56,14 @@ function apartWords(members: readonly MemberView[]): string {
   return ` ${nameList(apart)} ${are(apart)} awake, but a firewall keeps ${it} apart: Devices says how to open it.`
 }
 
-function safetySentence({ members, pending, isWaiting }: GroupView): string {
+function safetySentence({ members, pending, isWaiting, isFileOnItsWay }: GroupView): string {
   if (isWaiting) return 'Your last edits are saved on this device, and on the way to the others.'
   if (pending > 0) return `${edits(pending)} on the way to the others; saved on this device.`
   const total = members.length
   const holding = members.filter((member) => member.holdsAll === true).length
-  if (holding === total) return `All notes are on all ${total} devices.`
-  if (holding >= 2) return `All notes are safe (${holding} of ${total}).`
+  const all = isFileOnItsWay ? 'All texts' : 'All notes'
+  if (holding === total) return `${all} are on all ${total} devices.`
+  if (holding >= 2) return `${all} are safe (${holding} of ${total}).`
   const catching = members.filter((member) => member.holdsAll === false && member.online !== false)
   if (catching.length === 0) return 'All notes are saved on this device.'
   return `All notes are saved here; ${nameList(catching)} ${are(catching)} catching up.`

@@ -143,6 +143,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     propose: (entry) => member.replica.propose(entry),
     changed: () => {
       events.files()
+      events.status()
       // A note's badge also depends on which devices hold its attachments.
       events.notes(member.attachments.links.noteIds())
     },

@@ -1,5 +1,9 @@
 import { randomBytes } from 'node:crypto'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
+import { lookSoonMs } from '../../../src-main/app/attachments/fetcher.ts'
 import type { Device } from '../../../src-main/app/device.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../support/devices.ts'
@@ -76,6 +80,12 @@ test('a device that nobody can agree with takes a picture all the same, under a 
   const link = await add(one, note, 'photo.png', png('alone'))
   expect(link).toMatch(/^photo-[0-9a-f]{10}\.png$/)
   expect(await add(one, note, 'photo.png', png('too'))).not.toBe(link)
+
+  const [facts] = await one.files.look(note, [link])
+  expect(facts).toMatchObject({ path: link, isHere: true, holders: 1 })
+  expect(await one.files.content(facts?.hash ?? '')).not.toBeNull()
+  expect((await bytesAt(one, link))?.equals(png('alone'))).toBe(true)
+  expect(await one.files.list({ note: null, unused: null })).toHaveLength(2)
 })
 
 test('who joins a group brings its pictures, and notes go on showing their own', async () => {
@@ -131,4 +141,22 @@ test('the rest of an upload is not taken for all of it', async () => {
   const rest = { ...piece, from: piece.bytes.length, isLast: true }
   expect(await device.files.addPiece(rest, 'page-2')).toMatchObject({ ok: false })
   expect(await device.files.list({ note: null, unused: null })).toEqual([])
+})
+
+test('a copy that is found damaged is fetched again, and the sentence follows', async () => {
+  const dir = await household.newDir()
+  const [desktop, before] = [await household.start('Desk'), await household.start('Lap', dir)]
+  await household.pair(desktop, before)
+  const { hash } = value(await desktop.files.put('a.png', [png('sound')], wait)).facts
+  await until('the bytes are there', () => bytesAt(before, 'a.png'))
+  await household.stop(before)
+  await writeFile(join(dir, 'files', hash), png('rotten'))
+  const laptop = await household.start('Lap', dir)
+  const sentence = async () => (await laptop.status()).sentence
+  await until('rest', async () => (await sentence()) === 'All notes are on all 2 devices.')
+  await pause(2 * lookSoonMs) // the search for missing contents after a start is over
+  expect(await bytesAt(laptop, 'a.png')).toBeNull()
+  expect(await sentence()).toMatch(/^All texts .* still on their way/)
+  const again = await until('it is fetched again', () => bytesAt(laptop, 'a.png'))
+  expect(again.equals(png('sound'))).toBe(true)
 })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { Holders } from '../../../src-main/app/attachments/holders.ts'
+import { askAgainMs, Holders } from '../../../src-main/app/attachments/holders.ts'
 import { Peers } from '../../../src-main/app/member/peers.ts'
-import { systemClock } from '../../../src-main/host/system-clock.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { HandClock } from '../../net/hand-clock.ts'
 
 const hash = 'a'.repeat(64)
 const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
@@ -13,10 +13,11 @@ const picture: FileRecord = { ...named, state: 'kept', client: '1', at: '', chan
 async function told(lacks: readonly string[]) {
   const [members, records] = [['1', '2'], [picture]]
   const ask = async () => ok({ index: 5, lacks, isAll: true })
+  const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], ask })]
   const holders = new Holders({
     selfId: '1',
-    clock: systemClock,
-    peers: new Peers({ online: () => ['2'], ask }),
+    clock,
+    peers,
     applied: () => 5,
     memberIds: () => members,
     records: () => records,
@@ -24,9 +25,13 @@ async function told(lacks: readonly string[]) {
     changed: () => undefined,
   })
   holders.named(5)
-  holders.tick()
-  await new Promise(setImmediate)
-  return { holders, members, records }
+  const poll = async (): Promise<void> => {
+    clock.advance(askAgainMs)
+    holders.tick()
+    await new Promise(setImmediate)
+  }
+  await poll()
+  return { holders, peers, poll, members, records }
 }
 
 test('a new file is on its way for the sentence as soon as for the badge', async () => {
@@ -43,4 +48,22 @@ test('no file is on its way to a device that was removed', async () => {
   expect(holders.isAnyLacking).toBe(true)
   members.pop()
   expect(holders.isAnyLacking).toBe(false)
+})
+
+test('a device that fell asleep before it reported on a file may be its only holder', async () => {
+  const { holders } = await told([hash])
+  const later = { ...picture, changedAt: 6 }
+  expect([holders.mayHave('2', picture), holders.mayHave('2', later)]).toEqual([false, true])
+})
+
+test.each(['tells of a loss', 'comes back'])('a device that %s is asked anew', async (why) => {
+  const lacks: string[] = []
+  const { holders, peers, poll } = await told(lacks)
+  lacks.push(hash)
+  await poll()
+  expect(holders.has('2', picture)).toBe(true)
+  if (why === 'comes back') holders.doubt()
+  else await peers.answer('2', 'files/lost', null)
+  await poll()
+  expect(holders.has('2', picture)).toBe(false)
 })
