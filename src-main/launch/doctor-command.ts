@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs'
-import { open, rm } from 'node:fs/promises'
+import { open, rm, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { checkUp, whyUnread } from '../app/directory/checkup.ts'
@@ -78,7 +78,7 @@ async function exportTo(disk: Disk, path: string, say: Say): Promise<void> {
   const { notes, files } = await salvaged(disk)
   const file = await open(path, 'wx', 0o600)
   try {
-    for await (const piece of zipOfNotes(notes, files)) await file.write(piece)
+    await writeFile(file, zipOfNotes(notes, files))
     await file.sync()
   } catch (cause) {
     await rm(path, { force: true })

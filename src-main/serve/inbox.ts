@@ -41,7 +41,7 @@ function leaveText(notes: string, id: NoteId, text: string): string {
     closeSync(descriptor)
   }
   renameSync(fresh, file)
-  syncDirectory(dir)
+  for (const each of [dir, notes]) syncDirectory(each) // the inbox itself may be new
   return file
 }
 
