@@ -31,7 +31,7 @@ export async function writeApiFile(dataDir: string, content: ApiFile): Promise<v
 export async function readApiFile(dataDir: string): Promise<ApiFile | null> {
   const text = await readFile(join(dataDir, name), 'utf8').catch(() => null)
   if (text === null) return null
-  const { version = 0, ...content } = JSON.parse(text) as ApiFile & { version?: number }
+  const { version, ...content } = JSON.parse(text) as ApiFile & { version: number }
   if (version <= apiFileVersion) return content
   throw new Error(`${name} was written by a newer version of Quire. Update Quire on this device.`)
 }

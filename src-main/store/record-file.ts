@@ -9,9 +9,9 @@ import { fromUtf8 } from '../../src-shared/base/utf8.ts'
  *   quire-KIND 1 CHECKSUM     the kind, the version of the format, and the CRC-32 of all else as eight hexadecimal digits
  *   JSON                      on one line. note: {index, note}; list: what list-file.ts says
  */
-export const formatVersion = 1
+export const versions = { note: 1, list: 1 }
 
-export type RecordKind = 'note' | 'list'
+export type RecordKind = keyof typeof versions
 
 /** newer: intact, but written by a later version. */
 export type RecordFault =
@@ -19,7 +19,7 @@ export type RecordFault =
   | { readonly kind: 'newer'; readonly version: number }
 
 export function encodeRecord(kind: RecordKind, data: unknown): Uint8Array {
-  const start = `quire-${kind} ${formatVersion}`
+  const start = `quire-${kind} ${versions[kind]}`
   const json = Buffer.from(`${JSON.stringify(data)}\n`)
   return Buffer.concat([Buffer.from(`${start} ${checksum(start, json)}\n`), json])
 }
@@ -34,7 +34,7 @@ export function decodeRecord(kind: RecordKind, bytes: Uint8Array): Outcome<unkno
     return fail({ kind: 'damaged' })
   }
   // The version is trusted only after the checksum has matched.
-  if (Number(version) > formatVersion) return fail({ kind: 'newer', version: Number(version) })
+  if (Number(version) > versions[kind]) return fail({ kind: 'newer', version: Number(version) })
   return ok(readJson(json))
 }
 
