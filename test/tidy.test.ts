@@ -1,4 +1,4 @@
-/** The rules of the house that no compiler and no linter keeps: who imports whom, and what a file may be. */
+/** Rules that neither compiler nor linter checks: which module may import which, and the limits for a file. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
@@ -7,16 +7,16 @@ import { expect, test } from 'vitest'
 const root = resolve(import.meta.dirname, '..')
 
 interface Rule {
-  /** Rooms, or single files of a room. */
-  readonly rooms: readonly string[]
+  /** Modules, or single files of a folder. */
+  readonly modules: readonly string[]
   /** Packages by name; `node:*` is all of Node. */
   readonly packages: readonly string[]
 }
 
 const base = ['src-shared/base']
-const raftFloor = [...base, 'src-main/raft']
+const raftLayer = [...base, 'src-main/raft']
 const stores = [...base, 'src-shared/notes', 'src-main/disk']
-const windowFloor = ['src-shared', 'src-renderer/ui', 'src-renderer/bridge.ts']
+const windowLayer = ['src-shared', 'src-renderer/ui', 'src-renderer/bridge.ts']
 const windowPackages = ['react', 'react-dom', 'lucide-react', '@tanstack/react-virtual']
 const belowShells = [
   'raft',
@@ -30,39 +30,39 @@ const belowShells = [
   'history',
   'files',
   'host',
-].map((room) => `src-main/${room}`)
+].map((folder) => `src-main/${folder}`)
 
-/** Everybody may import from the own room. The most specific entry counts. */
+/** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
-  'src-shared/base': { rooms: [], packages: [] },
-  'src-shared/files': { rooms: base, packages: [] },
+  'src-shared/base': { modules: [], packages: [] },
+  'src-shared/files': { modules: base, packages: [] },
   'src-shared/notes': {
-    rooms: [...base, 'src-shared/members', 'src-shared/files'],
+    modules: [...base, 'src-shared/members', 'src-shared/files'],
     packages: ['@noble/hashes'],
   },
   // What runs on every member over the same log knows nothing of how one device edits and merges.
   'src-shared/notes/replicated': {
-    rooms: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/notes/resting.ts'],
+    modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/notes/resting.ts'],
     packages: ['@noble/hashes'],
   },
   'src-shared/notes/editing/text.ts': {
-    rooms: [...base, 'src-shared/notes'],
+    modules: [...base, 'src-shared/notes'],
     packages: ['@codemirror/state'],
   },
-  'src-shared/notes/front-matter.ts': { rooms: [], packages: ['yaml'] },
-  'src-shared/members': { rooms: base, packages: [] },
+  'src-shared/notes/front-matter.ts': { modules: [], packages: ['yaml'] },
+  'src-shared/members': { modules: base, packages: [] },
   'src-shared/ipc': {
-    rooms: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
+    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
     packages: ['zod'],
   },
-  'src-main/raft': { rooms: base, packages: [] },
-  'src-main/raft/wire': { rooms: raftFloor, packages: ['@bufbuild/protobuf'] },
-  'src-main/replica': { rooms: raftFloor, packages: [] },
-  'src-main/disk': { rooms: base, packages: [] },
+  'src-main/raft': { modules: base, packages: [] },
+  'src-main/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },
+  'src-main/replica': { modules: raftLayer, packages: [] },
+  'src-main/disk': { modules: base, packages: [] },
   'src-main/journal': {
     // Its own limits follow from what a note may be; of notes it knows nothing else.
-    rooms: [
-      ...raftFloor,
+    modules: [
+      ...raftLayer,
       'src-main/disk',
       'src-main/replica/ports.ts',
       'src-shared/notes/replicated/limits.ts',
@@ -70,8 +70,8 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['node:zlib'],
   },
   'src-main/net': {
-    rooms: [
-      ...raftFloor,
+    modules: [
+      ...raftLayer,
       'src-shared/members',
       'src-main/replica/ports.ts',
       'src-main/identity',
@@ -92,26 +92,26 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
   },
   'src-main/identity': {
-    rooms: [...raftFloor, 'src-shared/members', 'src-main/disk', 'src-main/replica/ports.ts'],
+    modules: [...raftLayer, 'src-shared/members', 'src-main/disk', 'src-main/replica/ports.ts'],
     packages: ['@noble/curves', '@noble/hashes', 'node:crypto', 'node:zlib'],
   },
-  'src-main/store': { rooms: stores, packages: ['lowdb', 'node:zlib'] },
-  'src-main/history': { rooms: stores, packages: ['node:zlib'] },
+  'src-main/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
+  'src-main/history': { modules: stores, packages: ['node:zlib'] },
   'src-main/files': {
-    rooms: [...base, 'src-shared/files', 'src-main/disk'],
+    modules: [...base, 'src-shared/files', 'src-main/disk'],
     packages: ['node:crypto'],
   },
-  'src-main/outbox': { rooms: stores, packages: ['node:zlib'] },
+  'src-main/outbox': { modules: stores, packages: ['node:zlib'] },
   'src-main/host': {
-    rooms: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
+    modules: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
     packages: ['node:*'],
   },
   'src-main/app': {
-    rooms: ['src-shared', ...belowShells],
+    modules: ['src-shared', ...belowShells],
     packages: ['zod', 'yazl', 'yauzl', 'node:*'],
   },
   'src-main/serve': {
-    rooms: [
+    modules: [
       'src-shared/base',
       'src-shared/files',
       'src-shared/ipc',
@@ -122,7 +122,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['hono', '@hono/node-server', 'ws', 'zod', 'node:*'],
   },
   'src-main/shell': {
-    rooms: [
+    modules: [
       'src-shared/base',
       'src-shared/files',
       'src-shared/ipc',
@@ -139,7 +139,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['electron', 'node:*'],
   },
   'src-main/launch': {
-    rooms: [
+    modules: [
       'src-main/serve',
       'src-main/disk',
       'src-main/journal',
@@ -150,12 +150,12 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
   'src-renderer': {
-    rooms: ['src-shared', 'src-renderer'],
+    modules: ['src-shared', 'src-renderer'],
     packages: [...windowPackages, '@codemirror/*', '@fontsource-variable/*'],
   },
-  'src-renderer/ui': { rooms: ['src-shared/base'], packages: windowPackages },
+  'src-renderer/ui': { modules: ['src-shared/base'], packages: windowPackages },
   'src-renderer/bridge.ts': {
-    rooms: [
+    modules: [
       'src-shared',
       'src-renderer/ui',
       'src-renderer/socket-bridge.ts',
@@ -164,15 +164,15 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-renderer/socket-bridge.ts': {
-    rooms: ['src-shared/ipc', 'src-renderer/ui', 'src-renderer/process-check.ts'],
+    modules: ['src-shared/ipc', 'src-renderer/ui', 'src-renderer/process-check.ts'],
     packages: [],
   },
   'src-renderer/notes': {
-    rooms: windowFloor,
+    modules: windowLayer,
     packages: [...windowPackages, '@codemirror/*', '@lezer/*'],
   },
-  'src-renderer/devices': { rooms: windowFloor, packages: windowPackages },
-  'src-renderer/status': { rooms: windowFloor, packages: windowPackages },
+  'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
+  'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }
 
 const tracked = execFileSync('git', ['ls-files', '-co', '--exclude-standard', 'src-*', 'test'], {
@@ -195,15 +195,15 @@ function importsOf(file: string): string[] {
   return [...found].map((match) => match[1] ?? match[2] ?? match[3] ?? '')
 }
 
-function lies(file: string, room: string): boolean {
-  return file === room || file.startsWith(`${room}/`)
+function lies(file: string, folder: string): boolean {
+  return file === folder || file.startsWith(`${folder}/`)
 }
 
 function ruleFor(file: string): [string, Rule] {
-  const rooms = Object.keys(rules).filter((room) => lies(file, room))
-  const room = rooms.sort((a, b) => b.length - a.length)[0]
-  if (room === undefined) throw new Error(`${file} is in no room of the house`)
-  return [room, rules[room] as Rule]
+  const modules = Object.keys(rules).filter((folder) => lies(file, folder))
+  const folder = modules.sort((a, b) => b.length - a.length)[0]
+  if (folder === undefined) throw new Error(`${file} is in no folder of the house`)
+  return [folder, rules[folder] as Rule]
 }
 
 function allowsPackage(rule: Rule, name: string): boolean {
@@ -214,14 +214,14 @@ function allowsPackage(rule: Rule, name: string): boolean {
   )
 }
 
-test('every file of the source imports only what its room may import', () => {
+test('every file of the source imports only what its folder may import', () => {
   const broken: string[] = []
   for (const file of sources) {
-    const [room, rule] = ruleFor(file)
+    const [folder, rule] = ruleFor(file)
     for (const specifier of importsOf(file)) {
       if (specifier.startsWith('.')) {
         const target = relative(root, resolve(root, dirname(file), specifier))
-        const allowed = [room, ...rule.rooms].some((other) => lies(target, other))
+        const allowed = [folder, ...rule.modules].some((other) => lies(target, other))
         if (!allowed) broken.push(`${file} imports ${target}`)
       } else if (!allowsPackage(rule, specifier)) {
         broken.push(`${file} imports the package ${specifier}`)
@@ -298,7 +298,7 @@ test('whoever writes files does it by the durable operations', () => {
   expect(others.filter((file) => /[dD]isk\.(sync|syncDir|write)\(/.test(read(file)))).toEqual([])
 })
 
-test('time, dice and the disk are touched in the host room, the shells and nowhere else below them', () => {
+test('time, dice and the disk are touched in the host folder, the shells and nowhere else below them', () => {
   const pure = sources.filter((file) =>
     /^src-(shared|main\/(raft|replica|disk|journal|net|identity|store|outbox))\//.test(file),
   )

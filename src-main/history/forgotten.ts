@@ -6,7 +6,7 @@ import {
   type HistoryMark,
   headerBytes,
   readFrame,
-  type Step,
+  type StepFrame,
   versionIn,
 } from './frames.ts'
 import { pastOf, textAt } from './past.ts'
@@ -29,7 +29,7 @@ export function beginsAt(bytes: Uint8Array, kept: Kept): boolean {
 /** The first frames of a trimmed file. `step` made the first kept version, and `text` is that version's verified text. */
 export function beginningWith(
   before: HistoryMark,
-  step: Step,
+  step: StepFrame,
   text: string,
 ): readonly HistoryFrame[] {
   const { rev, index, chain } = before

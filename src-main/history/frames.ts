@@ -48,7 +48,7 @@ export type HistoryFrame =
   | ({ readonly kind: 'gap' } & HistoryMark)
   | ({ readonly kind: 'kept' } & HistoryMark)
 
-export type Step = Extract<HistoryFrame, { kind: 'step' }>
+export type StepFrame = Extract<HistoryFrame, { kind: 'step' }>
 
 export function encodeHeader(): Uint8Array {
   return Uint8Array.of(...magic, formatVersion)

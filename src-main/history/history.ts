@@ -7,7 +7,7 @@ import type { AppliedChange, Kept, Note } from '../../src-shared/notes/replicate
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { without } from './forgotten.ts'
-import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
+import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
 import { type NotePast, pastOf } from './past.ts'
@@ -109,7 +109,7 @@ export class History {
     this.#index = index
     if (command.kind === 'note.forget') this.#forgetOlder(note)
     if (this.#isStopped || index <= (this.#writtenBefore ?? 0)) return
-    const step: Step = { kind: 'step', index, term, command, removed: change?.removed ?? '' }
+    const step: StepFrame = { kind: 'step', index, term, command, removed: change?.removed ?? '' }
     const waiting = this.#waiting.get(note.id) ?? { steps: [], note }
     waiting.steps.push({ before, step, after: mark })
     waiting.note = note

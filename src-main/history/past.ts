@@ -9,7 +9,7 @@ import {
   lengthBefore,
   splice,
 } from '../../src-shared/notes/replicated/splice.ts'
-import type { HistoryFrame, Step } from './frames.ts'
+import type { HistoryFrame, StepFrame } from './frames.ts'
 import { raisesRev } from './walk.ts'
 
 export interface PastVersion {
@@ -72,7 +72,7 @@ export function pastWith(past: NotePast, note: Note): NotePast {
   return { note, known, texts, isComplete: known.size === note.rev - from + 1 }
 }
 
-function knownFrom({ index, term, command, removed }: Step, rev: number): Known {
+function knownFrom({ index, term, command, removed }: StepFrame, rev: number): Known {
   const changes = command.kind === 'note.change' ? command.changes : null
   const shrank = changes === null ? 0 : shrinkOf(changes)
   const version = { rev, index, term, deviceId: command.client, at: command.at, shrank }

@@ -8,7 +8,7 @@ import {
   type HistoryMark,
   headerBytes,
   readFrame,
-  type Step,
+  type StepFrame,
   versionIn,
 } from './frames.ts'
 import { after, beginning, type Walk } from './walk.ts'
@@ -103,13 +103,16 @@ function isFirstKept(before: HistoryMark, next: HistoryMark, kept: Kept | null):
 
 function provenBeginning(
   before: HistoryMark,
-  { step, text }: { readonly step: Step; readonly text: string },
+  { step, text }: { readonly step: StepFrame; readonly text: string },
   kept: Kept,
 ): readonly HistoryFrame[] | null {
   return textHash(text) === kept.text ? beginningWith(before, step, text) : null
 }
 
-function remade(step: Step, text: string): { readonly step: Step; readonly text: string } | null {
+function remade(
+  step: StepFrame,
+  text: string,
+): { readonly step: StepFrame; readonly text: string } | null {
   const { command } = step
   if (command.kind === 'note.create') return { step: { ...step, removed: '' }, text: command.body }
   if (command.kind !== 'note.change') return { step: { ...step, removed: '' }, text }

@@ -1,5 +1,5 @@
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
+import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { after, type Walk } from './walk.ts'
 
 /** The full text is stored after this many changes. */
@@ -8,7 +8,7 @@ export const checkpointChanges = 256
 /** A command that was applied and is not in its file yet. */
 export interface WaitingStep {
   readonly before: HistoryMark
-  readonly step: Step
+  readonly step: StepFrame
   readonly after: HistoryMark
 }
 
@@ -40,7 +40,7 @@ export function following(
 }
 
 /** Approximate memory size of a step, in UTF-16 units. */
-export function unitsOf({ command, removed }: Step): number {
+export function unitsOf({ command, removed }: StepFrame): number {
   if (command.kind === 'note.create') return command.body.length
   return (
     removed.length + (command.kind === 'note.change' ? JSON.stringify(command.changes).length : 100)

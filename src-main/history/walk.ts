@@ -1,7 +1,7 @@
 /** Reading a history from its beginning: every command is checked against the chain as it goes by. */
 import { chainAfter, chainStart } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
-import type { HistoryFrame, HistoryMark, Step } from './frames.ts'
+import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 
 /** A reader's state after some frames. */
 export interface Walk extends HistoryMark {
@@ -39,7 +39,7 @@ export function after(walk: Walk, frame: HistoryFrame): Walk | null {
   }
 }
 
-function afterStep(walk: Walk, { index, term, command }: Step): Walk | null {
+function afterStep(walk: Walk, { index, term, command }: StepFrame): Walk | null {
   if (index <= walk.index) return null
   const isChange = raisesRev(command)
   // A creation holds its whole text.

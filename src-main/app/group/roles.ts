@@ -143,7 +143,7 @@ function demotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange | 
 }
 
 /**
- * Groups from earlier versions have five voters and no uptime record, so demotion waits for a day of data. An even number of
+ * Unless the user asked for it, a demotion waits for a day of uptime data, to choose the right voter. An even number of
  * voters does not wait, because it is worse than one voter fewer.
  */
 function isKnownWhoIsOn({ wished, members }: GroupRoles, voters: readonly RoleView[]): boolean {

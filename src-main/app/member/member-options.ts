@@ -10,7 +10,7 @@ import type { PeerNetworkOptions } from '../../net/network.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { SnapshotLimits } from '../../replica/snapshots.ts'
-import type { TextLimits } from '../state/sleeping-texts.ts'
+import type { TextLimits } from '../state/resting-texts.ts'
 import type { LongMerges } from '../writing/long-merges.ts'
 
 export interface MemberOptions {

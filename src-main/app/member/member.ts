@@ -29,7 +29,7 @@ import type { ProgressReports } from '../reading/progress-reports.ts'
 import type { Steady } from '../reading/steady.ts'
 import type { DigestRecount } from '../state/digest-recount.ts'
 import type { MachineEvents, StateMachine } from '../state/machine.ts'
-import type { SleepingTexts } from '../state/sleeping-texts.ts'
+import type { RestingTexts } from '../state/resting-texts.ts'
 import type { StateComparison } from '../state/state-comparison.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import type { StateRepair } from '../state/state-repair.ts'
@@ -112,7 +112,7 @@ export class Member {
   readonly history: History
   readonly fetcher: PastFetcher
   readonly past: PastView
-  readonly texts: SleepingTexts
+  readonly texts: RestingTexts
   readonly attachments: Attachments
   readonly view: NotesView
   readonly #firstRows: FirstRows

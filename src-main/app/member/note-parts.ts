@@ -10,7 +10,7 @@ import { FirstRows } from '../reading/first-rows.ts'
 import { NotesView } from '../reading/notes-view.ts'
 import { Steady } from '../reading/steady.ts'
 import { DigestRecount } from '../state/digest-recount.ts'
-import { SleepingTexts } from '../state/sleeping-texts.ts'
+import { RestingTexts } from '../state/resting-texts.ts'
 import { Courier } from '../writing/courier.ts'
 import { Documents } from '../writing/documents.ts'
 import { FormatNotice } from '../writing/format-notice.ts'
@@ -104,11 +104,11 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
   return new Documents(ports, Math.max(versionFloor, identity.bootCounter * 2 ** 32))
 }
 
-export function makeTexts(member: Member, inside: Inside): SleepingTexts {
+export function makeTexts(member: Member, inside: Inside): RestingTexts {
   const { clock, log } = inside.options
   const { store, journal, storage } = inside.files
   const { machine, documents } = member
-  const texts = new SleepingTexts({
+  const texts = new RestingTexts({
     machine,
     store,
     journal,

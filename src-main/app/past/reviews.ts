@@ -83,7 +83,7 @@ function metPlaces(
   const { base, over, rev, changes } = receipt
   const [text, theirText] = [textAt(past, base), textAt(past, over[1])]
   if (text === null || theirText === null || changes === null) return null
-  // Earlier versions of the app wrote some receipts whose changes do not fit the base text.
+  // Apply does not check a receipt's changes, because it lacks the base text.
   if (misfit(changes, text) !== null) return null
   const mineText = splice(text, changes)
   const merged = merge(text, theirText, mineText)

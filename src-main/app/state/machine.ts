@@ -50,7 +50,7 @@ export interface Restoring {
 }
 
 /** Loads texts that are not in memory. */
-export interface RestingTexts {
+export interface TextLoader {
   /** Loads the note's text into the state; null: already loaded. */
   wake(id: NoteId): Promise<void> | null
   /** Returns a note of a frozen state with its text, without changing the current state. */
@@ -73,7 +73,7 @@ export class StateMachine implements Machine {
   #isWaiting = false
   /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
   #seriesSeen = new Set<DeviceId>()
-  #texts: RestingTexts = noneRests
+  #texts: TextLoader = noneRests
   #released: () => void = () => undefined
   readonly #whenReleased: Promise<void>
 
@@ -95,7 +95,7 @@ export class StateMachine implements Machine {
   }
 
   /** Sets the loader for resting texts. */
-  restIn(texts: RestingTexts): void {
+  restIn(texts: TextLoader): void {
     this.#texts = texts
   }
 
@@ -263,7 +263,7 @@ class Outdated extends Error {
 }
 
 /** For a state whose texts are all in memory. */
-const noneRests: RestingTexts = { wake: () => null, whole: allAwake.whole }
+const noneRests: TextLoader = { wake: () => null, whole: allAwake.whole }
 
 type Context =
   | { readonly kind: 'known'; readonly value: MemberContext }

@@ -46,7 +46,7 @@ export const importBatchFiles = 200
 type Caller = Pick<WindowBridge, 'call'>
 
 /** One step of an import: a batch of files, or a piece of a large file. `run` yields null if there is no report yet. */
-interface Step {
+interface ImportPart {
   readonly bytes: number
   run(bridge: Caller): Promise<Outcome<ImportReport | null, Refusal>>
   /** The zip that this step belongs to, unless the user has already confirmed it. */
@@ -68,7 +68,7 @@ export function createImports(bridge: Caller): Imports {
     let done = 0
     const total = files.reduce((sum, { file }) => sum + file.size, 0)
     /** Returns why the import stopped early, or null. */
-    const work = async (steps: Iterable<Step>): Promise<string | null> => {
+    const work = async (steps: Iterable<ImportPart>): Promise<string | null> => {
       for (const step of steps) {
         if (isCancelled) return 'Stopped. What was imported so far stays.'
         store.set({ kind: 'running', done: Math.min(done, total), total })
@@ -125,7 +125,7 @@ function together(one: ImportReport, other: ImportReport): ImportReport {
 }
 
 /** Each folder is a separate import run, and so is each directly chosen zip. */
-function* stepsOf(files: readonly ChosenFile[]): Generator<Step> {
+function* stepsOf(files: readonly ChosenFile[]): Generator<ImportPart> {
   const zips = files.filter(isZip)
   const others = files.filter((file) => !isZip(file))
   for (const source of new Set(others.map((file) => file.source))) {
@@ -158,7 +158,7 @@ interface Run {
   readonly source: string
 }
 
-function filesStep(run: Run, batch: readonly ChosenFile[]): Step {
+function filesStep(run: Run, batch: readonly ChosenFile[]): ImportPart {
   return {
     bytes: batch.reduce((sum, { file }) => sum + file.size, 0),
     run: async (bridge) => {
@@ -178,7 +178,7 @@ function filesStep(run: Run, batch: readonly ChosenFile[]): Step {
   }
 }
 
-function* zipSteps(zip: ChosenFile, confirmed = false): Generator<Step> {
+function* zipSteps(zip: ChosenFile, confirmed = false): Generator<ImportPart> {
   // A second download of a zip is called `notes (1).zip`.
   const source = zip.path.replace(/(?: \(\d+\))?\.zip$/i, '')
   const run = crypto.randomUUID()
@@ -191,7 +191,7 @@ function* zipSteps(zip: ChosenFile, confirmed = false): Generator<Step> {
 function* inPieces(
   { path, file }: ChosenFile,
   send: (bridge: Caller, piece: FilePiece) => Promise<Outcome<ImportReport | null, Refusal>>,
-): Generator<Step> {
+): Generator<ImportPart> {
   // A report before the last piece means that the device does not need the rest.
   let isOver = false
   for (let from = 0; from === 0 || from < file.size; from += importBatchBytes) {

@@ -150,7 +150,7 @@ test('a choice between two edits made apart: the edit behind it is told of, and 
   expect(log.note.receipts).toHaveLength(1)
 })
 
-test('a receipt that does not fit its text, as earlier versions wrote some, is shown without places', () => {
+test('a receipt that does not fit its text is shown without places', () => {
   const { log, mine } = merged()
   const receipts = log.note.receipts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
   const past = pastOf({ ...log.note, receipts } as Note, [])

@@ -1,10 +1,6 @@
 import { type Recovery, recover } from '../../../src-main/app/directory/recover.ts'
 import { StateMachine } from '../../../src-main/app/state/machine.ts'
-import {
-  lookMs,
-  SleepingTexts,
-  type TextLimits,
-} from '../../../src-main/app/state/sleeping-texts.ts'
+import { lookMs, RestingTexts, type TextLimits } from '../../../src-main/app/state/resting-texts.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
 import { emptyConfState } from '../../../src-main/raft/log/memory-storage.ts'
 import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -29,11 +25,11 @@ export class RestingBench {
   readonly #limits: TextLimits
   #files: Recovery | null = null
   machine = newMachine()
-  texts: SleepingTexts
+  texts: RestingTexts
 
   private constructor(limits: TextLimits) {
     this.#limits = limits
-    this.texts = new SleepingTexts({ ...this.#ports(), limits })
+    this.texts = new RestingTexts({ ...this.#ports(), limits })
   }
 
   static async begin(
@@ -68,7 +64,7 @@ export class RestingBench {
       if (after.ok) await this.machine.apply(after.value)
     }
     store.reconcile(Array.from(this.machine.state.notes.values(), awake), this.machine.index)
-    this.texts = new SleepingTexts({ ...this.#ports(), limits: this.#limits })
+    this.texts = new RestingTexts({ ...this.#ports(), limits: this.#limits })
     this.texts.start()
     this.machine.restIn(this.texts)
   }
@@ -138,7 +134,7 @@ export class RestingBench {
       failed: (error) => this.failures.push(error),
       clock: this.clock,
       log,
-    } satisfies ConstructorParameters<typeof SleepingTexts>[0]
+    } satisfies ConstructorParameters<typeof RestingTexts>[0]
   }
 }
 

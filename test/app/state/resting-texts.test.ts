@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { awakeUnitsMax, idleMs, lookMs } from '../../../src-main/app/state/sleeping-texts.ts'
+import { awakeUnitsMax, idleMs, lookMs } from '../../../src-main/app/state/resting-texts.ts'
 import { DiskFailed } from '../../../src-main/disk/disk.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'

@@ -13,7 +13,7 @@ import { DiskFailed } from '../../disk/disk.ts'
 import type { Journal, Log } from '../../replica/ports.ts'
 import type { NoteStore } from '../../store/note-store.ts'
 import { touchedAt } from './frozen-records.ts'
-import type { RestingTexts, StateMachine } from './machine.ts'
+import type { StateMachine, TextLoader } from './machine.ts'
 
 /** Interval between scans for unused texts. */
 export const lookMs = 30_000
@@ -24,7 +24,7 @@ export const awakeUnitsMax = 1024 * 1024
 /** Other work gets a turn this often while texts are put to rest. */
 const sliceMs = 8
 
-export interface SleepingTextsPorts {
+export interface RestingTextsPorts {
   readonly machine: StateMachine
   readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
   readonly journal: Pick<Journal, 'openSnapshot'>
@@ -55,8 +55,8 @@ const realLimits: TextLimits = { lookMs, idleMs, awakeUnitsMax }
  * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
  * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
  */
-export class SleepingTexts implements RestingTexts {
-  readonly #ports: SleepingTextsPorts
+export class RestingTexts implements TextLoader {
+  readonly #ports: RestingTextsPorts
   readonly #limits: TextLimits
   readonly #usedAt = new Map<NoteId, number>()
   #allUsedAt = Number.NEGATIVE_INFINITY
@@ -67,7 +67,7 @@ export class SleepingTexts implements RestingTexts {
   /** Avoids a scan of all notes on each keystroke of a search. */
   #mayAnyRest = false
 
-  constructor(ports: SleepingTextsPorts) {
+  constructor(ports: RestingTextsPorts) {
     this.#ports = ports
     this.#limits = ports.limits ?? realLimits
   }
