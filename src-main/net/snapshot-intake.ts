@@ -83,7 +83,8 @@ export class SnapshotIntake {
     const intake = this.#intake
     // The chunk was in flight when we ended its transfer.
     if (intake === null || intake.from !== from || intake.stream !== frame.stream) return null
-    if (intake.receiver === null) return 'a chunk that nobody asked for'
+    // Or it is late, and its offer was repeated. We ask for it again once the file is open.
+    if (intake.receiver === null) return null
     if (frame.offset !== intake.expected) {
       if (!intake.isRewinding) this.#rewind(intake)
       return null

@@ -357,12 +357,12 @@ test('a sender that was cut off leaves nothing behind', async () => {
   expect(clock.alarms).toBe(0)
 })
 
-test('a chunk beyond the end, or before anybody asked, ends the link', async () => {
+test('a chunk beyond the end ends the link; one before anybody asked is dropped (seed 802220659)', async () => {
   const { intake, sender, faults, hear, onWire } = scene(100)
   onWire((whole, frame) => (frame.kind === 'chunk' ? null : whole))
   intake.offer({ from: '1', stream: 9, size: 5, message: snapshotMessage('1', '2') })
   hear({ kind: 'chunk', stream: 9, offset: 0, bytes: pattern(5), isIntact: true })
-  expect(faults).toEqual(['a chunk that nobody asked for'])
+  expect([faults, intake.progress]).toEqual([[], { done: 0, total: 5 }])
   await turns()
   sender.offer()
   await turns()
