@@ -2,7 +2,7 @@
  * Draws other devices' cursors and selections in separate layers, so that the text's DOM, typing and IME composition are not
  * affected. Between updates from the main process, the positions are mapped through the edits.
  */
-import { sendableUpdates } from '@codemirror/collab'
+
 import {
   EditorSelection,
   type EditorState,
@@ -13,6 +13,7 @@ import {
 } from '@codemirror/state'
 import { type EditorView, type LayerMarker, layer, RectangleMarker } from '@codemirror/view'
 import type { Present } from '../../../src-shared/ipc/contract.ts'
+import { sendableUpdates } from '../session/collab.ts'
 
 export interface OtherCursor {
   readonly id: string

@@ -1,43 +1,55 @@
-import type { ChangeSet } from '@codemirror/state'
+import { ChangeSet, type Text } from '@codemirror/state'
 
-interface Step {
-  readonly clientID: string
-  readonly changes: ChangeSet
+interface Splice {
+  readonly from: number
+  readonly to: number
+  readonly insert: Text
 }
 
 /**
- * Relabels an incoming remote step as ours if it equals our next unconfirmed step: two users who tick the same box at the same
- * time mean one tick. This applies only to replacements; two equal insertions are both kept. Either user can undo the shared
- * step, for both. `waiting`: our unconfirmed steps, in order.
+ * Maps two concurrent changes so that each applies after the other. A replacement that both make is made once: two users who tick
+ * the same box at the same time mean one tick, and either can undo it. Two equal insertions are both kept, the remote one first.
  */
-export function withAlike(
-  steps: readonly Step[],
-  waiting: readonly Step[],
-  client: string,
-): readonly Step[] {
-  let own = waiting.map(({ changes }) => changes)
-  return steps.map((step) => {
-    const [first] = own
-    if (first === undefined) return step
-    if (step.clientID === client || areAlike(step.changes, first)) {
-      own = own.slice(1)
-      return { ...step, clientID: client }
-    }
-    let over = step.changes
-    own = own.map((changes) => {
-      const mapped = changes.map(over)
-      over = over.map(changes, true)
-      return mapped
-    })
-    return step
-  })
+export function mapOnce(own: ChangeSet, remote: ChangeSet): { own: ChangeSet; remote: ChangeSet } {
+  const equal = equalReplacements(own, remote)
+  const [mine, theirs] = [without(own, equal), without(remote, equal)]
+  return { own: mine.map(theirs), remote: theirs.map(mine, true) }
 }
 
-function areAlike(one: ChangeSet, other: ChangeSet): boolean {
-  if (one.empty || one.length !== other.length) return false
-  let isReplacement = true
-  one.iterChanges((from, to, _, __, inserted) => {
-    isReplacement &&= to > from && inserted.length > 0
+/** The start positions of the replacements that both make. */
+function equalReplacements(own: ChangeSet, remote: ChangeSet): ReadonlySet<number> {
+  const mine = new Map(
+    splicesOf(own)
+      .filter(isReplacement)
+      .map((each) => [each.from, each]),
+  )
+  if (mine.size === 0) return new Set()
+  const equal = splicesOf(remote).filter(({ from, to, insert }) => {
+    const other = mine.get(from)
+    return other?.to === to && other.insert.eq(insert)
   })
-  return isReplacement && JSON.stringify(one) === JSON.stringify(other)
+  return new Set(equal.map(({ from }) => from))
+}
+
+/** The same changes for a text in which the `equal` replacements are made already. */
+function without(changes: ChangeSet, equal: ReadonlySet<number>): ChangeSet {
+  if (equal.size === 0) return changes
+  const rest: Splice[] = []
+  let shift = 0
+  for (const splice of splicesOf(changes)) {
+    const { from, to, insert } = splice
+    if (isReplacement(splice) && equal.has(from)) shift += insert.length - (to - from)
+    else rest.push({ from: from + shift, to: to + shift, insert })
+  }
+  return ChangeSet.of(rest, changes.length + shift)
+}
+
+function splicesOf(changes: ChangeSet): readonly Splice[] {
+  const splices: Splice[] = []
+  changes.iterChanges((from, to, _, __, insert) => splices.push({ from, to, insert }), true)
+  return splices
+}
+
+function isReplacement({ from, to, insert }: Splice): boolean {
+  return to > from && insert.length > 0
 }

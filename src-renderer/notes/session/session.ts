@@ -4,7 +4,7 @@
  * history. It also survives a lost connection or a killed main process: it keeps its steps until they are durable, and rebases
  * them onto the current text if version numbers restart. It is one state machine, which is why it is one file.
  */
-import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from '@codemirror/collab'
+
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { OpenedNote, Refusal, StepBatch } from '../../../src-shared/ipc/contract.ts'
@@ -12,8 +12,8 @@ import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
 import { actDone } from '../editor/acts.ts'
+import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { difference, fromOldEnds, hasOldEnds, sizeOf, textOf, toOldEnds } from './difference.ts'
-import { withAlike } from './equal-steps.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
 
 /** The draft could not become a note. The message is meant for the user. */
@@ -369,8 +369,7 @@ export class NoteSession {
       received.push({ clientID: step.client, changes })
     }
     this.#base = doc
-    const known = withAlike(received, sendableUpdates(this.#state), this.#ports.client)
-    this.#dispatch(receiveUpdates(this.#state, known))
+    this.#dispatch(receiveUpdates(this.#state, received))
     const foreign = steps.findLast((step) => step.client !== this.#ports.client)
     if (foreign !== undefined) this.#heardOf(foreign.client, Date.now())
   }
@@ -488,10 +487,7 @@ export class NoteSession {
   #stateOf(doc: Text): EditorState {
     return EditorState.create({
       doc,
-      extensions: [
-        collab({ startVersion: 0, clientID: this.#ports.client }),
-        this.#ports.extensions,
-      ],
+      extensions: [collab(this.#ports.client), this.#ports.extensions],
     })
   }
 }
