@@ -27,9 +27,9 @@ looks.subscribe(() => bridge.choose(looks.get().theme))
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
-  notes.keeping.now()
+  const isKept = notes.keeping.now()
   const mayLose = bridge.connection.get().kind !== 'elsewhere' && notes.unconfirmed.isAtRisk()
-  if (bridge.shell === 'browser' && mayLose) event.preventDefault()
+  if (bridge.shell === 'browser' && (mayLose || !isKept)) event.preventDefault()
 })
 // Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
 bridge.connection.subscribe(() => {

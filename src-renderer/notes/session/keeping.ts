@@ -12,8 +12,8 @@ import { ageOf, nothingUnsent } from './unconfirmed.ts'
 export const keepMs = 400
 
 export interface Keeping {
-  /** Stores all unconfirmed edits immediately, because the page may be about to unload. */
-  now(): void
+  /** Stores all unconfirmed edits immediately, because the page may be about to unload. False if some could not be stored. */
+  now(): boolean
   /** The name of another device for which this tab still stores unsent edits, or null. */
   readonly strangers: Readable<string | null>
 }
@@ -46,21 +46,24 @@ export function keepWords(ports: Ports): Keeping {
     rescues.set(client, rescue)
     return rescue
   }
-  const keep = (olderThanMs: number): void => {
-    if (install === null) return
+  const keep = (olderThanMs: number): boolean => {
+    if (install === null) return sessions.unconfirmed().length === 0
+    let isAllKept = true
     const held = new Set<string>()
     for (const session of sessions.unconfirmed()) {
       held.add(session.client)
       const words = ageOf(session) < olderThanMs ? null : session.unsentWords
       if (words === null) continue
       const rescue = rescueOf(words.client)
-      keeper.keep({ ...words, rescue, install, device: status.get()?.device.name ?? '' })
+      const device = status.get()?.device.name ?? ''
+      if (!keeper.keep({ ...words, rescue, install, device })) isAllKept = false
     }
     for (const client of [...rescues.keys()]) {
       if (held.has(client)) continue
       rescues.delete(client)
       keeper.drop(client)
     }
+    return isAllKept
   }
   const look = (): void => {
     isDue = false
