@@ -143,7 +143,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     sessions,
     notices,
     session,
-    unconfirmed: followUnconfirmed({ bridge, sessions, status }),
+    unconfirmed: followUnconfirmed({ bridge, sessions, status, additions: files.additions }),
     keeping: keepWords({
       bridge,
       sessions,

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
 import { groups } from './support/worlds.ts'
 
@@ -11,9 +12,43 @@ const never = () => new Promise<never>(() => {})
 const asksOnLeaving = (page: Page) =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
 
+const body = () => [...main.notes.all.values()][0]?.text.toString()
+
+interface Brought {
+  readonly names?: readonly string[]
+  readonly texts?: Readonly<Record<string, string>>
+}
+
+function bring(
+  page: Page,
+  how: 'paste' | 'drop',
+  { names = [], texts = {} }: Brought,
+): Promise<void> {
+  return text(page).evaluate(
+    (target, { how, names, texts }) => {
+      const data = new DataTransfer()
+      for (const name of names) data.items.add(new File(['bytes'], name))
+      for (const [type, value] of Object.entries(texts)) data.setData(type, value)
+      const { right, bottom } = target.getBoundingClientRect()
+      const at = { clientX: right - 2, clientY: bottom - 2, bubbles: true, cancelable: true }
+      target.dispatchEvent(
+        how === 'paste'
+          ? new ClipboardEvent(how, { clipboardData: data, ...at })
+          : new DragEvent(how, { dataTransfer: data, ...at }),
+      )
+    },
+    { how, names, texts },
+  )
+}
+
 test.beforeEach(async ({ page }) => {
   main = await startFakeMain(groups.allHere)
   main.notes.add({ body: 'Soup\n' })
+  main.answers['files/add'] = async ({ name }) => {
+    if (name.startsWith('slow')) return never()
+    if (name.startsWith('bad')) return fail({ kind: 'stopped', message: `No room for ${name}.` })
+    return ok({ link: name, name, type: 'image/png' })
+  }
   await page.goto(main.open)
   await expect(text(page)).toContainText('Soup')
   await text(page).press('Control+End')
@@ -32,5 +67,13 @@ test('leaving asks at once when the tab has no room for unconfirmed words', asyn
     }
   })
   await page.keyboard.type('b')
+  expect(await asksOnLeaving(page)).toBe(true)
+})
+
+test('leaving asks while a file is being added', async ({ page }) => {
+  await bring(page, 'paste', { names: ['a.png'] })
+  await expect.poll(body).toContain('a.png')
+  await expect.poll(() => asksOnLeaving(page)).toBe(false)
+  await bring(page, 'paste', { names: ['slow.png'] })
   expect(await asksOnLeaving(page)).toBe(true)
 })

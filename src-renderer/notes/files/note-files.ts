@@ -16,6 +16,8 @@ export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
   readonly enlarged: Store<{ readonly file: FileFacts; readonly alt: string } | null>
+  /** The running additions, each with its note. One resolves when its links are in the text. */
+  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
   /** For the editor. */
   readonly inText: Extension
   save(file: FileFacts): void
@@ -45,6 +47,11 @@ export function createNoteFiles(
   }
   const save = (file: FileFacts): void => void store.save(file).then(sayIfRefused)
   const openOutside = (file: FileFacts): void => void store.open(file).then(sayIfRefused)
+  const additions = new Map<Promise<unknown>, NoteSession>()
+  const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
+    additions.set(addition, session)
+    return addition.finally(() => additions.delete(addition))
+  }
   /** Adds a file, then points the matching links of the open note to it. */
   const relink = async (
     adding: (note: NoteId) => Promise<AddedFile | string>,
@@ -53,12 +60,14 @@ export function createNoteFiles(
     const session = open()
     const note = session?.id ?? null
     if (session === null || note === null) return
-    const added = await adding(note)
-    if (typeof added === 'string') return notices.say(added)
-    session.change((state) => {
-      const changes = relinking(state, (link) => (isMeant(note, link) ? added.link : null))
-      return state.update({ changes, userEvent: 'input.paste' })
+    const linking = adding(note).then((added) => {
+      if (typeof added === 'string') return notices.say(added)
+      session.change((state) => {
+        const changes = relinking(state, (link) => (isMeant(note, link) ? added.link : null))
+        return state.update({ changes, userEvent: 'input.paste' })
+      })
     })
+    await track(session, linking)
   }
   const keep = (address: string): void =>
     void relink(
@@ -82,7 +91,7 @@ export function createNoteFiles(
     const session = open()
     if (session === null || files.length === 0) return
     const place = at ?? session.state.selection.main.head
-    const refused = await addFiles(session, store, { files, at: place })
+    const refused = await track(session, addFiles(session, store, { files, at: place }))
     if (refused !== null) notices.say(refused)
   }
   const inText = [
@@ -96,5 +105,5 @@ export function createNoteFiles(
       keep,
     }),
   ]
-  return { store, enlarged, inText, save, open: openOutside, replace, mark, attach }
+  return { store, additions, enlarged, inText, save, open: openOutside, replace, mark, attach }
 }

@@ -25,7 +25,7 @@ export interface NotSaved {
 export interface UnconfirmedWords {
   /** Null: all that was typed up to a second ago is on the disk. */
   readonly notSaved: Readable<NotSaved | null>
-  /** Whether closing the page now may lose edits. Synchronous, because a closing browser tab cannot wait. */
+  /** Whether closing the page now may lose edits or files. Synchronous, because a closing browser tab cannot wait. */
   isAtRisk(): boolean
   /** Flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
@@ -35,9 +35,16 @@ interface Ports {
   readonly bridge: Pick<WindowBridge, 'connection'>
   readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
   readonly status: Readable<Status | null>
+  /** Files that are being added, each with its note. */
+  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
 }
 
-export function followUnconfirmed({ bridge, sessions, status }: Ports): UnconfirmedWords {
+export function followUnconfirmed({
+  bridge,
+  sessions,
+  status,
+  additions,
+}: Ports): UnconfirmedWords {
   const notSaved = createStore<NotSaved | null>(null)
   let isDue = false
   /** When an edit was last seen overdue, in ms. */
@@ -65,18 +72,22 @@ export function followUnconfirmed({ bridge, sessions, status }: Ports): Unconfir
   return {
     notSaved,
     isAtRisk: () => {
+      if (additions.size > 0) return true
       const isCut = bridge.connection.get().kind !== 'open'
       return sessions.unconfirmed().some((session) => isCut || ageOf(session) >= unsavedMs)
     },
     handOver: async () => {
-      const held = sessions.unconfirmed()
-      for (const session of held) session.compositionEnded()
+      for (const session of sessions.unconfirmed()) session.compositionEnded()
       await Promise.race([
-        Promise.all(held.map(nothingUnsent)),
+        Promise.allSettled(additions.keys()).then(() =>
+          Promise.all(sessions.unconfirmed().map(nothingUnsent)),
+        ),
         new Promise((resolve) => setTimeout(resolve, unsavedMs)),
       ])
       const left = sessions.unconfirmed()
-      return left.length === 0 ? null : { notes: left.length, why: reason(left).why }
+      const notes = new Set([...left, ...additions.values()]).size
+      const why = left.length === 0 ? 'A file is still being added.' : reason(left).why
+      return notes === 0 ? null : { notes, why }
     },
   }
 }
