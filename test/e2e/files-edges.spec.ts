@@ -77,3 +77,27 @@ test('leaving asks while a file is being added', async ({ page }) => {
   await bring(page, 'paste', { names: ['slow.png'] })
   expect(await asksOnLeaving(page)).toBe(true)
 })
+
+test('each of several files is linked when it is in, and every refusal is said', async ({
+  page,
+}) => {
+  await bring(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
+  await expect.poll(body).toBe('Soup\n![](a.png)\n![](b.png)')
+  await expect(page.getByText('Adding slow.png…')).toBeVisible()
+  await bring(page, 'paste', { names: ['bad1', 'bad2'] })
+  await expect(page.getByText('No room for bad1. No room for bad2.').first()).toBeVisible()
+})
+
+test('a pasted file wins over its name, path or URL, but not over other text', async ({ page }) => {
+  const beside = {
+    'a.png': 'a.png',
+    'b.png': 'C:\\My files\\b.png',
+    'c.png': 'https://x.invalid/1',
+  }
+  for (const [name, words] of Object.entries(beside)) {
+    await bring(page, 'paste', { names: [name], texts: { 'text/plain': words } })
+    await expect.poll(body).toContain(`![](${name})`)
+  }
+  await bring(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })
+  await expect.poll(body).toContain('two cells')
+})

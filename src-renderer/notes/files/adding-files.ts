@@ -74,15 +74,26 @@ export function addingFiles({ take }: AddingPorts): Extension {
         const { clipboardData } = event
         const files = [...(clipboardData?.files ?? [])]
         // Prefer text: programs copy a table as both text and a picture.
-        if (files.length === 0 || clipboardData?.getData('text/plain') || view.state.readOnly) {
-          return false
-        }
+        const isText = !onlyNames(clipboardData?.getData('text/plain') ?? '', files)
+        if (files.length === 0 || isText || view.state.readOnly) return false
         event.preventDefault()
         take(files.map(named), view.state.selection.main.head)
         return true
       },
     }),
   ]
+}
+
+/** Whether the text is no more than the files' names, paths or URLs, which file managers and browsers copy with them. */
+function onlyNames(text: string, files: readonly File[]): boolean {
+  const lines = text
+    .split(/[\r\n]/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
+  const isName = (line: string) =>
+    /^(?:https?|file):\/\/\S+$/i.test(line) ||
+    files.some(({ name }) => name === line.split(/[/\\]/).at(-1))
+  return lines.length <= files.length && lines.every(isName)
 }
 
 /** Every clipboard picture is named `image.png`, so this names it by the current time. */
@@ -95,37 +106,49 @@ function named(file: File): File {
   return new File([file], `picture-${day}-${time}${file.name.slice(5)}`, { type: file.type })
 }
 
-/** Resolves when every file is linked or refused. Returns the last error message, or null. */
+/** Resolves when every file is linked or refused. Returns all error messages as one text, or null. */
 export async function addFiles(
   session: NoteSession,
   store: Pick<FilesView, 'add'>,
   { files, at }: { readonly files: readonly File[]; readonly at: number },
 ): Promise<string | null> {
   const id = crypto.randomUUID()
-  const words =
-    files.length === 1 ? `Adding ${files[0]?.name}…` : `Adding ${count(files.length, 'file')}…`
-  session.change((state) =>
-    state.update({ effects: begin.of({ id, at: inside(state, at), words }) }),
-  )
-  const added: AddedFile[] = []
-  let refused: string | null = null
+  const waitFor = (left: readonly File[], at: number) => {
+    const words = `Adding ${left.length === 1 ? left[0]?.name : count(left.length, 'file')}…`
+    return left.length === 0 ? [] : [begin.of({ id, at, words })]
+  }
+  session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))
+  /** The names of the refused files by reason: a full disk is said once. */
+  const refusals = new Map<string, readonly string[]>()
+  let separator = ''
   try {
     const note = await session.ensureNote()
-    for (const file of files) {
+    for (const [index, file] of files.entries()) {
       const answer = await store.add(note, file)
-      if (typeof answer === 'string') refused = answer
-      else added.push(answer)
+      if (typeof answer === 'string') {
+        const name = answer.includes(file.name) ? [] : [`“${file.name}”`]
+        refusals.set(answer, [...(refusals.get(answer) ?? []), ...name])
+        continue
+      }
+      session.change((state) => {
+        const from = placeOf(state, id)
+        const insert = apart(state, from, separator + markdownFor(answer))
+        const effects = [
+          end.of(id),
+          ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
+        ]
+        return state.update({ changes: { from, insert }, effects, userEvent: 'input.paste' })
+      })
+      separator = '\n'
     }
   } catch (error) {
-    refused = error instanceof Error ? error.message : String(error)
+    refusals.set(error instanceof Error ? error.message : String(error), [])
   }
-  session.change((state) => {
-    const from = placeOf(state, id)
-    const insert = apart(state, from, added.map(markdownFor).join('\n'))
-    const changes = insert === '' ? [] : [{ from, insert }]
-    return state.update({ changes, effects: end.of(id), userEvent: 'input.paste' })
-  })
-  return refused
+  session.change((state) => state.update({ effects: end.of(id) }))
+  const said = [...refusals].map(([why, names]) =>
+    names.length === 0 ? why : `${names.join(', ')}: ${why}`,
+  )
+  return said.join(' ') || null
 }
 
 function inside(state: EditorState, at: number): number {
