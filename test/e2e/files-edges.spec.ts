@@ -101,3 +101,22 @@ test('a pasted file wins over its name, path or URL, but not over other text', a
   await bring(page, 'paste', { names: ['d.png'], texts: { 'text/plain': 'two cells' } })
   await expect.poll(body).toContain('two cells')
 })
+
+test('a picture dragged from a web page becomes a web picture', async ({ page }) => {
+  await bring(page, 'drop', {
+    texts: { 'text/html': '<a href="/"><img src="https://x.invalid/a(1)"></a>' },
+  })
+  await expect.poll(body).toContain('![](https://x.invalid/a%281%29)')
+  await bring(page, 'drop', { texts: { 'text/uri-list': 'https://x.invalid/b.jpg?w=2' } })
+  await expect.poll(body).toContain('![](https://x.invalid/b.jpg?w=2)')
+})
+
+test('a plain text among dropped pictures is imported, and the pictures are linked', async ({
+  page,
+}) => {
+  await bring(page, 'drop', { names: ['a.png', 'list.txt'] })
+  await expect.poll(body).toContain('![](a.png)')
+  await expect
+    .poll(() => JSON.stringify(main.heard.filter(({ call }) => call.includes('import'))))
+    .toContain('list.txt')
+})

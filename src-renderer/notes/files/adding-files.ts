@@ -7,6 +7,7 @@ import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemir
 import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
 import { count } from '../../ui/number-format.ts'
 import type { NoteSession } from '../session/session.ts'
+import { droppedPicture } from './dropped-picture.ts'
 import type { FilesView } from './file-store.ts'
 
 interface Waiting {
@@ -65,11 +66,18 @@ export interface AddingPorts {
   take(files: readonly File[], at: number): void
 }
 
-/** Handles pasted files. */
+/** Handles pasted files, and pictures dragged from a web page. */
 export function addingFiles({ take }: AddingPorts): Extension {
   return [
     waitingFiles,
     EditorView.domEventHandlers({
+      drop: ({ dataTransfer, clientX: x, clientY: y }, view) => {
+        const insert = dataTransfer === null ? null : droppedPicture(dataTransfer)
+        if (insert === null || view.state.readOnly) return false
+        const from = view.posAtCoords({ x, y }, false)
+        view.dispatch({ changes: { from, insert }, userEvent: 'input.drop' })
+        return true
+      },
       paste: (event, view) => {
         const { clipboardData } = event
         const files = [...(clipboardData?.files ?? [])]

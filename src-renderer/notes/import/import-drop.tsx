@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view'
 import { useEffect, useRef, useState } from 'react'
 import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
 import { useNotes } from '../notes.ts'
-import { fromDrop, fromInput } from './chosen-files.ts'
+import { chosen, fromDrop, fromInput } from './chosen-files.ts'
 
 /** Lets commands open the system's file and folder pickers. */
 export interface FilePickers {
@@ -34,8 +34,10 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
     () =>
       listenForDrops(setOver, (event, items) => {
         const into = placeFor(event, notes.editor.get())
-        if (into !== null) void notes.files.attach(into.files, into.at)
-        else void fromDrop(items).then(notes.imports.take)
+        if (into === null) return void fromDrop(items).then(notes.imports.take)
+        void notes.files.attach(into.files, into.at)
+        const imported = into.imported.flatMap((file) => chosen(file.name, file))
+        if (imported.length > 0) void notes.imports.take(imported)
       }),
     [notes],
   )
@@ -83,20 +85,28 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
   )
 }
 
-/** Files dropped on the editor are attached at the drop position, unless one of them is a note, zip or folder. */
+/**
+ * Files dropped on the editor are attached at the drop position, and plain texts and zips among them are imported.
+ * Null if all is one import: a folder or a Markdown note may link to the files that come with it.
+ */
 function placeFor(
   event: DragEvent,
   view: EditorView | null,
-): { readonly files: readonly File[]; readonly at: number } | null {
+): {
+  readonly files: readonly File[]
+  readonly imported: readonly File[]
+  readonly at: number
+} | null {
   const transfer = event.dataTransfer
   const isOnText = event.target instanceof Node && view?.contentDOM.contains(event.target) === true
   if (transfer === null || view === null || !isOnText || view.state.readOnly) return null
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
-  const files = [...transfer.files]
-  const isImport = files.some(({ name }) => isNoteFile(name) || /\.zip$/i.test(name))
+  const imported = [...transfer.files].filter(({ name }) => /\.(?:txt|zip)$/i.test(name))
+  const files = [...transfer.files].filter((file) => !imported.includes(file))
+  const isImport = files.length === 0 || files.some(({ name }) => isNoteFile(name))
   if (isImport || entries.some((entry) => entry.isDirectory)) return null
   const at = view.posAtCoords({ x: event.clientX, y: event.clientY }, false)
-  return { files, at }
+  return { files, imported, at }
 }
 
 function listenForDrops(
