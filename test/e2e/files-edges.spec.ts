@@ -120,3 +120,40 @@ test('a plain text among dropped pictures is imported, and the pictures are link
     .poll(() => JSON.stringify(main.heard.filter(({ call }) => call.includes('import'))))
     .toContain('list.txt')
 })
+
+const facts = {
+  path: 'a.pdf',
+  hash: 'a'.repeat(64),
+  size: 5,
+  type: 'application/pdf',
+  isTrashed: false,
+  isHere: true,
+  holders: 1,
+  members: 3,
+  on: ['Laptop'],
+}
+
+test('a deleted file says so in the note', async ({ page }) => {
+  main.answers['files/look'] = async () => [{ ...facts, isTrashed: true }]
+  await page.keyboard.insertText('![](a.pdf)\n')
+  await expect(text(page)).toContainText('It is deleted.')
+})
+
+test('the list reaches every file, filters by name, and saves only what is here', async ({
+  page,
+}) => {
+  main.answers['files/list'] = async () => [
+    ...Array.from({ length: 500 }, (_, at) => ({ ...facts, path: `${at}.pdf`, notes: [] })),
+    { ...facts, isHere: false, notes: [...main.notes.all.keys()] },
+  ]
+  await page.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
+  const rows = page.locator('.file-rows li')
+  await expect(page.getByText('Show more')).toBeVisible()
+  await page.getByText('Show more').click()
+  await expect(rows).toHaveCount(501)
+  await page.getByLabel('Filter by file or note name').fill('499.PDF')
+  await expect(rows).toHaveText([/499\.pdf.*Save/])
+  await page.getByLabel('Filter by file or note name').fill('soup')
+  await expect(rows).toHaveText([/a\.pdf/])
+  await expect(rows).not.toContainText('Save')
+})

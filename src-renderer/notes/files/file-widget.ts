@@ -49,6 +49,7 @@ export class FileWidget extends WidgetType {
     const file = this.#file
     if (file === null)
       return card(nameIn(this.#found.link), 'This file is on none of your devices.')
+    if (file.isTrashed) return card(nameOf(file), 'It is deleted. You can restore it under Files.')
     if (!file.isHere) return card(nameOf(file), whereWords(file))
     const shown = this.#found.isShown ? shownAs(file.type) : null
     if (shown === null) return this.#attachment(file)
@@ -184,8 +185,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
   return media
 }
 
-function whereWords({ on, isTrashed }: FileFacts): string {
-  if (isTrashed) return 'It is in the trash.'
+function whereWords({ on }: FileFacts): string {
   if (on.length === 0) return 'On its way. No device that is awake has it yet.'
   return `On its way from ${on.join(' or ')}.`
 }

@@ -22,7 +22,11 @@ const choices: Readonly<Record<Choice, string>> = {
 
 /** All pictures and other files, the largest first, with the notes that show them. */
 export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
-  const { store } = useNotes().files
+  const notes = useNotes()
+  const { store } = notes.files
+  const { byId } = useStore(notes.store)
+  const [sought, seek] = useState('')
+  const [rows, setRows] = useState(pageRows)
   const changes = useStore(store)
   const [files, setFiles] = useState<readonly ListedFile[] | string | null>(null)
   const [choice, setChoice] = useState<Choice>('all')
@@ -34,7 +38,11 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => {
     if (choice === 'unused') void store.past().then(setPast)
   }, [store, choice])
-  const shown = typeof files === 'string' || files === null ? [] : files.filter(among[choice])
+  const matches = (name = '') => folded(name).includes(folded(sought.trim()))
+  const isSought = (file: ListedFile) =>
+    matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
+  const shown =
+    typeof files === 'string' || files === null ? [] : files.filter(among[choice]).filter(isSought)
   return (
     <Dialog title="Pictures and files" place="wide" onClose={onClose}>
       <div className="dialog-body">
@@ -49,12 +57,19 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
               {choices[each]}
             </Button>
           ))}
+          <input
+            type="search"
+            aria-label="Filter by file or note name"
+            placeholder="File or note name"
+            value={sought}
+            onChange={(event) => seek(event.target.value)}
+          />
           <span role="status">
             {files === null ? 'Looking…' : typeof files === 'string' ? files : totalWords(shown)}
           </span>
         </fieldset>
         <ul className="file-rows">
-          {shown.slice(0, rowsMax).map((file) => (
+          {shown.slice(0, rows).map((file) => (
             <FileRow
               key={file.path}
               file={file}
@@ -63,7 +78,11 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             />
           ))}
         </ul>
-        {shown.length > rowsMax ? <p>and {count(shown.length - rowsMax, 'file')} more</p> : null}
+        {shown.length > rows ? (
+          <Button look="quiet" onClick={() => setRows(rows + pageRows)}>
+            Show more
+          </Button>
+        ) : null}
       </div>
       <DialogActions>
         <Button look="main" {...first} onClick={onClose}>
@@ -74,8 +93,12 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-/** Limits the size of the DOM. Files are sorted by size, so only the smallest are left out. */
-const rowsMax = 500
+/** Rows are added this many at a time, to limit the size of the DOM. */
+const pageRows = 500
+
+function folded(name: string): string {
+  return name.normalize().toLowerCase()
+}
 
 const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
   all: ({ isTrashed }) => !isTrashed,
@@ -126,7 +149,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
         {file.notes.length > notesMax ? <span>and {file.notes.length - notesMax} more</span> : null}
       </div>
       <div className="file-row-acts">
-        <Button onClick={() => notes.files.save(file)}>Save…</Button>
+        {file.isHere ? <Button onClick={() => notes.files.save(file)}>Save…</Button> : null}
         {file.isTrashed ? (
           <>
             <Button onClick={() => mark('kept')}>Restore</Button>
