@@ -270,3 +270,20 @@ test('a real device: what was typed is in its history', async ({ page }) => {
     await devices.end()
   }
 })
+
+test('the slider reaches every version of a sitting that is longer than a page', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'Long' })
+  const past = Array.from({ length: 2_200 }, (_, at) => ({
+    age: at < 1_000 ? 90 : 5,
+    deviceId: '11',
+    text: `Long ${at}`,
+  }))
+  givePast(main, past, [])
+  await openHistory(page)
+  await expect(page.getByRole('slider')).toHaveAttribute('max', '1200')
+  expect(asked('notes/history')).toHaveLength(3)
+  await page.keyboard.press('ArrowDown')
+  await expect(page.getByRole('slider')).toHaveAttribute('max', '1000')
+})

@@ -31,6 +31,12 @@ export function HistoryDialog({ note, closed, nameOf, onClose }: HistoryDialogPr
   const [slid, slide] = useState<NoteVersion | null>(null)
   const sitting = sittings[Math.min(chosen, sittings.length - 1)]
   const version = sitting?.versions.find(({ rev }) => rev === slid?.rev) ?? sitting?.newest
+  // The oldest sitting that is loaded may go on in the next page.
+  const isCutOff = cursor !== null && problem === null && sitting === sittings.at(-1)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor is asked for once.
+  useEffect(() => {
+    if (isCutOff) more()
+  }, [isCutOff, cursor])
   const session = useStore(notes.session)
   const isOpen = useIsOpen(session, note)
   const blocked = isOpen ? blockedBy(note, closed) : 'The note is not open here.'
@@ -47,7 +53,7 @@ export function HistoryDialog({ note, closed, nameOf, onClose }: HistoryDialogPr
               newest={note.rev}
               onChoose={choose}
             />
-            {cursor === null ? null : (
+            {cursor === null || isCutOff ? null : (
               <Button look="quiet" onClick={more}>
                 Show older
               </Button>

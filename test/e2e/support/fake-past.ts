@@ -24,11 +24,18 @@ export function givePast(
   const [first] = main.notes.all.values()
   if (first !== undefined) first.reviews = open.length
   let from = 1
-  main.answers['notes/history'] = async () => {
+  main.answers['notes/history'] = async ({ cursor }) => {
     const kept = versions.filter(({ rev }) => rev >= from).toReversed()
     const at = versions[from - 1]?.at ?? null
     const policy = from === 1 ? 'everything' : 'since'
-    return ok({ versions: kept, cursor: null, isComplete: true, kept: { from, at, policy } })
+    const start = Number(cursor ?? 0)
+    const end = start + pageVersions
+    return ok({
+      versions: kept.slice(start, end),
+      cursor: end < kept.length ? String(end) : null,
+      isComplete: true,
+      kept: { from, at, policy },
+    })
   }
   main.answers['notes/forget'] = async ({ before }) => {
     from = before
@@ -50,4 +57,5 @@ export function givePast(
   }
 }
 
+const pageVersions = 500
 const noVersion = fail<Refusal>({ kind: 'not-found', message: 'There is no such version.' })
