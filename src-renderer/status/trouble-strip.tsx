@@ -1,4 +1,5 @@
 import { CircleAlert, KeyRound } from 'lucide-react'
+import { useState } from 'react'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
@@ -22,9 +23,13 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const waiting = useStore(unsent)
   const isLost = connection.kind === 'lost'
   const stranger = useStore(strangers)
+  const [dismissed, dismiss] = useState<string | null>(null)
+  // After another crash, the same words report a new loss.
+  if (isLost && dismissed !== null) dismiss(null)
+  const loss = status?.loss === dismissed ? null : status?.loss
   const words = isLost
     ? lostWords(waiting)
-    : (status?.trouble ?? status?.loss ?? (stranger === null ? null : strangerWords(stranger)))
+    : (status?.trouble ?? loss ?? (stranger === null ? null : strangerWords(stranger)))
   const caution = words === null ? (status?.caution ?? null) : null
   return (
     <div className="trouble-place" role="status" aria-live="polite">
@@ -40,6 +45,7 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
           <CircleAlert size={17} aria-hidden />
           <p>{words}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>Try now</Button> : null}
+          {words === loss ? <Button onClick={() => dismiss(words)}>Understood</Button> : null}
         </div>
       )}
     </div>

@@ -157,3 +157,12 @@ test('the list reaches every file, filters by name, and saves only what is here'
   await expect(rows).toHaveText([/a\.pdf/])
   await expect(rows).not.toContainText('Save')
 })
+
+test('the notice of an addition that was cut off can be dismissed', async ({ page }) => {
+  main.setStatus({ loss: 'Adding “a.png” was cut off.' })
+  await expect(page.locator('.trouble')).toContainText('Understood')
+  await page.getByRole('button', { name: 'Understood' }).click()
+  await expect(page.locator('.trouble')).toHaveCount(0)
+  main.setStatus({ loss: 'Adding “b.png” was cut off.' })
+  await expect(page.locator('.trouble')).toContainText('b.png')
+})
