@@ -17,7 +17,7 @@ export function homeOf(source: string, path: string): LinkHome {
 }
 
 /** In UTF-16 units. */
-const linkLengthMax = 2048
+export const linkLengthMax = 2048
 
 const marks = [
   // [words](path) and ![words](path), also with <path> and a title behind it
@@ -35,11 +35,14 @@ export function linksIn(text: string): readonly string[] {
   return [...new Set(saidIn(text).map(({ said }) => said))]
 }
 
-/** Replaces link targets. `change` returns null to keep a target. */
-export function relinked(text: string, change: (link: string) => string | null): string {
+/** Replaces link targets. `change` gets each target with its offset, and returns null to keep it. */
+export function relinked(
+  text: string,
+  change: (link: string, from: number) => string | null,
+): string {
   let [after, at] = ['', 0]
   for (const { said, from } of saidIn(text).sort((a, b) => a.from - b.from)) {
-    const link = from < at ? null : change(said)
+    const link = from < at ? null : change(said, from)
     if (link === null) continue
     after += text.slice(at, from) + link
     at = from + said.length

@@ -31,9 +31,9 @@ export class AttachmentIntake {
     const stored = await this.#attachments.store(path, bytes)
     if (!stored.ok) return fail(stored.error.message)
     const file = { source: sourceOf(named.source), path: named.path, ...stored.value }
-    const standing = this.#waiting.has(fileKey(file))
-      ? 'taken'
-      : this.#attachments.naming.standing(file)
+    // An export repeats a file that notes in several folders link to.
+    if (this.#waiting.has(fileKey(file))) await this.settle()
+    const standing = this.#attachments.naming.standing(file)
     if (standing === 'free') {
       this.#waiting.set(fileKey(file), file)
       if (this.#waiting.size >= namesPerCommand) await this.settle()

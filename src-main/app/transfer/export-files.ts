@@ -15,8 +15,8 @@ export interface ExportedFile {
  * Chooses the export paths of attachments. An imported file returns to its original path. A file added in Quire goes where the
  * links to it point, so that other programs find it; it is repeated if notes in several folders link to it.
  *
- * If two contents want one path, an imported file wins, then the file linked first. The other is stored under its full address.
- * The manifest maps the paths back to names.
+ * If two files want one path, an imported file wins, then the file linked first. The other is stored under its full address.
+ * The manifest maps the paths back to names, and `ExportLinks` changes the links that no longer fit.
  */
 export function exportFiles(
   notes: readonly ExportPath<ExportedNote>[],
@@ -55,7 +55,7 @@ function isBrought({ source }: FileRecord): boolean {
 }
 
 /** True if note and file keep their original paths, so that the link works as it did before the import. */
-function isAsBrought(path: string, note: ExportedNote, file: FileRecord): boolean {
+export function isAsBrought(path: string, note: ExportedNote, file: FileRecord): boolean {
   const source = sourceOf(note.origin?.taken.source ?? '')
   return originPath(note) === path && file.source === source && isBrought(file)
 }
@@ -66,10 +66,16 @@ function* filesIn(
 ): Generator<{ readonly said: string; readonly file: FileRecord }> {
   const home = homeOfNote(note.origin)
   for (const link of linksIn(note.body)) {
-    const said = pathIn(link)
-    const file = said === null ? null : names.find(link, home)
-    if (said !== null && file !== null) yield { said, file }
+    const file = names.find(link, home)
+    if (file !== null) yield { said: partsOfLink(link, file).said, file }
   }
+}
+
+/** Splits a link to the file into its decoded path and a fragment such as `#page=2`. */
+export function partsOfLink(link: string, file: FileRecord): { said: string; fragment: string } {
+  const mark = file.path.includes('#') ? -1 : link.indexOf('#')
+  const end = mark < 0 ? link.length : mark
+  return { said: pathIn(link.slice(0, end)) ?? '', fragment: link.slice(end) }
 }
 
 /** The paths assigned so far in the export. */
@@ -90,11 +96,11 @@ class Places {
     return this.#placed.has(file)
   }
 
-  /** False if a note or different content has the path. */
+  /** False if a note or another file has the path. */
   put(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)
-    if (this.#taken.has(key) || (there !== undefined && there.file.hash !== file.hash)) return false
+    if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
     if (there === undefined) this.#files.set(key, { path, file })
     this.#placed.add(file)
     return true

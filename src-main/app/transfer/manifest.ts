@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { isWallTime, readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { linkLengthMax } from '../../../src-shared/files/links.ts'
 import { tagsShape } from '../../../src-shared/ipc/shapes.ts'
 import { type FieldValues, shownFields } from '../../../src-shared/notes/fields.ts'
 import { pathLengthMax, titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -19,6 +20,8 @@ const entryShape = z.object({
   rev: z.int().min(0),
   /** SHA-256 (hex) of that text. */
   text: z.string().regex(/^[0-9a-f]{64}$/),
+  /** The links that the export changed, in the order of the text: as written, and as the note has them. */
+  links: z.array(z.tuple([z.string(), z.string().max(linkLengthMax)])).optional(),
   /** Null: derived from the text. */
   title: z.string().min(1).max(titleLengthMax).nullable(),
   tags: tagsShape,

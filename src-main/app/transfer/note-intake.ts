@@ -7,6 +7,7 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import type { Writes } from '../writing/writes.ts'
 import type { AttachmentIntake, SourceAttachment } from './attachment-intake.ts'
+import { withOriginalLinks } from './export-links.ts'
 import { datesOf, factsIn } from './front-matter-facts.ts'
 import { type KnownFile, KnownFiles, type KnownNote, sameNote } from './known-files.ts'
 import { type Manifest, type ManifestEntry, noManifest, readManifest } from './manifest.ts'
@@ -137,8 +138,10 @@ export class NoteIntake {
 
   #change(file: KnownFile, same: NonNullable<Awaited<ReturnType<typeof sameNote>>>) {
     if (!same.isChanged && same.isRecorded) return Promise.resolve({ ok: true } as const)
-    const { text, bom, source } = file
-    const { path } = same
+    const { text, bom, entry } = file
+    // A note that returns from an export keeps its origin, because its links resolve against that.
+    const origin = entry?.id === same.id ? entry.origin : null
+    const { source, path } = origin ?? { source: file.source, path: same.path }
     const taken = same.isChanged ? { base: same.base, text } : { base: text, text }
     return this.#ports.writes.takeFile(same.id, { ...taken, bom, source, path }, this.#wait())
   }
@@ -175,7 +178,8 @@ export class NoteIntake {
 }
 
 /** A note's text may itself begin with U+FEFF. The manifest's hash tells that apart from a byte order mark. */
-function asExported({ text, bom }: MarkdownText, entry: ManifestEntry): MarkdownText {
+function asExported({ text: written, bom }: MarkdownText, entry: ManifestEntry): MarkdownText {
+  const text = withOriginalLinks(written, entry.links ?? [])
   const whole = `\ufeff${text}`
   return bom && textHash(whole) === entry.text ? { text: whole, bom: false } : { text, bom }
 }

@@ -5,6 +5,7 @@ import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { exportFiles } from './export-files.ts'
+import { ExportLinks } from './export-links.ts'
 import { type ExportedNote, exportPaths } from './export-paths.ts'
 import { type ManifestEntry, type ManifestFile, manifestOf } from './manifest.ts'
 import { encodedMarkdown } from './markdown-file.ts'
@@ -49,15 +50,18 @@ interface Filling {
 async function fill(zip: ZipFile, { notes, files, isOver }: Filling): Promise<void> {
   const entries: ManifestEntry[] = []
   const paths = exportPaths(notes)
+  const placed = exportFiles(paths, files.records)
+  const linking = new ExportLinks(placed)
   for (const { path, note } of paths) {
     const mtime = timeOf(note.updatedAt)
     zip.addReadStreamLazy(path, { mtime, mode: 0o100644 }, (ready) => {
-      entries.push(entryOf(path, note))
-      ready(null, Readable.from([encodedMarkdown(note.body, note.origin?.bom ?? false)]))
+      const { text, links } = linking.textOf({ path, note })
+      entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
+      ready(null, Readable.from([encodedMarkdown(text, note.origin?.bom ?? false)]))
     })
   }
   const told: ManifestFile[] = []
-  for (const { path, file } of exportFiles(paths, files.records)) {
+  for (const { path, file } of placed) {
     if (isOver()) return
     const { source, path: name } = file
     const isHere = await files.isHere(file)

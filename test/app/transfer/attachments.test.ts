@@ -112,3 +112,48 @@ test.runIf(existsSync(joplin))(
     expect(await unpacked(shelf.zip())).toEqual(hashed(rest))
   },
 )
+
+/** The export has these files, changes nothing where it came from, and gives an empty group the same notes and files. */
+async function expectExport(shelf: Shelf, files: Files): Promise<void> {
+  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
+  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
+  const other = await Shelf.open()
+  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ refused: [] })
+  expect(other.files()).toEqual(shelf.files())
+  expect(await unpacked(other.zip())).toEqual(hashed(files))
+}
+
+test('where two vaults use one path, each exported note shows its own picture', async () => {
+  const shelf = await Shelf.open()
+  const first = { 'a.md': '![](img/a.png)', 'img/a.png': 'one', 'x.png': 'x', 'logo.png': 'logo' }
+  await shelf.take(first, 'A')
+  const text = '![](img/a.png) ![](./img/a.png#top) ![[a.png|30]] ![[x.png]] ![](logo.png)'
+  await shelf.take(
+    { 'b.md': text, 'img/a.png': 'two', 'img/x.png': 'y', 'logo.png': 'logo' },
+    'My B',
+  )
+  await expectExport(shelf, {
+    ...first,
+    'b.md':
+      '![](My%20B/img/a.png) ![](My%20B/img/a.png#top) ![[My B/img/a.png|30]] ![[img/x.png]] ![](logo.png)',
+    'My B/img/a.png': 'two',
+    'My B/logo.png': 'logo',
+    'img/x.png': 'y',
+  })
+})
+
+test('a link that would lead out of the export is led to its picture', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
+  const { origin } = shelf.note('Rome')
+  const moved = { title: null, body: '![](../img/a.png) ![](b.png)', tags: [], origin, fields: {} }
+  await shelf.desk.writes.create(moved, { ms: 0 })
+  await shelf.settle()
+  await expectExport(shelf, {
+    'Trips/Rome.md': '',
+    'Rome.md': '![](img/a.png) ![](b.png)',
+    'img/a.png': 'a',
+    'Trips/b.png': 'b',
+    'b.png': 'b',
+  })
+})
