@@ -118,6 +118,8 @@ test('another content gets the next name; a file goes to the trash, comes back, 
     '/v1/files/a%5Cb',
     '/v1/files/%E0%A4%A',
     '/v1/files/a//b',
+    '/v1/files/a%3Ab%3F.png',
+    '/v1/files/CON',
     '/v1/files?unused=x',
   ]) {
     expect(

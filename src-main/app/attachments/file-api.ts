@@ -17,6 +17,7 @@ import { textsBefore } from '../../history/past.ts'
 import { refusalOf } from '../api/access.ts'
 import type { Refused, Wait } from '../api/device-api.ts'
 import type { Member } from '../member/member.ts'
+import { portablePath } from '../transfer/export-paths.ts'
 import { type UploadPiece, Uploads } from '../transfer/uploads.ts'
 import { homeOfNote } from './note-home.ts'
 import { type WebPicture, webPicture } from './web-picture.ts'
@@ -163,6 +164,10 @@ export class FileApi {
     if (fault !== null) return fail({ kind: 'malformed', message: `It cannot be taken: ${fault}.` })
     const { attachments, conditions } = member
     const before = attachments.agreedAt(address)
+    if (before === null && portablePath(address) !== address) {
+      const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
+      return fail({ kind: 'malformed', message })
+    }
     const named = before ?? { source: '', path: address }
     const added = await attachments.put({ source: named.source, path: named.path }, bytes)
     if (!added.ok) return added

@@ -3,7 +3,7 @@ import { addressOf, sourceOf } from '../../../src-shared/files/file.ts'
 import { folded } from '../../../src-shared/files/fold.ts'
 import { FileNames, joinedPath, linksIn, pathIn } from '../../../src-shared/files/links.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
-import { type ExportedNote, type ExportPath, originPath } from './export-paths.ts'
+import { type ExportedNote, type ExportPath, originPath, portablePath } from './export-paths.ts'
 
 export interface ExportedFile {
   /** Path inside the export. */
@@ -26,7 +26,8 @@ export function exportFiles(
   if (files.length === 0) return []
   const places = new Places(notes.map(({ path }) => path))
   const [brought, added] = [files.filter(isBrought), files.filter((file) => !isBrought(file))]
-  for (const file of brought) places.put(file.path, file) || places.putSomewhere(file)
+  const displaced = brought.filter((file) => !places.put(file.path, file))
+  for (const file of displaced) places.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
     for (const { said, file } of filesIn(note, names)) {
@@ -36,7 +37,7 @@ export function exportFiles(
     }
   }
   for (const file of added) {
-    if (!places.has(file)) places.put(file.path, file) || places.putSomewhere(file)
+    if (!places.has(file)) places.putSomewhere(file)
   }
   return places.all
 }
@@ -96,8 +97,12 @@ class Places {
     return this.#placed.has(file)
   }
 
-  /** False if a note or another file has the path. */
+  /** False if a note or another file has the path, or if some system rejects it. */
   put(path: string, file: FileRecord): boolean {
+    return portablePath(path) === path && this.#take(path, file)
+  }
+
+  #take(path: string, file: FileRecord): boolean {
     const key = folded(path)
     const there = this.#files.get(key)
     if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
@@ -107,10 +112,11 @@ class Places {
   }
 
   putSomewhere(file: FileRecord): void {
-    const address = addressOf(file)
+    if (this.#take(portablePath(file.path), file)) return
+    const address = portablePath(addressOf(file))
     for (let number = 1; ; number++) {
       const path = number === 1 ? address : `${number}/${address}`
-      if (this.put(path, file)) return
+      if (this.#take(path, file)) return
     }
   }
 }

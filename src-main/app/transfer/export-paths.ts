@@ -96,6 +96,14 @@ function wantedPath(note: NamedNote): string {
   return [...folders, name].join('/')
 }
 
+/** Changes an attachment's path as far as needed to be valid on every system. Keeps the extension. */
+export function portablePath(path: string): string {
+  const changed = (part: string) => part.split('/').map(everywhere).join('/')
+  if (changed(path) === path) return path
+  const [ending = ''] = /(?<=[^/])\.\w+$/.exec(path) ?? []
+  return changed(path.slice(0, path.length - ending.length)) + ending
+}
+
 /** Changes a file or folder name as far as needed to be valid on every system. */
 function everywhere(name: string): string {
   const { stem, ending } = parted(name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'))

@@ -157,3 +157,15 @@ test('a link that would lead out of the export is led to its picture', async () 
     'b.png': 'b',
   })
 })
+
+test('names that Windows does not take are changed in the export, with their links', async () => {
+  const shelf = await Shelf.open()
+  const pictures = { 'img/a:b?.png': 'a', 'img/a_b_.png': 'b', 'aux/CON.png': 'c' }
+  await shelf.take({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
+  await expectExport(shelf, {
+    'a.md': '![](A/img/a%5Fb%5F.png) ![[aux_/CON_.png]]',
+    'A/img/a_b_.png': 'a',
+    'img/a_b_.png': 'b',
+    'aux_/CON_.png': 'c',
+  })
+})
