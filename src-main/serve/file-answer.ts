@@ -14,7 +14,10 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
   const { pathname, searchParams } = new URL(url)
   const name = pathname.slice(pathname.lastIndexOf('/') + 1)
   if (name === webName) {
-    const picture = await files.fromWeb(searchParams.get('address') ?? '')
+    const address = searchParams.get('address') ?? ''
+    if (!files.wanted.has(address))
+      return problemResponse('no-such-file', 'no window has asked for this picture')
+    const picture = await files.fromWeb(address)
     if (!picture.ok) return refusal(picture.error)
     const { type, bytes } = picture.value
     return new Response(streamed(bytes), { headers: shownHeaders(type) })

@@ -250,6 +250,10 @@ export const calls = {
       links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerAskMax),
     }),
   ).answers<readonly (FileFacts | null)[]>(),
+  /** Allows this web picture to be loaded through the device. */
+  'files/want': call(
+    z.strictObject({ address: z.string().max(2 * filePathLengthMax) }),
+  ).answers<null>(),
   /** Downloads a picture from the web and adds it as a file of the note. */
   'files/keep': call(
     z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),

@@ -139,7 +139,9 @@ test('a picture of the web is asked for by nobody but a person', async () => {
     here.getByText('It is on pictures.invalid, which learns that you look.'),
   ).toBeVisible()
   expect(asked.filter((url) => url.includes('pictures.invalid'))).toEqual([])
+  const answering = here.waitForResponse(/web\?address=/)
   await here.getByRole('button', { name: 'Show' }).click()
+  expect((await answering).status(), 'the device has tried').toBe(409)
   await expect(here.getByText('pictures.invalid did not give it.')).toBeVisible({ timeout: 60_000 })
   expect(asked.map((url) => new URL(url).host)).not.toContain('pictures.invalid')
 })

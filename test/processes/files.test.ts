@@ -156,6 +156,11 @@ test('a page reads files by a key of its own, for as long as it is open', async 
   expect(foreign.status).toBe(403)
   const write = await fetch(at, { method: 'DELETE' })
   expect(write.status).toBe(405)
+  const web = await fetch(`${api}/files/${key}/web?address=http://127.0.0.1:9/a.png`)
+  expect([web.status, await web.text()]).toEqual([
+    404,
+    expect.stringContaining('no window has asked'),
+  ])
   page.close()
   await until('the key to be worth nothing', async () => (await fetch(at)).status === 404)
 })

@@ -75,6 +75,10 @@ function answersOf(device: Device): Answers {
     'files/add': ({ bytes, ...piece }, window) =>
       device.files.addPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
     'files/look': ({ note, links }) => device.files.look(note, links),
+    'files/want': async ({ address }) => {
+      device.files.wanted.add(address)
+      return null
+    },
     'files/keep': ({ note, address }) => device.files.keepFromWeb(note, address),
     'files/list': async () => {
       const files = await device.files.list({ note: null, unused: null })

@@ -20,6 +20,7 @@ import type { Member } from '../member/member.ts'
 import { portablePath } from '../transfer/export-paths.ts'
 import { type UploadPiece, Uploads } from '../transfer/uploads.ts'
 import { homeOfNote } from './note-home.ts'
+import { WantedPictures } from './wanted-pictures.ts'
 import { type WebPicture, webPicture } from './web-picture.ts'
 
 export interface FileApiPorts {
@@ -54,6 +55,7 @@ export interface AttachmentPiece extends UploadPiece {
 export const uploadsMax = 64
 
 export class FileApi {
+  readonly wanted = new WantedPictures()
   readonly #ports: FileApiPorts
   readonly #uploads: Uploads<AttachmentPiece, AddedFile>
 

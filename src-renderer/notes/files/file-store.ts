@@ -13,7 +13,7 @@ export interface FilesView extends Readable<number> {
   /** Records that the file failed to load. The next `files` event or connection retries it. */
   failed(file: FileFacts): void
   /** The URL at which this device proxies a web picture. Use it only after the user has asked for the picture. */
-  webUrl(address: string): string
+  webUrl(address: string): Promise<string>
   /** URLs of the web pictures that the user asked to see in this window. */
   readonly wanted: Set<string>
   /** Stores a web picture as a file of the note. A string is an error message. */
@@ -93,7 +93,11 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       changed()
     },
     wanted: new Set(),
-    webUrl: (address) => `${bridge.filesAt}web?address=${encodeURIComponent(address)}`,
+    webUrl: async (address) => {
+      // If the call fails, the picture fails to load, which the user is told.
+      await bridge.call('files/want', { address }).catch(() => null)
+      return `${bridge.filesAt}web?address=${encodeURIComponent(address)}`
+    },
     keep: async (note, address) => {
       try {
         const kept = await bridge.call('files/keep', { note, address })

@@ -60,7 +60,7 @@ export class WebPictureWidget extends WidgetType {
     const { link, alt, width } = this.#found
     const picture = document.createElement('img')
     picture.className = 'web-picture'
-    picture.src = this.#ports.store.webUrl(link)
+    void this.#ports.store.webUrl(link).then((url) => picture.setAttribute('src', url))
     picture.alt = alt === '' ? `Picture from ${this.#host}` : alt
     if (width !== null) picture.width = width
     picture.addEventListener('load', () => view.requestMeasure())

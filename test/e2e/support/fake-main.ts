@@ -228,6 +228,7 @@ function usualAnswers(main: FakeMain): {
     'files/attach': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),
     'files/add': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),
     'files/look': ({ links }) => links.map(() => null),
+    'files/want': () => null,
     'files/keep': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),
     'files/past': () => ({}),
     'files/list': () => [],
