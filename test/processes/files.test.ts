@@ -102,6 +102,8 @@ test('another content gets the next name; a file goes to the trash, comes back, 
   const note = await device.call<{ id: string }>('POST', '/v1/notes', { body: '![](p-2.html)' })
   const read = await device.call('GET', `/v1/notes/${note.body.id}`)
   expect(read.body).toMatchObject({ files: [{ path: 'p-2.html', size: 5, members: 3 }] })
+  const list = await device.call('GET', '/v1/notes')
+  expect(list.body).toMatchObject({ notes: [{ files: [{ path: 'p-2.html', size: 5 }] }] })
   const paths = async (query: string) => {
     const { body } = await device.call<{ files: { path: string }[] }>('GET', `/v1/files${query}`)
     return body.files.map(({ path }) => path)

@@ -90,6 +90,12 @@ export class FileApi {
     return [...new Map(files.map((each) => [each.path, each])).values()]
   }
 
+  /** Like `of`, for the committed text, which it does not load. */
+  async linkedFrom(note: NoteId): Promise<readonly FileFacts[]> {
+    const { attachments } = await this.#ports.member()
+    return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.facts(file))
+  }
+
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
     const member = await this.#ports.member()
     const { attachments } = member

@@ -81,7 +81,11 @@ export function noteRoutes(app: Api, device: Device): void {
     if (typeof ask === 'string') return problemResponse('malformed', ask)
     const page = await device.notes.list(ask)
     if (!page.ok) return refusal(page.error)
-    return json({ notes: page.value.notes.map(listed), cursor: page.value.cursor })
+    const notes = page.value.notes.map(async (note) => ({
+      ...listed(note),
+      files: (await device.files.linkedFrom(note.id)).map(shownFile),
+    }))
+    return json({ notes: await Promise.all(notes), cursor: page.value.cursor })
   })
 
   app.post('/v1/notes', async (c) => {
