@@ -5,7 +5,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type CommandId, needsNote } from '../../src-shared/ipc/commands.ts'
 import { bulkAskMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
-import type { WindowBridge } from '../bridge.ts'
+import { inWords, type WindowBridge } from '../bridge.ts'
 import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
 import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
 import type { FilePickers } from '../notes/import/import-drop.tsx'
@@ -183,11 +183,23 @@ async function exportNotes(
   ids: readonly NoteId[] | null,
 ): Promise<void> {
   notes.notices.say('Exporting…')
+  const missing = await bridge.call('files/missing', { ids }).catch(inWords)
+  if (typeof missing === 'string') return notes.notices.say(missing)
   const exported = await bridge.exportNotes(ids)
   const what = ids === null ? 'Exported' : `Exported ${count(ids.length, 'note')}`
-  if (exported.kind === 'saved') notes.notices.say(`${what} as ${exported.name}.`)
+  if (exported.kind === 'saved')
+    notes.notices.say(`${what} as ${exported.name}.${leftOut(missing)}`)
   else if (exported.kind === 'failed') notes.notices.say(exported.message)
   else notes.notices.clear()
+}
+
+const namedMax = 5
+
+function leftOut(paths: readonly string[]): string {
+  if (paths.length === 0) return ''
+  const more = paths.length > namedMax ? ` and ${paths.length - namedMax} more` : ''
+  const names = paths.slice(0, namedMax).join(', ') + more
+  return ` It lacks ${count(paths.length, 'file')} that this device does not have: ${names}.`
 }
 
 function isInField(): boolean {

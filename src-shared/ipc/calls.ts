@@ -44,6 +44,7 @@ import type {
 import {
   changesShape,
   choiceShape,
+  chosenNotesShape,
   codeUnitsMax,
   confirmShape,
   cursorsPerTellMax,
@@ -258,6 +259,10 @@ export const calls = {
   'files/keep': call(
     z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),
   ).tries<AddedFile>(),
+  /** The files that an export of these notes (null: all) would lack, because they are not on this device. */
+  'files/missing': call(z.strictObject({ ids: chosenNotesShape.shape.ids.nullable() })).answers<
+    readonly string[]
+  >(),
   /** The largest first. */
   'files/list': call(nothing).answers<readonly ListedFile[]>(),
   /** For each file that no note links to any more: how many older versions do, by path. Reads every note's history. */

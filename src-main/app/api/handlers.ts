@@ -80,6 +80,7 @@ function answersOf(device: Device): Answers {
       return null
     },
     'files/keep': ({ note, address }) => device.files.keepFromWeb(note, address),
+    'files/missing': ({ ids }) => device.transfer.missingFiles(ids),
     'files/list': async () => {
       const files = await device.files.list({ note: null, unused: null })
       return files.toSorted((a, b) => b.size - a.size)

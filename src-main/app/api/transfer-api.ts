@@ -47,6 +47,20 @@ export class TransferApi {
     yield* zipOfNotes(notes, { ...out, records: filesShownIn(notes, out.records) })
   }
 
+  /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
+  async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
+    const { texts, view, attachments } = await this.#access.member()
+    for (const id of named ?? []) await texts.wake(id)
+    const { out } = attachments
+    const files =
+      named === null ? [...out.records] : filesShownIn([...view.exported(named)], out.records)
+    const missing: string[] = []
+    for (const file of files) {
+      if (file.state === 'kept' && !(await out.isHere(file))) missing.push(file.path)
+    }
+    return missing.sort()
+  }
+
   /** Takes in a zip as it streams; stops reading, and refuses, above 512 MiB. */
   importZip(
     bytes: AsyncIterable<Uint8Array>,

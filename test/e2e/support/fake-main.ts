@@ -231,6 +231,7 @@ function usualAnswers(main: FakeMain): {
     'files/want': () => null,
     'files/keep': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),
     'files/past': () => ({}),
+    'files/missing': () => [],
     'files/list': () => [],
     'files/mark': () => ok(null),
     'presence/get': () => state.presence,
