@@ -1,7 +1,7 @@
 import { toHex } from '../src-shared/base/bytes.ts'
 import type { NoteId } from '../src-shared/base/ids.ts'
 import type { Outcome } from '../src-shared/base/outcome.ts'
-import { mayBeOpened } from '../src-shared/files/media.ts'
+import { mayBeOpened, shownAs } from '../src-shared/files/media.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
 import type { FileFacts, Refusal } from '../src-shared/ipc/contract.ts'
@@ -26,7 +26,7 @@ export interface WindowBridge extends Bridge {
   readonly filesAt: string
   /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
   saveFile(file: OutsideFile): Promise<Exported>
-  /** Whether `openFile` supports the file: a browser opens only PDFs. */
+  /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileFacts): boolean
   /** Opens the file in another program or a new tab. */
   openFile(file: OutsideFile): Promise<WhyNot>
@@ -144,7 +144,8 @@ function browserBridge(): WindowBridge {
       follow(filesAt + hash, name)
       return { kind: 'saved', name }
     },
-    opensFile: ({ type }) => type === 'application/pdf',
+    opensFile: ({ type }) =>
+      type === 'application/pdf' || (shownAs(type) !== null && type !== 'image/svg+xml'),
     openFile: async ({ hash }) => {
       window.open(filesAt + hash, '_blank', 'noopener')
       return null

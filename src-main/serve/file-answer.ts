@@ -78,11 +78,14 @@ function savedHeaders(type: string): Record<string, string> {
 function shownHeaders(type: string): Record<string, string> {
   // Browsers do not display a PDF under the `sandbox` directive; their PDF viewer has its own sandbox.
   const isPdf = type === 'application/pdf'
+  // The player that a browser shows in a tab of its own requests the file again, and needs its origin for that.
+  const isPlayed = shownAs(type) === 'sound' || shownAs(type) === 'film'
+  const sandbox = isPlayed ? "sandbox allow-same-origin; media-src 'self'; " : 'sandbox; '
   return {
     // Nothing of a note stays in the browser's cache.
     'cache-control': 'no-store',
     'content-type': shownAs(type) === null && !isPdf ? unknownType : type,
-    'content-security-policy': `${isPdf ? '' : 'sandbox; '}default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-inline'`,
+    'content-security-policy': `${isPdf ? '' : sandbox}default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-inline'`,
     'x-content-type-options': 'nosniff',
   }
 }
