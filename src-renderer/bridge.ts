@@ -42,6 +42,8 @@ export interface WindowBridge extends Bridge {
 
 export type Exported =
   | { readonly kind: 'saved'; readonly name: string }
+  /** The browser is downloading it, and shows how that ends. */
+  | { readonly kind: 'begun'; readonly name: string }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'failed'; readonly message: string }
 
@@ -212,20 +214,16 @@ async function takesToken(token: string): Promise<'yes' | 'no' | 'silent'> {
 }
 
 async function download(token: string | null, ids: readonly NoteId[] | null): Promise<Exported> {
-  const headers = bearer(token ?? '')
-  const chosen = {
-    method: 'POST',
-    headers: { ...headers, 'content-type': 'application/json' },
-    body: JSON.stringify({ ids }),
-  }
   try {
-    const answer = await fetch('/v1/export', ids === null ? { headers } : chosen)
+    const answer = await fetch('/v1/downloads', {
+      method: 'POST',
+      headers: { ...bearer(token ?? ''), 'content-type': 'application/json' },
+      body: JSON.stringify(ids === null ? {} : { ids }),
+    })
     if (!answer.ok) return { kind: 'failed', message: await problemIn(answer) }
-    const name = `Quire notes ${new Date().toISOString().slice(0, 10)}.zip`
-    const address = URL.createObjectURL(await answer.blob())
+    const { address, name } = (await answer.json()) as { address: string; name: string }
     follow(address, name)
-    setTimeout(() => URL.revokeObjectURL(address), 60_000)
-    return { kind: 'saved', name }
+    return { kind: 'begun', name }
   } catch (error) {
     if (!(error instanceof TypeError)) throw error
     return {

@@ -121,7 +121,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   noteRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)
-  transferRoutes(app, options.device)
+  transferRoutes(app, options.device, connections)
   attachmentRoutes(app, options.device)
   eventRoutes(app, options.device)
   app.get(`${shownFilesPath}:key/:name`, async (c) => {

@@ -186,9 +186,9 @@ async function exportNotes(
   const missing = await bridge.call('files/missing', { ids }).catch(inWords)
   if (typeof missing === 'string') return notes.notices.say(missing)
   const exported = await bridge.exportNotes(ids)
-  const what = ids === null ? 'Exported' : `Exported ${count(ids.length, 'note')}`
-  if (exported.kind === 'saved')
-    notes.notices.say(`${what} as ${exported.name}.${leftOut(missing)}`)
+  const verb = exported.kind === 'begun' ? 'Downloading' : 'Exported'
+  const what = ids === null ? verb : `${verb} ${count(ids.length, 'note')}`
+  if ('name' in exported) notes.notices.say(`${what} as ${exported.name}.${leftOut(missing)}`)
   else if (exported.kind === 'failed') notes.notices.say(exported.message)
   else notes.notices.clear()
 }

@@ -122,7 +122,7 @@ const jobs: Readonly<Record<string, Job>> = {
     main.notes.add({ body: 'hello' })
     await page.goto(main.open)
     await hands.press(button(page, 'Export all notes'))
-    await expect(page.getByText(/^Export/)).toBeVisible()
+    await expect(page.getByText(/^Downloading as/)).toBeVisible()
     await hands.press(page.getByRole('button', { name: 'Import', exact: true }))
     const chooser = page.waitForEvent('filechooser')
     await hands.press(button(page, 'Import files…'))

@@ -1,23 +1,48 @@
+import { randomUUID } from 'node:crypto'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesShape, sourceShape } from '../../../src-shared/ipc/shapes.ts'
 import type { Device } from '../../app/device.ts'
-import { outcome, yesOrNo } from '../answer.ts'
+import { json, outcome, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
+import type { Connections } from '../connections.ts'
 import { problemResponse } from '../problem.ts'
 import { streamed } from '../streamed.ts'
 
 const zipTypes = /^application\/(zip|x-zip-compressed|octet-stream)\s*(;|$)/i
+/** How long the address of a download waits for its one use, in ms. */
+const downloadMs = 60_000
 
-export function transferRoutes(app: Api, device: Device): void {
+export function transferRoutes(app: Api, device: Device, connections: Connections): void {
   app.get('/v1/export', () => zipOf(device.transfer.exportZip()))
 
   app.post('/v1/export', async (c) => {
     const ask = await readJson(c.env.incoming, chosenNotesShape)
     if (!ask.ok) return ask.error
     const { ids } = ask.value
-    const known = new Set((await device.notes.all()).map(({ id }) => id))
-    const missing = ids.find((id) => !known.has(id))
-    if (missing !== undefined) return problemResponse('not-found', `there is no note ${missing}`)
+    return (await unknownNote(device, ids)) ?? zipOf(device.transfer.exportZip(ids))
+  })
+
+  // A browser streams to its disk only from a plain address, which must not carry the token.
+  const downloads = new Map<string, readonly NoteId[] | null>()
+
+  app.post('/v1/downloads', async (c) => {
+    const ask = await readJson(c.env.incoming, chosenNotesShape.partial())
+    if (!ask.ok) return ask.error
+    const { ids = null } = ask.value
+    const refused = await unknownNote(device, ids ?? [])
+    if (refused !== null) return refused
+    const key = randomUUID()
+    downloads.set(key, ids)
+    setTimeout(() => downloads.delete(key), downloadMs).unref()
+    return json({ address: `/downloads/${key}`, name: zipName() })
+  })
+
+  app.get('/downloads/:key', (c) => {
+    const ids = downloads.get(c.req.param('key'))
+    if (ids === undefined) return problemResponse('no-such-call', 'no download has this key')
+    downloads.delete(c.req.param('key'))
+    connections.proven(c.env.incoming.socket)
     return zipOf(device.transfer.exportZip(ids))
   })
 
@@ -34,12 +59,21 @@ export function transferRoutes(app: Api, device: Device): void {
   })
 }
 
+async function unknownNote(device: Device, ids: readonly NoteId[]): Promise<Response | null> {
+  const known = new Set((await device.notes.all()).map(({ id }) => id))
+  const missing = ids.find((id) => !known.has(id))
+  return missing === undefined ? null : problemResponse('not-found', `there is no note ${missing}`)
+}
+
+function zipName(): string {
+  return `Quire ${new Date().toISOString().slice(0, 10)}.zip`
+}
+
 function zipOf(bytes: AsyncIterable<Uint8Array>): Response {
-  const day = new Date().toISOString().slice(0, 10)
   return new Response(streamed(bytes), {
     headers: {
       'content-type': 'application/zip',
-      'content-disposition': `attachment; filename="Quire ${day}.zip"`,
+      'content-disposition': `attachment; filename="${zipName()}"`,
       'cache-control': 'no-store',
     },
   })

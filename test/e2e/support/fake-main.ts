@@ -145,7 +145,8 @@ async function answerPage(request: IncomingMessage, response: ServerResponse, to
   if (path.startsWith('/v1/')) {
     const isAllowed = request.headers.authorization === `Bearer ${token}`
     response.writeHead(isAllowed ? 200 : 401, { 'content-type': 'application/json' })
-    response.end(isAllowed ? '{}' : JSON.stringify({ title: 'the token is wrong or missing' }))
+    const body = path === '/v1/downloads' ? { address: '/', name: 'Quire.zip' } : {}
+    response.end(JSON.stringify(isAllowed ? body : { title: 'the token is wrong or missing' }))
     return
   }
   const answer = await serveAsset(windowUnderTest, path)
