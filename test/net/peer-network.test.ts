@@ -202,7 +202,7 @@ test('[N5] a clone is refused while the other runs, and after it', async () => {
   expect(a.network.isOnline('2')).toBe(false)
 })
 
-test('a second process with our own identity is noticed', async () => {
+test('a second process with our own identity is refused, and we stay a member', async () => {
   const clock = new HandClock()
   const a = await device('1', { clock })
   const twin = await device('1', { clock, seed: 98 })
@@ -210,8 +210,9 @@ test('a second process with our own identity is noticed', async () => {
   a.network.start()
   twin.table = [member('1'), member('2', { addresses: [a.address] })]
   twin.network.start()
-  await until(() => a.heard.disowned.length > 0)
-  expect(a.heard.disowned).toEqual(['1'])
+  await until(() => twin.heard.refused.length > 0)
+  expect(twin.heard.refused[0]?.bye.reason).toBe('clone')
+  expect(a.heard.disowned).toEqual([])
 })
 
 test('a device of another cluster learns nothing but that', async () => {
