@@ -1,5 +1,10 @@
-import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from '@codemirror/collab'
 import { ChangeSet, EditorState } from '@codemirror/state'
+import {
+  collab,
+  getSyncedVersion,
+  receiveUpdates,
+  sendableUpdates,
+} from '../../../src-renderer/notes/session/collab.ts'
 import type { Document, TextStep } from '../../../src-shared/notes/editing/document.ts'
 import { missedSince, push } from '../../../src-shared/notes/editing/window-steps.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
@@ -7,21 +12,24 @@ import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 /** An editor as the real window has it: CodeMirror with its collaboration client, its texts exact ("\n" is the only line end). */
 export class Window {
   readonly noteId: string
+  readonly #startVersion: number
   #state: EditorState
 
   constructor(id: string, document: Document) {
     this.noteId = document.noteId
+    this.#startVersion = document.version
     this.#state = EditorState.create({
       doc: document.text,
-      extensions: [
-        EditorState.lineSeparator.of('\n'),
-        collab({ startVersion: document.version, clientID: id }),
-      ],
+      extensions: [EditorState.lineSeparator.of('\n'), collab(id)],
     })
   }
 
   get text(): string {
     return this.#state.sliceDoc()
+  }
+
+  get #version(): number {
+    return this.#startVersion + getSyncedVersion(this.#state)
   }
 
   get hasUnsent(): boolean {
@@ -39,7 +47,7 @@ export class Window {
       changes: changes.toJSON() as unknown,
     }))
     if (steps.length === 0) return document
-    const pushed = push(document, getSyncedVersion(this.#state), steps, at)
+    const pushed = push(document, this.#version, steps, at)
     if (pushed.ok) {
       if (!isAnswerLost) this.pull(pushed.value)
       return pushed.value
@@ -53,7 +61,7 @@ export class Window {
 
   /** Takes in everything the document has beyond it. */
   pull(document: Document): void {
-    const missed = missedSince(document, getSyncedVersion(this.#state))
+    const missed = missedSince(document, this.#version)
     if (missed === null) throw new Error('a window of this process must not be lost')
     this.#receive(missed)
   }
