@@ -2,7 +2,7 @@ import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { type CommandId, needsNote } from '../../src-shared/ipc/commands.ts'
+import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkAskMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import { inWords, type WindowBridge } from '../bridge.ts'
@@ -143,16 +143,16 @@ export function createActs(parts: WindowParts): Acts {
 export function whyNot(command: CommandId, { notes, layout }: WindowParts): string | null {
   const { byId } = notes.store.get()
   const note = byId.get(notes.session.get()?.id ?? '')
-  if (needsNote(command)) {
+  const needs = neededBy(command)
+  if (needs === 'note') {
     if (layout.get().screen !== 'notes') return 'No note is on the screen.'
     if (note === undefined) return 'There is no note open.'
   }
   if (command === 'note.review' && note?.reviews === 0) return 'Nothing here waits for a review.'
   const { filter } = notes.browse.get()
-  if (/^notebook\.(rename|remove)$/.test(command) && filter.kind !== 'notebook') {
-    return 'Choose a notebook in the sidebar first.'
+  if ((needs === 'notebook' || needs === 'tag') && filter.kind !== needs) {
+    return `Choose a ${needs} in the sidebar first.`
   }
-  if (/^tag\./.test(command) && filter.kind !== 'tag') return 'Choose a tag in the sidebar first.'
   if (command === 'list.trash') {
     if (layout.get().screen !== 'notes') return 'No list is on the screen.'
     if (notes.shown().length === 0) return 'There is nothing in this list to move.'

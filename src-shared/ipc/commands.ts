@@ -12,22 +12,22 @@ export interface CommandEntry {
    * handles them. In both cases the native menu only displays them (`registerAccelerator: false`).
    */
   readonly keys: 'everywhere' | 'not-typing' | 'editor'
-  /** The command can run only while a note is open. */
-  readonly needsNote: boolean
+  /** What the command acts on: the open note, or the notebook or tag that is chosen in the sidebar. */
+  readonly needs: 'note' | 'notebook' | 'tag' | null
   /** The shortcut to use in a browser, where `accelerator` is reserved. */
   readonly inBrowser: string | null
 }
 
-type More = Partial<Pick<CommandEntry, 'keys' | 'inBrowser' | 'needsNote'>>
+type More = Partial<Pick<CommandEntry, 'keys' | 'inBrowser' | 'needs'>>
 
 function entry<const Id extends string>(
   menu: CommandEntry['menu'],
   id: Id,
   label: string,
   accelerator: string | null = null,
-  { keys = 'everywhere', inBrowser = null, needsNote = false }: More = {},
+  { keys = 'everywhere', inBrowser = null, needs = null }: More = {},
 ): CommandEntry & { readonly id: Id } {
-  return { id, label, menu, accelerator, keys, inBrowser, needsNote }
+  return { id, label, menu, accelerator, keys, inBrowser, needs }
 }
 
 /** A command that needs an open note. */
@@ -38,7 +38,7 @@ function ofNote<const Id extends string>(
   accelerator: string | null = null,
   more: More = {},
 ): CommandEntry & { readonly id: Id } {
-  return entry(menu, id, label, accelerator, { ...more, needsNote: true })
+  return entry(menu, id, label, accelerator, { ...more, needs: 'note' })
 }
 
 /** In the order of the menus. */
@@ -68,10 +68,10 @@ export const commands = [
   ofNote('note', 'note.link', 'Copy link to this note'),
   ofNote('note', 'note.window', 'Open in a window of its own'),
   entry('note', 'notebook.new', 'New notebook…'),
-  entry('note', 'notebook.rename', 'Rename this notebook…'),
-  entry('note', 'notebook.remove', 'Remove this notebook'),
-  entry('note', 'tag.rename', 'Rename this tag…'),
-  entry('note', 'tag.remove', 'Take this tag off all notes'),
+  entry('note', 'notebook.rename', 'Rename this notebook…', null, { needs: 'notebook' }),
+  entry('note', 'notebook.remove', 'Remove this notebook', null, { needs: 'notebook' }),
+  entry('note', 'tag.rename', 'Rename this tag…', null, { needs: 'tag' }),
+  entry('note', 'tag.remove', 'Take this tag off all notes', null, { needs: 'tag' }),
   ofNote('note', 'note.pin', 'Pin or unpin', 'CmdOrCtrl+D'),
   ofNote('note', 'note.trash', 'Move to trash', 'CmdOrCtrl+Backspace', { keys: 'not-typing' }),
   ofNote('note', 'note.restore', 'Restore from trash'),
@@ -109,6 +109,6 @@ export function isCommandId(text: string): text is CommandId {
   return byId.has(text)
 }
 
-export function needsNote(command: CommandId): boolean {
-  return byId.get(command)?.needsNote === true
+export function neededBy(command: CommandId): CommandEntry['needs'] {
+  return byId.get(command)?.needs ?? null
 }
