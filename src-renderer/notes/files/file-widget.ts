@@ -185,8 +185,8 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
   return media
 }
 
-function whereWords({ on }: FileFacts): string {
-  if (on.length === 0) return 'On its way. No device that is awake has it yet.'
+function whereWords({ on, addedOn }: FileFacts): string {
+  if (on.length === 0) return `On its way. It was last seen on ${addedOn}.`
   return `On its way from ${on.join(' or ')}.`
 }
 
