@@ -17,10 +17,10 @@ import { createOrganise, type Organise } from './list/organise.ts'
 import { createNotesStore, type NotesStore } from './notes-store.ts'
 import { focusSoon, followSession, idsInList, neighbour, openSomething } from './open-note.ts'
 import { type Keeping, keepWords } from './session/keeping.ts'
-import { keeperIn } from './session/kept-words.ts'
 import { createPresence, type PresenceStore } from './session/presence-store.ts'
 import type { NoteSession } from './session/session.ts'
 import { createSessions, type Sessions } from './session/sessions.ts'
+import { keeperIn } from './session/stored-edits.ts'
 import { followUnconfirmed, type UnconfirmedWords } from './session/unconfirmed.ts'
 
 /** The dialog or field that the user has asked to open. */

@@ -3,9 +3,9 @@ import type { Status } from '../../../src-shared/ipc/contract.ts'
 import { LostConnection, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
-import type { KeptWords, WordsKeeper } from './kept-words.ts'
 import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
+import type { KeptWords, WordsKeeper } from './stored-edits.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
 /** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
