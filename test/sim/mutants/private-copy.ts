@@ -7,6 +7,7 @@ const root = fileURLToPath(new URL('../../../', import.meta.url))
 const copied = [
   'src-main',
   'src-shared',
+  'src-renderer',
   'test',
   'package.json',
   'tsconfig.json',
