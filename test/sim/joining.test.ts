@@ -328,3 +328,7 @@ test.each([
     expect((await host.device?.status())?.trouble).toBe(forgetful.message)
   },
 )
+
+test('seed 803100895: a refused copy whose host dies while adding it gets in with a second code', async () => {
+  expect((await runJoining(803100895)).violations).toEqual([])
+})

@@ -1,4 +1,5 @@
 /** From every state there is a way back that the window names: here somebody reads it, and takes it. */
+import { joiningMs } from '../../../src-main/identity/pairing.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
 import type { Machine } from './machine.ts'
 import type { JoiningWorld } from './world.ts'
@@ -94,6 +95,9 @@ async function takeWay(
       return
     }
     case 'code': {
+      // No new code is shown until an attempt whose host went silent has timed out.
+      const pairing = await world.ask(device?.pairing.state(), 1_000)
+      if (pairing?.state === 'joining') await world.run(joiningMs)
       const host = usable.find((each) => each !== machine)
       if (host !== undefined) await world.ask(world.pair(host, machine), 120_000)
     }
