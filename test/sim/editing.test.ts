@@ -41,6 +41,7 @@ test.each([
   [801745806, 'one adds a line below a line that the other takes out of a sentence'],
   [802002689, 'one moves a line between the parts of a split one, and the other writes into it'],
   [802032627, 'both add an equal item, each to another list'],
+  [802039382, 'both add a line beside a changed line that begins like it'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

@@ -1,6 +1,6 @@
 import type { Case } from './everyday.ts'
 
-/** Lines that one side splits or joins. */
+/** Lines that one side splits or joins, or only seems to. */
 export const splits: readonly Case[] = [
   {
     name: 'one moves two lines, one makes one line of them',
@@ -57,5 +57,40 @@ export const splits: readonly Case[] = [
     one: 'Call Ann about the trip\n',
     other: 'Call Ann\nor Bob\nmaybe Eve\nor Tom about the trip\n',
     is: ['Call Ann about the trip\nmaybe Eve\n', 'maybe Eve\nCall Ann about the trip\n'],
+  },
+  {
+    name: 'both add a line beside a changed line that begins like it',
+    base: 'Call Ann\n',
+    one: 'Call Bob\nCall Ann today\n',
+    other: 'Call Ann\nCall Bob\n',
+    is: ['Call Bob\nCall Ann today\n', 'Call Ann today\nCall Bob\n'],
+  },
+  {
+    name: 'a new item that begins like a changed one is no part of it',
+    base: '- Call Ann at home\n',
+    one: '- Call Bob\n- Call Ann at home today\n',
+    other: '- Visit Ann at home\n',
+    is: ['- Call Bob\n- Visit Ann at home today\n'],
+  },
+  {
+    name: 'a deleted item that begins like a changed one was not joined with it',
+    base: '- Call Bob\n- Call Ann at home\n',
+    one: '- Call Ann at home today\n',
+    other: '- Call Bob\n- Visit Ann at home\n',
+    is: ['- Visit Ann at home today\n'],
+  },
+  {
+    name: 'a change does not land in a new item that ends alike',
+    base: '- Call Ann on Monday\n',
+    one: '- Call Ann before Monday\n- Meet Bob on Monday\n',
+    other: '- Call Ann on Friday\n',
+    is: ['- Call Ann before Friday\n- Meet Bob on Monday\n'],
+  },
+  {
+    name: 'similar lines are told apart by the words that only one of them has',
+    base: 'Call Ann Miller on Monday\nCall Bob Stone on Monday\n',
+    one: 'Call Bob Stone again on Monday\nCall Carl Young on Monday\n',
+    other: 'Call Ann Miller on Monday\nCall Bob Stone on Friday\n',
+    is: ['Call Bob Stone again on Friday\nCall Carl Young on Monday\n'],
   },
 ]

@@ -1,5 +1,6 @@
 /** Finds the counterpart of each unit in a later version of the text. */
 import { type Item, match, type Pair } from './matching.ts'
+import { type Both, countsOf, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
 
@@ -76,13 +77,6 @@ interface Word {
   readonly unit: number
 }
 
-/** How many letters two units have in common. */
-interface Both {
-  readonly unit: number
-  readonly other: number
-  letters: number
-}
-
 /** Links between the units of a stretch in which no two are equal: those that share enough of their letters. */
 function reworded(
   old: readonly Unit[],
@@ -98,14 +92,21 @@ function reworded(
   for (const [at, otherAt] of samePlaces(words, otherWords)) {
     const [word, otherWord] = [words[at] as Word, otherWords[otherAt] as Word]
     const key = `${word.unit} ${otherWord.unit}`
-    const both = shared.get(key) ?? { unit: word.unit, other: otherWord.unit, letters: 0 }
+    const both = shared.get(key) ?? {
+      unit: word.unit,
+      other: otherWord.unit,
+      letters: 0,
+      words: [],
+    }
     both.letters += Math.min(word.letters, otherWord.letters)
+    both.words.push(word.text.toLowerCase())
     shared.set(key, both)
   }
   const [letters, otherLetters] = [lettersIn(words), lettersIn(otherWords)]
   const isEnough = (shared: number, all: number, both: Both) =>
     shared >= all * shareOf(old[both.unit] as Unit, other[both.other] as Unit)
-  const pairs = withOneRowEach([...shared.values()], old, other)
+  const unsplit = withoutStrays([...shared.values()], 'unit', other)
+  const pairs = withOneRowEach(withoutStrays(unsplit, 'other', old), old, other)
   const alike = new Set(
     pairs.filter((both) => {
       const fewest = Math.min(letters.get(both.unit) ?? 0, otherLetters.get(both.other) ?? 0)
@@ -217,6 +218,9 @@ function lettersIn(words: readonly Word[]): ReadonlyMap<number, number> {
   return letters
 }
 
+/** A word that each side has once identifies its unit better than the words that all items of a list share. */
+const uniqueWeight = 3
+
 /**
  * Pairs equal words, ignoring case. In gaps with the same number of words on both sides, it also pairs corrected words and
  * numbers: a changed price is still the price of the same thing.
@@ -226,8 +230,13 @@ function samePlaces(
   others: readonly Word[],
 ): readonly (readonly [number, number])[] {
   const names = new Map<string, number>()
+  const counts = [words, others].map((all) => countsOf(all.map(({ text }) => text.toLowerCase())))
   const items = (all: readonly Word[]) =>
-    all.map(({ text, letters }) => itemFor(names, text.toLowerCase(), letters))
+    all.map(({ text, letters }) => {
+      const word = text.toLowerCase()
+      const isUnique = counts.every((each) => each.get(word) === 1)
+      return itemFor(names, word, isUnique ? uniqueWeight * letters : letters)
+    })
   const equal = match(items(words), items(others))
   const places: (readonly [number, number])[] = []
   let [at, otherAt] = [0, 0]

@@ -1,0 +1,64 @@
+/**
+ * A word can be matched in a neighbour that begins or ends alike: "Call Ann" then looks split into "Call Bob" and "Call Ann
+ * today", and the other side's change of that word would land in the wrong line.
+ */
+import { isWord, lettersOf, tokensOf } from './tokens.ts'
+import type { Unit } from './units.ts'
+
+/** What an old unit and a new one have in common. */
+export interface Both {
+  readonly unit: number
+  readonly other: number
+  letters: number
+  /** In lower case. */
+  readonly words: string[]
+}
+
+/**
+ * Where a unit of `side` is paired with several `parts`, and one of them also has most of what was matched in the others, keeps
+ * only that pair. `pairs` are in order.
+ */
+export function withoutStrays(
+  pairs: readonly Both[],
+  side: 'unit' | 'other',
+  parts: readonly Unit[],
+): readonly Both[] {
+  const groups: Both[][] = []
+  for (const both of pairs) {
+    const last = groups.at(-1)
+    if (last?.[0]?.[side] === both[side]) last.push(both)
+    else groups.push([both])
+  }
+  return groups.flatMap((group) => {
+    if (group.length === 1) return group
+    const matched = countsOf(group.flatMap(({ words }) => words))
+    const all = group.reduce((sum, { letters }) => sum + letters, 0)
+    const alone = group.map((both) => {
+      const held = heldBy(parts[side === 'unit' ? both.other : both.unit] as Unit, matched)
+      return { ...both, ...held, isWhole: 2 * (held.letters - both.letters) > all - both.letters }
+    })
+    const best = alone.reduce((one, next) => (next.letters > one.letters ? next : one))
+    return best.isWhole ? [best] : group
+  })
+}
+
+/** The matched words that the unit has, each at most as often as it was matched. */
+function heldBy(unit: Unit, matched: ReadonlyMap<string, number>): Pick<Both, 'letters' | 'words'> {
+  const held = { letters: 0, words: [] as string[] }
+  const seen = new Map<string, number>()
+  for (const token of tokensOf(unit.text).filter(isWord)) {
+    const word = token.text.toLowerCase()
+    const times = seen.get(word) ?? 0
+    if (times === (matched.get(word) ?? 0)) continue
+    seen.set(word, times + 1)
+    held.letters += lettersOf(token)
+    held.words.push(word)
+  }
+  return held
+}
+
+export function countsOf(words: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
+  return counts
+}
