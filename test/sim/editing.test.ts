@@ -42,6 +42,8 @@ test.each([
   [802002689, 'one moves a line between the parts of a split one, and the other writes into it'],
   [802032627, 'both add an equal item, each to another list'],
   [802039382, 'both add a line beside a changed line that begins like it'],
+  [803300216, 'one moves the line above a list away, and the other rewrites an item'],
+  [803301217, 'one moves a heading past a line that the other moves and rewrites'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

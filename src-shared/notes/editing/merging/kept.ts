@@ -2,7 +2,8 @@
 import type { Became, Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './pieces.ts'
 import { textOfRange } from './pieces.ts'
-import { saidBy, tokensOf } from './tokens.ts'
+import { countsOf } from './stray-words.ts'
+import { isWord, saidBy, tokensOf } from './tokens.ts'
 import { isListed, levelOf, type Unit } from './units.ts'
 
 type Side = 'committed' | 'own'
@@ -60,6 +61,7 @@ function keptFor(
   }
 
   const isElsewhere = movesOf(versions, editor, blocks)
+  const isRewritten = rewritesOf(versions.base.text, versions[deleter].text)
   for (const block of blocks) {
     const edited = block[editor]
     if (block[deleter] !== null || edited === null) continue
@@ -67,9 +69,11 @@ function keptFor(
       textOfRange(versions.base, block),
       textOfRange(versions[editor], edited),
     ]
-    if (isElsewhere(block, edited)) keepWithAll(block.from)
-    else if (before !== after && saidBy(tokensOf(before)) !== saidBy(tokensOf(after)))
-      keepWhole(block.from)
+    const isChanged = before !== after && saidBy(tokensOf(before)) !== saidBy(tokensOf(after))
+    if (isElsewhere(block, edited)) {
+      // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
+      if (isChanged || edited.isMoved || !isRewritten(before)) keepWithAll(block.from)
+    } else if (isChanged) keepWhole(block.from)
   }
   for (const { head, above } of additionsOf(versions[editor], editor, blocks, isElsewhere)) {
     if (head >= 0 && areGone(head, outline.end[head] as number)) keepWhole(head)
@@ -78,6 +82,19 @@ function keptFor(
     }
   }
   return [...kept].map((unit) => blockOf[unit] as number)
+}
+
+/** Whether `later` still has at least half of the words that occur only in this part of `base`. */
+function rewritesOf(base: string, later: string): (part: string) => boolean {
+  const wordsIn = (text: string) =>
+    tokensOf(text).flatMap((each) => (isWord(each) ? [each.text] : []))
+  let all: { readonly counts: ReadonlyMap<string, number>; readonly left: Set<string> } | undefined
+  return (part) => {
+    all ??= { counts: countsOf(wordsIn(base)), left: new Set(wordsIn(later)) }
+    const { counts, left } = all
+    const own = wordsIn(part).filter((word) => counts.get(word) === 1)
+    return own.length > 0 && 2 * own.filter((word) => left.has(word)).length >= own.length
+  }
 }
 
 /**
