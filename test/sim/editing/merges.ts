@@ -167,8 +167,12 @@ function repeatedIn({ base, mine, theirs, merged }: Merge): readonly string[] {
     lines.filter((each) => each === line).length
   // Two lines that both shortened, each another one, may come to say the same.
   const mostIn = (one: readonly string[], other: readonly string[], line: string) => {
+    // So may a new line and the first part of a line that the other split, while one wrote into its end.
+    const begins = (each: string) => each !== line && each.startsWith(line)
+    const isLeft = (each: string) =>
+      one.includes(each) || (begins(each) && without(one, before).some(begins))
     const isShortened = (each: string) =>
-      each !== line && each.includes(line) && one.includes(each) && !other.includes(each)
+      each !== line && each.includes(line) && isLeft(each) && !other.includes(each)
     return countIn(one, line) + before.filter(isShortened).length
   }
   const repeated: string[] = []
