@@ -309,3 +309,12 @@ test('time, dice and the disk are touched in the host folder, the shells and now
   )
   expect(broken).toEqual([])
 })
+
+test('every source file that a script or a document names exists', () => {
+  const pattern = 'src-(main|shared|renderer)/[A-Za-z0-9_/.-]+\\.(tsx?|css|md)'
+  const named = execFileSync('git', ['grep', '--untracked', '-hoE', pattern], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  expect(named.split('\n').filter((path) => !existsSync(join(root, path)))).toEqual([])
+})
