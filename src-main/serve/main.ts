@@ -2,11 +2,12 @@ import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { type Device, openDevice } from '../app/device.ts'
 import { leavingDetail, leavingWords } from '../app/group/status-sentence.ts'
+import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
 import { takeInbox } from './inbox.ts'
 import { lockedWords } from './new-key.ts'
 import { parseServeOptions, type ServeOptions } from './options.ts'
-import { keepMemorySmall, settledMs } from './resident-memory.ts'
+import { keepMemorySmall } from './resident-memory.ts'
 import { startServer } from './server.ts'
 
 /** 256 bits, new at each start. */
@@ -111,7 +112,7 @@ async function serveDevice(
     open: quietToken ? `${server.url}/` : `${server.url}/#token=${token}`,
   }
   process.stdout.write(`${JSON.stringify(ready)}\n`)
-  for (const ms of settledMs) setTimeout(keepMemorySmall, ms).unref()
+  device.hear(keepMemorySmall(systemClock), ['applied'])
 }
 
 function once(end: () => Promise<void>): () => void {
