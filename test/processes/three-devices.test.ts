@@ -187,6 +187,8 @@ test('killing the leader is healed within five seconds; it comes back and has ev
   const writer = group.device(others[0] ?? 0)
   const begun = performance.now()
   const path = `/v1/notes/${created.body.id}?wait=10000`
+  // A follower may learn only from the next leader that the note was committed.
+  await until('the note', async () => (await writer.call('GET', path)).status === 200)
   const edited = await writer.call<{ rev: number }>('PUT', path, { body: 'after the kill' })
   expect(edited.status).toBe(200)
   expect(performance.now() - begun).toBeLessThan(5_000)
