@@ -67,6 +67,8 @@ test('leaving asks at once when the tab has no room for unconfirmed words', asyn
     }
   })
   await page.keyboard.type('b')
+  // A clock that is set back must not make the words look too new to store.
+  await page.clock.setFixedTime(Date.now() - 3_600_000)
   expect(await asksOnLeaving(page)).toBe(true)
 })
 

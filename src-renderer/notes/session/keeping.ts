@@ -123,5 +123,5 @@ export function keepWords(ports: Ports): Keeping {
   }
   bridge.connection.subscribe(meetSoon)
   meetSoon()
-  return { now: () => keep(0), strangers }
+  return { now: () => keep(Number.NEGATIVE_INFINITY), strangers }
 }
