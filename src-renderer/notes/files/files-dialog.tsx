@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { folded } from '../../../src-shared/files/fold.ts'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import type { ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
@@ -38,7 +39,8 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => {
     if (choice === 'unused') void store.past().then(setPast)
   }, [store, choice])
-  const matches = (name = '') => folded(name).includes(folded(sought.trim()))
+  const matches = (name = '') =>
+    folded(name.normalize()).includes(folded(sought.trim().normalize()))
   const isSought = (file: ListedFile) =>
     matches(nameOf(file)) || file.notes.some((id) => matches(byId.get(id)?.title))
   const shown =
@@ -95,10 +97,6 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Rows are added this many at a time, to limit the size of the DOM. */
 const pageRows = 500
-
-function folded(name: string): string {
-  return name.normalize().toLowerCase()
-}
 
 const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
   all: ({ isTrashed }) => !isTrashed,
