@@ -1,6 +1,6 @@
 /** Finds the counterpart of each unit in a later version of the text. */
 import { type Item, match, type Pair } from './matching.ts'
-import { type Both, countsOf, withoutStrays } from './stray-words.ts'
+import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
 
@@ -88,7 +88,7 @@ function reworded(
   if (from === to || otherFrom === otherTo) return []
   const words = wordsOf(old, from, to).filter(({ unit }) => !moved.old.has(unit))
   const otherWords = wordsOf(other, otherFrom, otherTo).filter(({ unit }) => !moved.other.has(unit))
-  const shared = new Map<string, Both>()
+  const shared = new Map<string, SharedWords>()
   for (const [at, otherAt] of samePlaces(words, otherWords)) {
     const [word, otherWord] = [words[at] as Word, otherWords[otherAt] as Word]
     const key = `${word.unit} ${otherWord.unit}`
@@ -103,7 +103,7 @@ function reworded(
     shared.set(key, both)
   }
   const [letters, otherLetters] = [lettersIn(words), lettersIn(otherWords)]
-  const isEnough = (shared: number, all: number, both: Both) =>
+  const isEnough = (shared: number, all: number, both: SharedWords) =>
     shared >= all * shareOf(old[both.unit] as Unit, other[both.other] as Unit)
   const unsplit = withoutStrays([...shared.values()], 'unit', other)
   const pairs = withOneRowEach(withoutStrays(unsplit, 'other', old), old, other)
@@ -131,15 +131,15 @@ function reworded(
  * The parts of a split or joined unit must not enclose a moved unit that the other side changed, or the change would not follow
  * the move. Of two such parts only the more similar one stays linked.
  */
-function withoutMovesInside(pairs: readonly Both[], moved: Moved): readonly Both[] {
+function withoutMovesInside(pairs: readonly SharedWords[], moved: Moved): readonly SharedWords[] {
   const hasBetween = (units: ReadonlySet<number>, from: number, to: number) => {
     for (let at = from + 1; at < to; at++) if (units.has(at)) return true
     return false
   }
-  const encloses = (last: Both, next: Both) =>
+  const encloses = (last: SharedWords, next: SharedWords) =>
     (last.unit === next.unit && hasBetween(moved.other, last.other, next.other)) ||
     (last.other === next.other && hasBetween(moved.old, last.unit, next.unit))
-  const kept: Both[] = []
+  const kept: SharedWords[] = []
   for (const next of pairs) {
     const rivals = kept.splice(kept.findLastIndex((last) => !encloses(last, next)) + 1)
     const isBest = rivals.every(({ letters }) => letters < next.letters)
@@ -150,13 +150,14 @@ function withoutMovesInside(pairs: readonly Both[], moved: Moved): readonly Both
 
 /** Rows match one to one, best match first: users do not split or join rows, and rows of numbers all look similar. */
 function withOneRowEach(
-  pairs: readonly Both[],
+  pairs: readonly SharedWords[],
   old: readonly Unit[],
   other: readonly Unit[],
-): readonly Both[] {
-  const isRows = (both: Both) => old[both.unit]?.form === 'row' && other[both.other]?.form === 'row'
+): readonly SharedWords[] {
+  const isRows = (both: SharedWords) =>
+    old[both.unit]?.form === 'row' && other[both.other]?.form === 'row'
   const [taken, otherTaken] = [new Set<number>(), new Set<number>()]
-  const chosen = new Set<Both>()
+  const chosen = new Set<SharedWords>()
   for (const both of pairs.filter(isRows).sort((a, b) => b.letters - a.letters)) {
     if (taken.has(both.unit) || otherTaken.has(both.other)) continue
     taken.add(both.unit)

@@ -6,7 +6,7 @@ import { isWord, lettersOf, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
 
 /** What an old unit and a new one have in common. */
-export interface Both {
+export interface SharedWords {
   readonly unit: number
   readonly other: number
   letters: number
@@ -19,11 +19,11 @@ export interface Both {
  * only that pair. `pairs` are in order.
  */
 export function withoutStrays(
-  pairs: readonly Both[],
+  pairs: readonly SharedWords[],
   side: 'unit' | 'other',
   parts: readonly Unit[],
-): readonly Both[] {
-  const groups: Both[][] = []
+): readonly SharedWords[] {
+  const groups: SharedWords[][] = []
   for (const both of pairs) {
     const last = groups.at(-1)
     if (last?.[0]?.[side] === both[side]) last.push(both)
@@ -43,7 +43,10 @@ export function withoutStrays(
 }
 
 /** The matched words that the unit has, each at most as often as it was matched. */
-function heldBy(unit: Unit, matched: ReadonlyMap<string, number>): Pick<Both, 'letters' | 'words'> {
+function heldBy(
+  unit: Unit,
+  matched: ReadonlyMap<string, number>,
+): Pick<SharedWords, 'letters' | 'words'> {
   const held = { letters: 0, words: [] as string[] }
   const seen = new Map<string, number>()
   for (const token of tokensOf(unit.text).filter(isWord)) {
