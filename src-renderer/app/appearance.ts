@@ -1,3 +1,4 @@
+import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 export interface Appearance {
@@ -40,7 +41,7 @@ export function createLooks(): Looks {
     subscribe: store.subscribe,
     choose: (part) => {
       store.merge(part)
-      localStorage.setItem(key, JSON.stringify(store.get()))
+      tryToStore(localStorage, key, JSON.stringify(store.get()))
     },
   }
 }

@@ -1,3 +1,4 @@
+import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 /** `wide`: three panes side by side. `middle`: the sidebar slides over. `narrow`: one pane at a time. */
@@ -56,7 +57,7 @@ export function createLayout(): Layout {
   const keep = (part: Partial<LayoutState>): void => {
     store.merge(part)
     const { sidebar, list, sidebarWidth, listWidth } = store.get()
-    localStorage.setItem(key, JSON.stringify({ sidebar, list, sidebarWidth, listWidth }))
+    tryToStore(localStorage, key, JSON.stringify({ sidebar, list, sidebarWidth, listWidth }))
   }
   const reveal = (pane: Pane): void => {
     const { mode } = store.get()

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { tryToStore } from '../../ui/storage.ts'
 
 /** Cursor and scroll position of a note. Stored locally, never replicated. */
 export interface KeptPlace {
@@ -19,7 +20,7 @@ export function keepPlace(id: NoteId, place: KeptPlace, storage: Storage = local
   const others = read(storage).filter(([kept]) => kept !== id)
   const newest: Kept = [id, place]
   const places = [newest, ...others].slice(0, keptPlacesMax)
-  storage.setItem(key, JSON.stringify(places))
+  tryToStore(storage, key, JSON.stringify(places))
 }
 
 type Kept = readonly [NoteId, KeptPlace]

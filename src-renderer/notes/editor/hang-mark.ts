@@ -1,3 +1,5 @@
+import { tryToStore } from '../../ui/storage.ts'
+
 /**
  * Records which note a window was working on when it hung, so that the next start does not open that note and hang again. Each
  * window has its own mark in localStorage, set only while it is busy and removed on a clean close.
@@ -17,7 +19,7 @@ export function busyWith(id: string): void {
   const now = Date.now()
   if (timer === undefined || now - markedAt > hungMs / 4) {
     markedAt = now
-    localStorage.setItem(own, `${now} ${id}`)
+    tryToStore(localStorage, own, `${now} ${id}`)
   }
   clearTimeout(timer)
   timer = setTimeout(calm, calmMs)

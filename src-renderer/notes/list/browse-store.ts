@@ -2,6 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
 import { isAsked } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Filter } from './browse.ts'
@@ -84,7 +85,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   const remember = (id: NoteId | null): void => {
     for (const storage of [sessionStorage, localStorage]) {
       if (id === null) storage.removeItem(lastNoteKey)
-      else storage.setItem(lastNoteKey, id)
+      else tryToStore(storage, lastNoteKey, id)
     }
   }
   return {

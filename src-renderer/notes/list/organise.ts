@@ -4,6 +4,7 @@ import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { isInNotebook, isSameName, type Scope } from '../../../src-shared/notes/scope.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { count } from '../../ui/number-format.ts'
+import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { NotesStore } from '../notes-store.ts'
 import type { BrowseStore } from './browse-store.ts'
@@ -39,7 +40,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   const every = (): readonly NoteSummary[] => [...store.get().byId.values()]
   const keep = (names: readonly string[]): void => {
     empty.set([...new Set(names)])
-    localStorage.setItem(key, JSON.stringify(empty.get()))
+    tryToStore(localStorage, key, JSON.stringify(empty.get()))
   }
 
   /** `place`: the filter to show afterwards, if the edits remove the current notebook or tag. */

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { tryToStore } from '../../ui/storage.ts'
 import type { UnsentWords } from './session-ports.ts'
 
 /**
@@ -33,13 +34,7 @@ export function keeperIn(storage: Storage): WordsKeeper {
       const key = prefix + words.client
       const text = JSON.stringify({ format: version, ...words })
       if (storage.getItem(key) === text) return true
-      try {
-        storage.setItem(key, text)
-        return true
-      } catch (error) {
-        if (error instanceof DOMException && error.name === 'QuotaExceededError') return false
-        throw error
-      }
+      return tryToStore(storage, key, text)
     },
     drop: (client) => storage.removeItem(prefix + client),
   }
