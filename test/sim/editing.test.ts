@@ -45,6 +45,7 @@ test.each([
   [803300216, 'one moves the line above a list away, and the other rewrites an item'],
   [803301217, 'one moves a heading past a line that the other moves and rewrites'],
   [803306303, 'one splits a line, and its first part equals a line that the other adds'],
+  [803502851, 'one puts a heading between two lines that both rewrite'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

@@ -59,6 +59,40 @@ export const splits: readonly Case[] = [
     is: ['Call Ann about the trip\nmaybe Eve\n', 'maybe Eve\nCall Ann about the trip\n'],
   },
   {
+    name: 'both versions of a line stay above a heading that one side adds below it',
+    base: 'Rent is 120\nFuel is 40\n',
+    one: 'Rent is 135\n# Car\nFuel is 45\n',
+    other: 'Rent is 142\nFuel is 50\n',
+    is: [
+      'Rent is 135\nRent is 142\n# Car\nFuel is 45\nFuel is 50\n',
+      'Rent is 142\nRent is 135\n# Car\nFuel is 50\nFuel is 45\n',
+    ],
+  },
+  {
+    name: 'both versions of a row stay in the table when one side adds a paragraph below it',
+    base: '|a|b|\n|-|-|\n|r|120|\n',
+    one: '|a|b|\n|-|-|\n|r|135|\n\nSee above.\n',
+    other: '|a|b|\n|-|-|\n|r|142|\n',
+    is: [
+      '|a|b|\n|-|-|\n|r|135|\n|r|142|\n\nSee above.\n',
+      '|a|b|\n|-|-|\n|r|142|\n|r|135|\n\nSee above.\n',
+    ],
+  },
+  {
+    name: 'both versions of an item stay in the list when one side adds a line below it',
+    base: '- Rent 120\n',
+    one: '- Rent 135\nSee above.\n',
+    other: '- Rent 142\n',
+    is: ['- Rent 135\n- Rent 142\nSee above.\n', '- Rent 142\n- Rent 135\nSee above.\n'],
+  },
+  {
+    name: 'both versions of a line stand below a paragraph that one side adds above it',
+    base: 'Rent is 120\n',
+    one: 'See below.\n\nRent is 135\n',
+    other: 'Rent is 142\n',
+    is: ['See below.\n\nRent is 135\nRent is 142\n', 'See below.\n\nRent is 142\nRent is 135\n'],
+  },
+  {
     name: 'both add a line beside a changed line that begins like it',
     base: 'Call Ann\n',
     one: 'Call Bob\nCall Ann today\n',

@@ -1,7 +1,7 @@
 /** Combines the insertions of both sides at one point. Equal units appear once, the others one after the other. */
 import { type Item, match, type Pair } from './matching.ts'
 import type { Piece, TextVersion } from './pieces.ts'
-import { sharesLineWith, textOfRange } from './pieces.ts'
+import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
 import { begins, isTicked, saidByItem, tokensOf, withoutEnd } from './tokens.ts'
 import { isListed, keyOf, levelOf, type Unit } from './units.ts'
 
@@ -19,6 +19,9 @@ export interface Addition {
   readonly isContinued: boolean
   /** The unit is inside a table, a code block or a list item. */
   readonly isInside: boolean
+  /** The unit is the first, or the last, of its paragraph, list or table. */
+  readonly isFirst: boolean
+  readonly isLast: boolean
   /** The whole code block, if the unit opens one. Two blocks are equal only if all their lines are. */
   readonly code: string
   /** Moved here, and changed by both sides. */
@@ -43,6 +46,8 @@ export function additionOf(
     isLine: isListed(unit) || unit.form === 'row',
     isContinued: unit.indent > 0,
     isInside: unit.head >= 0,
+    isFirst: isBreakBefore(version, at),
+    isLast: isBreakBefore(version, at + 1),
     code: unit.form === 'code' && unit.head < 0 ? codeFrom(version, at) : '',
     isShared: false,
   }
@@ -78,7 +83,8 @@ function closedBy(version: TextVersion, at: number): number {
     case 'heading':
       return 310 - levelOf(unit)
     default:
-      return unit.indent >= 2 ? 100 - Math.min(unit.indent, 80) : 200
+      if (unit.indent >= 2) return 100 - Math.min(unit.indent, 80)
+      return isBreakBefore(version, at) ? 200 : 10
   }
 }
 
@@ -233,10 +239,28 @@ export function putInTwice(
   return twice
 }
 
-/** Additions that continue the preceding list or line come before additions that end it. */
+/** Additions that begin the following paragraph or list come last. */
 function inOrder(committed: readonly Addition[], own: readonly Addition[]): readonly Addition[] {
   if (committed.length === 1 && isBegunBy(own[0], committed[0])) return own
   if (own.length === 1 && isBegunBy(committed[0], own[0])) return committed
+  const [end, ownEnd] = [startOfLeadIn(committed), startOfLeadIn(own)]
+  return [
+    ...continuationsFirst(committed.slice(0, end), own.slice(0, ownEnd)),
+    ...continuationsFirst(committed.slice(end), own.slice(ownEnd)),
+  ]
+}
+
+/** Index of the first addition that belongs to the following paragraph or list; the length if none does. */
+function startOfLeadIn(all: readonly Addition[]): number {
+  const start = all.findLastIndex(({ isFirst }) => isFirst)
+  return start < 0 || all.at(-1)?.isLast || all.some(isHeading) ? all.length : start
+}
+
+/** Additions that continue the preceding list or line come before additions that end it. */
+function continuationsFirst(
+  committed: readonly Addition[],
+  own: readonly Addition[],
+): readonly Addition[] {
   const found: Addition[] = []
   let [at, ownAt] = [0, 0]
   let [closed, ownClosed] = [0, 0]

@@ -18,6 +18,7 @@ import {
   sharesLineWith,
   spaceAt,
   spaceBetween,
+  structureOf,
   type TextVersion,
   type TextVersions,
   textOfRange,
@@ -99,13 +100,27 @@ function settle(given: TextVersions): readonly Stretch[] {
   // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
   const [points, standing]: [Point[], Stretch[]] = [[], []]
   let point = newPoint()
+  const endPoint = (next: Point, between: Stretch = { pieces: [], place: null }) => {
+    points.push(point)
+    standing.push(between)
+    point = next
+  }
   for (let at = 0; at <= blocks.length; at++) {
     const current = committed[at]?.filter((addition) => !outdated.has(addition)) ?? []
     point.isShortened ||= current.length < (committed[at]?.length ?? 0)
     for (const addition of current) point.committed.push({ ...addition, place: 2 * at })
     for (const addition of own[at] ?? []) point.own.push({ ...addition, place: 2 * at })
     const [block, result] = [blocks[at], results[at]]
+    // New paragraphs and sections stand before or after both versions of a conflict, never between them.
+    if (point.areVersions && !isContested(block, result)) {
+      const next = cutOffNew(point, 2 * at)
+      if (next !== null) endPoint(next)
+    }
     if (block === undefined || result === undefined || isMoved(block)) continue
+    if (result.kind === 'versions' && !isContested(blocks[at - 1], results[at - 1])) {
+      const leaves = point.areVersions && beginsStructure(versions.base, block.from)
+      if (leaves || hasBreakAfterNew(point)) endPoint(newPoint())
+    }
     const rival = rivalTo(point, block)
     if (result.kind === 'versions' || (result.kind === 'stands' && rival !== null)) {
       const sides = rival === null ? (['committed', 'own'] as const) : [rival]
@@ -116,9 +131,7 @@ function settle(given: TextVersions): readonly Stretch[] {
       point.blocks.push(block)
       point.areVersions = true
     } else if (result.kind === 'stands') {
-      points.push(point)
-      standing.push(result)
-      point = newPoint()
+      endPoint(newPoint(), result)
     } else if (block.committed === null && block.own === null) {
       point.blocks.push(block)
       // If both sides renamed a heading, the results are two versions of it, even at different levels.
@@ -132,6 +145,38 @@ function settle(given: TextVersions): readonly Stretch[] {
     const stretch = { ...each, committed: once(each.committed), own: once(each.own) }
     return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]
   })
+}
+
+/** Whether one side deleted the block and the other deleted or changed it. New units beside it may then be versions of it. */
+function isContested(block: Block | undefined, result: Result | undefined): boolean {
+  if (block === undefined) return false
+  const deleters = Number(block.committed === null) + Number(block.own === null)
+  return deleters === 2 || (deleters === 1 && result?.kind === 'stands')
+}
+
+/** Moves the paragraphs and sections that were inserted at `place` into a new point; null if there are none. */
+function cutOffNew(point: Point, place: number): Point | null {
+  const cutOff = (side: 'committed' | 'own') => {
+    const from = point[side].findIndex((each) => each.place === place && each.isFirst)
+    return from < 0 ? [] : point[side].splice(from)
+  }
+  const [committed, own] = [cutOff('committed'), cutOff('own')]
+  return committed.length + own.length === 0 ? null : { ...newPoint(), committed, own }
+}
+
+/** Whether a list, table, section or prose begins at a unit. A conflict block ends there: its rows would leave their table. */
+function beginsStructure({ units }: TextVersion, at: number): boolean {
+  const [last, next] = [units[at - 1], units[at] as Unit]
+  return last !== undefined && last.form !== 'heading' && structureOf(last) !== structureOf(next)
+}
+
+/** Whether a paragraph ends among the new units at the end of the point. */
+function hasBreakAfterNew(point: Point): boolean {
+  return (['committed', 'own'] as const).some((side) =>
+    point[side]
+      .slice(point[side].findLastIndex(({ pieces }) => pieces[0]?.isVersion) + 1)
+      .some(({ isLast }) => isLast),
+  )
 }
 
 /** The side that kept a block which the other side replaced. Both texts then count as versions of the block. */

@@ -43,9 +43,9 @@ export function spaceBetween(
   const known =
     committed ??
     own ??
-    (isOtherVersion(last, next)
-      ? ''
-      : (inOneList(versions, last, next) ?? widest(versions, before, next)))
+    betweenVersions(versions, before, next) ??
+    inOneList(versions, last, next) ??
+    widest(versions, before, next)
   return fitting(versions, last, next, known)
 }
 
@@ -65,8 +65,35 @@ export function spaceBefore({ text, units }: TextVersion, at: number): string {
   return text.slice(units[at - 1]?.to ?? 0, units[at]?.from ?? text.length)
 }
 
-function isOtherVersion(last: Piece, next: Piece): boolean {
-  return last.isVersion && next.isVersion && last.own === null && next.committed === null
+/** Whether a blank line, a heading, or the edge of a list, table or code block parts a unit from the one before it. */
+export function isBreakBefore(version: TextVersion, at: number): boolean {
+  const [last, next] = [version.units[at - 1], version.units[at]]
+  if (last === undefined || next === undefined) return true
+  if (last.form === 'heading' || next.form === 'heading') return true
+  return structureOf(last) !== structureOf(next) || hasBlankLine(spaceBefore(version, at))
+}
+
+/** What a unit is a part of. */
+export function structureOf(unit: Unit): Unit['form'] {
+  return isListed(unit) || (unit.form === 'sentence' && unit.head >= 0) ? 'item' : unit.form
+}
+
+function hasBlankLine(space: string): boolean {
+  return space.indexOf('\n') < space.lastIndexOf('\n')
+}
+
+/** A blank line if the committed version has several paragraphs, else nothing. Null unless `next` begins the own version. */
+function betweenVersions(
+  { committed }: TextVersions,
+  before: readonly Piece[],
+  next: Piece,
+): string | null {
+  if (!next.isVersion || next.committed !== null) return null
+  const run = before.slice(before.findLastIndex(({ own }) => own !== null) + 1)
+  const first = run.findIndex(({ isVersion }) => isVersion)
+  if (first < 0) return null
+  const spaces = run.slice(first + 1).map((piece) => spaceBefore(committed, placeIn(piece).from))
+  return spaces.find(hasBlankLine) ?? ''
 }
 
 /** The item spacing of either piece's list; null unless both pieces are list items. */
@@ -84,7 +111,10 @@ function inOneList(versions: TextVersions, last: Piece, next: Piece): string | n
 
 /** The widest white space that either side has between `next` and the nearest earlier piece from that side. */
 function widest(versions: TextVersions, before: readonly Piece[], next: Piece): string {
-  let found = ''
+  const { committed, own } = before.at(-1) as Piece
+  // The white space after an own addition goes before the committed version, which stands between it and the own one.
+  const isParted = own !== null && committed === null && next.isVersion && next.own === null
+  let found = isParted ? spaceBefore(versions.own, own.to) : ''
   for (const side of ['committed', 'own'] as const) {
     const to = next[side]?.from
     if (to === undefined) continue
