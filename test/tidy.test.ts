@@ -116,6 +116,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/files',
       'src-shared/ipc',
       'src-main/app',
+      'src-main/disk',
       'src-main/host',
       'src-main/replica/ports.ts',
     ],

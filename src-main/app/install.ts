@@ -4,6 +4,7 @@ import { type DeviceId, newEpoch } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { FirstRow, Status, WindowId } from '../../src-shared/ipc/contract.ts'
+import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { Contents } from '../files/contents.ts'
 import type { Identity } from '../identity/identity.ts'
 import type { Vault } from '../identity/vault.ts'
@@ -78,7 +79,7 @@ export class Install {
   readonly pairing: PairingApi
   readonly group: GroupApi
   #settings: DeviceSettings
-  #savingSettings: Promise<void> = Promise.resolve()
+  readonly #settingsFile: RewrittenFile
   #cutOff: string | null = null
   /** Ends the delay in `show`. */
   #asked: () => void = () => undefined
@@ -88,6 +89,10 @@ export class Install {
     this.#ports = ports
     this.#settings = ports.settings
     const { clock, random, log, listener, channel, disk, dataDir } = ports
+    this.#settingsFile = new RewrittenFile(
+      () => writeSettings(disk, this.#settings),
+      (error) => log.error(`app: settings: ${String(error)}`),
+    )
     this.#events = new DeviceEvents({
       clock,
       status: () => this.#status(),
@@ -209,7 +214,7 @@ export class Install {
   async apiListens(port: number): Promise<void> {
     if (port === this.#settings.apiPort) return
     this.#keep({ apiPort: port })
-    await this.#savingSettings
+    await this.#settingsFile.settled()
   }
 
   /** Transfers leadership, flushes everything and unlocks the directory. */
@@ -221,7 +226,7 @@ export class Install {
     await this.#memberships.close()
     await this.pairing.closePort()
     this.#events.close()
-    await this.#savingSettings
+    await this.#settingsFile.settled()
     await this.#ports.release()
   }
 
@@ -318,13 +323,9 @@ export class Install {
     if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })
   }
 
-  /** Settings are small and rarely change, so each change rewrites the whole file, in order. */
   #keep(change: Partial<DeviceSettings>): void {
     this.#settings = { ...this.#settings, ...change }
-    const settings = this.#settings
-    this.#savingSettings = this.#savingSettings
-      .then(() => writeSettings(this.#ports.disk, settings))
-      .catch((error: unknown) => this.#ports.log.error(`app: settings: ${String(error)}`))
+    this.#settingsFile.changed()
   }
 
   #replaced(before: Member, now: Member): void {

@@ -177,6 +177,17 @@ export class NodeDisk implements Disk {
   }
 }
 
+/** Runs `work` on the directory `root`, which is made if it is missing, and closes the files afterwards. */
+export async function withDisk(root: string, work: (disk: Disk) => Promise<void>): Promise<void> {
+  const disk = new NodeDisk(root)
+  try {
+    await disk.makeDir('')
+    await work(disk)
+  } finally {
+    await disk.close()
+  }
+}
+
 function emptyWhenMissing(cause: unknown): [] {
   if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return []
   throw cause

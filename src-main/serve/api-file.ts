@@ -1,5 +1,8 @@
-import { mkdir, open, readFile, rename, rm } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { toUtf8 } from '../../src-shared/base/utf8.ts'
+import { placeFile } from '../disk/durable.ts'
+import { withDisk } from '../host/node-disk.ts'
 
 /** DIR/api.json: how a script on this machine finds the API of a running device. */
 export interface ApiFile {
@@ -16,16 +19,8 @@ export const apiFileVersion = 1
 
 /** Replaces the file atomically. Only the owner may read it, because it holds the token. */
 export async function writeApiFile(dataDir: string, content: ApiFile): Promise<void> {
-  await mkdir(dataDir, { recursive: true, mode: 0o700 })
-  const temporary = join(dataDir, `${name}.${process.pid}.tmp`)
-  const file = await open(temporary, 'w', 0o600)
-  try {
-    await file.writeFile(`${JSON.stringify({ version: apiFileVersion, ...content })}\n`)
-    await file.sync()
-  } finally {
-    await file.close()
-  }
-  await rename(temporary, join(dataDir, name))
+  const text = `${JSON.stringify({ version: apiFileVersion, ...content })}\n`
+  await withDisk(dataDir, (disk) => placeFile(disk, name, toUtf8(text)))
 }
 
 export async function readApiFile(dataDir: string): Promise<ApiFile | null> {

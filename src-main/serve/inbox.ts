@@ -1,22 +1,15 @@
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isNoteId, type NoteId, newNoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { fitsInBytes } from '../../src-shared/base/utf8.ts'
+import { fitsInBytes, toUtf8 } from '../../src-shared/base/utf8.ts'
 import { bodyBytesMax } from '../../src-shared/ipc/shapes.ts'
 import type { Device } from '../app/device.ts'
 import { inboxDir } from '../app/directory/layout.ts'
+import { makeDurableDir, replaceFile } from '../disk/durable.ts'
+import { withDisk } from '../host/node-disk.ts'
 import { systemRandom } from '../host/system-random.ts'
 import { reach } from './api-call.ts'
 
@@ -28,32 +21,13 @@ const lookMs = 50
  * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
  * id, so that a retry after a crash creates no duplicate.
  */
-function leaveText(notes: string, id: NoteId, text: string): string {
-  const dir = join(notes, inboxDir)
-  mkdirSync(dir, { recursive: true, mode: 0o700 })
-  const file = join(dir, `${id}.md`)
-  const fresh = `${file}.new`
-  const descriptor = openSync(fresh, 'wx', 0o600)
-  try {
-    writeFileSync(descriptor, text)
-    fsyncSync(descriptor)
-  } finally {
-    closeSync(descriptor)
-  }
-  renameSync(fresh, file)
-  for (const each of [dir, notes]) syncDirectory(each) // the inbox itself may be new
-  return file
-}
-
-/** Windows cannot fsync a directory; it persists names together with the files. */
-function syncDirectory(dir: string): void {
-  if (process.platform === 'win32') return
-  const descriptor = openSync(dir, 'r')
-  try {
-    fsyncSync(descriptor)
-  } finally {
-    closeSync(descriptor)
-  }
+async function leaveText(notes: string, id: NoteId, text: string): Promise<string> {
+  const name = `${inboxDir}/${id}.md`
+  await withDisk(notes, async (disk) => {
+    await makeDurableDir(disk, inboxDir)
+    await replaceFile(disk, name, toUtf8(text))
+  })
+  return join(notes, name)
 }
 
 /** Runs `quire add` and returns its message. `isAppRunning`: whether the desktop app is running and will read the inbox. */
@@ -67,7 +41,7 @@ export async function addFromTerminal(
   const id = newNoteId(systemRandom)
   let file: string
   try {
-    file = leaveText(notes, id, text)
+    file = await leaveText(notes, id, text)
   } catch (error) {
     return fail(`The text could not be kept: ${error instanceof Error ? error.message : error}`)
   }

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { type Device, openDevice } from '../app/device.ts'
 import { leavingDetail, leavingWords } from '../app/group/status-sentence.ts'
+import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
 import { takeInbox } from './inbox.ts'
@@ -84,13 +85,13 @@ async function serveDevice(
       pid: process.pid,
     })
   // A full disk is not fatal: the write is retried, and the ready line below also gives the address.
-  const tell = (): Promise<void> =>
-    announce().catch((error: Error) => {
-      device.log.error(`serve: api.json: ${error.message}`)
-      setTimeout(tell, retellMs).unref()
-    })
-  await tell()
-  device.hear(() => void tell(), ['device'])
+  const apiFile = new RewrittenFile(announce, (error) => {
+    device.log.error(`serve: api.json: ${String(error)}`)
+    setTimeout(() => apiFile.changed(), retellMs).unref()
+  })
+  apiFile.changed()
+  await apiFile.settled()
+  device.hear(() => apiFile.changed(), ['device'])
   const end = once(async () => {
     await server.close()
     const { outbox, members } = await device.status()

@@ -11,6 +11,7 @@ import {
   syncOrFail,
   writeAll,
 } from '../../src-main/disk/durable.ts'
+import { RewrittenFile } from '../../src-main/disk/rewritten-file.ts'
 import { LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 
@@ -48,6 +49,24 @@ test.each(Object.entries(operations))(
     }
   },
 )
+
+test.each([
+  ['a full disk, it is written at the next change', 'write', 'text'],
+  ['a failed fsync, it is never written again', 'sync', null],
+])('when a rewritten file meets %s', async (_name, failing, expected) => {
+  const disk = new LyingDisk()
+  const failures: unknown[] = []
+  const write = () => replaceFile(disk, 'file', bytes('text'))
+  const file = new RewrittenFile(write, (cause) => failures.push(cause))
+  disk.fault = async ({ verb }) => (verb === failing ? { kind: 'fail', failure: 'full' } : null)
+  file.changed()
+  await file.settled()
+  disk.fault = async () => null
+  file.changed()
+  await file.settled()
+  expect(await textOf(disk, 'file')).toBe(expected)
+  expect(failures).toHaveLength(1)
+})
 
 test('a disk that takes a few bytes at a time gets all of them, and one that takes none is full', async () => {
   const disk = new LyingDisk()

@@ -3,9 +3,8 @@ import { type Disk, DiskFailed } from '../../disk/disk.ts'
 /** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
   /^import-\d+\.zip$/,
-  /^api\.json\.\d+\.tmp$/,
   /^lock\.(tmp|ask)$/,
-  /^(settings|switch)\.json\.tmp$/,
+  /^(api|settings|switch)\.json\.tmp$/,
 ] as const
 
 /** Top level only: each module cleans its own subdirectory. */

@@ -1,10 +1,12 @@
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { writeJson } from '../../../src-shared/base/json.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import type { Log } from '../../replica/ports.ts'
 
 /** Stored with the identity, so that both move together. */
@@ -34,10 +36,15 @@ export class AddressHints {
   readonly #ports: AddressHintsPorts
   readonly #known: Map<DeviceId, readonly string[]>
   #stopTimer: (() => void) | null = null
-  #writing: Promise<void> = Promise.resolve()
+  readonly #file: RewrittenFile
 
   private constructor(ports: AddressHintsPorts, known: Map<DeviceId, readonly string[]>) {
     this.#ports = ports
+    const content = () => writeJson({ version: 1, addresses: Object.fromEntries(this.#known) })
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, hintsFile, content()),
+      (error) => ports.log.warn(`app: addresses are not kept: ${String(error)}`),
+    )
     this.#known = known
   }
 
@@ -71,7 +78,7 @@ export class AddressHints {
 
   async close(): Promise<void> {
     if (this.#stopTimer !== null) this.#save()
-    await this.#writing
+    await this.#file.settled()
   }
 
   #put(id: DeviceId, addresses: readonly string[]): boolean {
@@ -94,11 +101,7 @@ export class AddressHints {
   #save(): void {
     this.#stopTimer?.()
     this.#stopTimer = null
-    const { disk, log } = this.#ports
-    const text = JSON.stringify({ version: 1, addresses: Object.fromEntries(this.#known) })
-    this.#writing = this.#writing
-      .then(() => replaceFile(disk, hintsFile, new TextEncoder().encode(`${text}\n`)))
-      .catch((error: unknown) => log.warn(`app: addresses are not kept: ${String(error)}`))
+    this.#file.changed()
   }
 }
 

@@ -1,8 +1,10 @@
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { writeJson } from '../../../src-shared/base/json.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import type { HoursOn } from '../../net/network.ts'
 import type { Log } from '../../replica/ports.ts'
 import { dayHours } from './roles.ts'
@@ -55,10 +57,14 @@ export class Hours {
   /** Each peer's uptime, as last reported by that peer or by the leader. */
   readonly #told = new Map<DeviceId, HoursOn>()
   #counted: Counted
-  #writing: Promise<void> = Promise.resolve()
+  readonly #file: RewrittenFile
 
   private constructor(ports: HoursPorts, counted: Counted | null) {
     this.#ports = ports
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, hoursFile, writeJson({ version: 1, ...this.#counted })),
+      (error) => ports.log.warn(`app: hours are not kept: ${String(error)}`),
+    )
     const now = this.#now()
     this.#counted = counted ?? { began: now, on: [], heard: {}, voters: [], since: now }
   }
@@ -85,7 +91,7 @@ export class Hours {
     }
     if (JSON.stringify(next) === JSON.stringify(this.#counted)) return
     this.#counted = next
-    this.#save()
+    this.#file.changed()
   }
 
   get own(): HoursOn {
@@ -131,19 +137,11 @@ export class Hours {
   }
 
   async close(): Promise<void> {
-    await this.#writing
+    await this.#file.settled()
   }
 
   #now(): number {
     return Math.floor(Date.parse(this.#ports.clock.wall()) / this.#ports.hourMs)
-  }
-
-  #save(): void {
-    const { disk, log } = this.#ports
-    const text = JSON.stringify({ version: 1, ...this.#counted })
-    this.#writing = this.#writing
-      .then(() => replaceFile(disk, hoursFile, new TextEncoder().encode(`${text}\n`)))
-      .catch((error: unknown) => log.warn(`app: hours are not kept: ${String(error)}`))
   }
 }
 

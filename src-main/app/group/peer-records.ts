@@ -5,6 +5,7 @@ import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile, syncDirOrFail } from '../../disk/durable.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import type { PastLife } from '../../net/hello-verdict.ts'
 import type { StatusTable } from '../../net/network.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -30,13 +31,17 @@ export interface PeerRecordsPorts {
 export class PeerRecords {
   readonly #ports: PeerRecordsPorts
   readonly #lives: Map<DeviceId, PastLife>
-  #writing: Promise<void> | null = null
+  readonly #file: RewrittenFile
   #isChanged = false
   #stopClock: (() => void) | null = null
 
   private constructor(ports: PeerRecordsPorts, lives: Map<DeviceId, PastLife>) {
     this.#ports = ports
     this.#lives = lives
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, file, encode(lives)),
+      (error) => ports.log.warn(`app: ${file}: ${String(error)}`),
+    )
   }
 
   /** Fails if a newer version wrote the file. A damaged file is set aside, and its facts are learned again from the peers. */
@@ -85,26 +90,12 @@ export class PeerRecords {
   async close(): Promise<void> {
     this.#stopClock?.()
     if (this.#isChanged) this.#write()
-    await this.#writing
+    await this.#file.settled()
   }
 
   #write(): void {
-    this.#isChanged = true
-    this.#writing ??= this.#writeAll().finally(() => {
-      this.#writing = null
-    })
-  }
-
-  /** A failed write is retried at the next change; until then the data is only in memory. */
-  async #writeAll(): Promise<void> {
-    while (this.#isChanged) {
-      this.#isChanged = false
-      try {
-        await replaceFile(this.#ports.disk, file, encode(this.#lives))
-      } catch (error) {
-        this.#ports.log.warn(`app: ${file}: ${String(error)}`)
-      }
-    }
+    this.#isChanged = false
+    this.#file.changed()
   }
 }
 

@@ -2,8 +2,9 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { firstRowsMax, inListOrder } from '../../../src-shared/notes/list-order.ts'
-import { type Disk, DiskFailed } from '../../disk/disk.ts'
+import type { Disk } from '../../disk/disk.ts'
 import { isTransient } from '../../disk/durable.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import type { Log } from '../../replica/ports.ts'
 import { writeListFile } from '../../store/list-file.ts'
 
@@ -23,14 +24,22 @@ export interface FirstRowsPorts {
 export class FirstRows {
   readonly #ports: FirstRowsPorts
   #cancel: (() => void) | null = null
-  #writing: Promise<void> = Promise.resolve()
+  readonly #file: RewrittenFile
   #isStopped = true
-  /** The rows written last. */
-  #shown: readonly FirstRow[] = []
-  #changed = new Set<NoteId>()
+  #written: readonly FirstRow[] = []
+  /** The notes that changed since then; null: any may have. */
+  #changed: Set<NoteId> | null = null
 
   constructor(ports: FirstRowsPorts) {
     this.#ports = ports
+    // Not fatal: without the cache, the next start waits for its log.
+    const failed = (cause: unknown) => {
+      if (!isTransient(cause)) ports.log.warn(`app: the list for the next start: ${String(cause)}`)
+    }
+    this.#file = new RewrittenFile(
+      () => writeListFile(ports.disk, ports.dir, this.#written),
+      failed,
+    )
   }
 
   /** Call once the log is replayed; earlier rows would be stale. */
@@ -41,13 +50,13 @@ export class FirstRows {
 
   /** The whole state was replaced. */
   replaced(): void {
-    this.#shown = []
+    this.#changed = null
     this.#arm()
   }
 
   changed(id: NoteId): void {
     if (this.#isStopped) return
-    this.#changed.add(id)
+    this.#changed?.add(id)
     this.#arm()
   }
 
@@ -60,36 +69,24 @@ export class FirstRows {
   async close(): Promise<void> {
     if (this.#cancel !== null) this.#write()
     this.#isStopped = true
-    await this.#writing
+    await this.#file.settled()
   }
 
   #write(): void {
     this.#cancel?.()
     this.#cancel = null
-    const { disk, dir } = this.#ports
-    const shown = this.#rows()
-    this.#shown = shown
+    this.#written = this.#rows()
     this.#changed = new Set()
-    this.#writing = this.#writing
-      .then(() => writeListFile(disk, dir, shown))
-      .catch((cause: unknown) => this.#failed(cause))
+    this.#file.changed()
   }
 
   /** A scan of all notes would delay typing, so it runs only if an unchanged note may have moved up into the first rows. */
   #rows(): readonly FirstRow[] {
     const { rows } = this.#ports
-    const lowest = this.#shown[firstRowsMax - 1]
-    if (lowest === undefined) return rows()
-    const known = rows(new Set([...this.#shown.map(({ id }) => id), ...this.#changed]))
+    const lowest = this.#written[firstRowsMax - 1]
+    if (lowest === undefined || this.#changed === null) return rows()
+    const known = rows(new Set([...this.#written.map(({ id }) => id), ...this.#changed]))
     const last = known[firstRowsMax - 1]
     return last !== undefined && inListOrder(last, lowest) <= 0 ? known : rows()
-  }
-
-  /** Not fatal: without the cache, the next start waits for its log. */
-  #failed(cause: unknown): void {
-    if (isTransient(cause)) return
-    if (!(cause instanceof DiskFailed)) throw cause
-    this.#isStopped = true
-    this.#ports.log.warn(`app: the list for the next start: ${cause.message}`)
   }
 }

@@ -195,7 +195,7 @@ test('what a killed process left behind is named, and is no damage', async () =>
   const disk = await used()
   const left = [
     'import-2.zip',
-    'api.json.77.tmp',
+    'api.json.tmp',
     'settings.json.tmp',
     'switch.json.tmp',
     'lock.tmp',

@@ -41,7 +41,7 @@ test('[scenario 33] a device starts with no byte free, as often as it takes, sho
 
 test('[scenario 31] a start removes what a killed process left at the top of the directory', async () => {
   const dir = await house.newDir()
-  const left = ['import-3.zip', 'api.json.12.tmp', 'switch.json.tmp']
+  const left = ['import-3.zip', 'api.json.tmp', 'switch.json.tmp']
   for (const name of left) writeFileSync(join(dir, name), 'half of it')
   writeFileSync(join(dir, 'import-notes.zip'), 'a file of the person')
   await house.start('Laptop', dir)

@@ -1,0 +1,39 @@
+import { isTransient } from './durable.ts'
+
+/**
+ * A small file that is rewritten whole, in the background, whenever its content changes. After a full or read-only disk the
+ * next change tries again. Any other failure, such as a failed fsync, is final: the file is not written again in this run.
+ */
+export class RewrittenFile {
+  readonly #write: () => Promise<void>
+  readonly #failed: (cause: unknown) => void
+  #writing: Promise<void> = Promise.resolve()
+  #isQueued = false
+  #isBroken = false
+
+  /** `write` stores the content as it is when it is called. `failed` gets every failure. */
+  constructor(write: () => Promise<void>, failed: (cause: unknown) => void) {
+    this.#write = write
+    this.#failed = failed
+  }
+
+  /** Changes made during a write share the next one. */
+  changed(): void {
+    if (this.#isQueued) return
+    this.#isQueued = true
+    this.#writing = this.#writing.then(async () => {
+      this.#isQueued = false
+      try {
+        if (!this.#isBroken) await this.#write()
+      } catch (cause) {
+        this.#isBroken = !isTransient(cause)
+        this.#failed(cause)
+      }
+    })
+  }
+
+  /** Resolves when the changes so far are written, or have failed. */
+  settled(): Promise<void> {
+    return this.#writing
+  }
+}
