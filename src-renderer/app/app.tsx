@@ -165,7 +165,7 @@ function Note({ layout, keysOf }: BarProps) {
     <NotePane
       before={<BeforeMain layout={layout} keysOf={keysOf} />}
       closed={isRemoved ? 'This device was removed from the group.' : null}
-      nameOf={(client) => names.get(client) ?? null}
+      nameOf={(author) => names.get(author) ?? null}
       keysOf={keysOf}
     />
   )

@@ -23,7 +23,7 @@ interface NotePaneProps {
   /** Why the note is read-only; null if it is editable. */
   readonly closed: string | null
   /** The device name for the author of a step; null if the author is not a member. */
-  readonly nameOf: (client: string) => string | null
+  readonly nameOf: (author: string) => string | null
   readonly keysOf: (
     command: 'note.pin' | 'note.trash' | 'note.saved' | 'note.history' | 'note.new',
   ) => string | null
@@ -97,7 +97,7 @@ const foreignMs = 20_000
 interface EditedProps {
   readonly note: NoteSummary
   readonly session: NoteSession
-  readonly nameOf: (client: string) => string | null
+  readonly nameOf: (author: string) => string | null
 }
 
 function Edited({ note, session, nameOf }: EditedProps) {
@@ -105,7 +105,7 @@ function Edited({ note, session, nameOf }: EditedProps) {
   const foreign = useSelected(session.status, (status) => status.foreign)
   const elsewhere = useStore(useNotes().presence.open).get(note.id) ?? null
   if (foreign !== null && now - foreign.at < foreignMs) {
-    const name = nameOf(foreign.client)
+    const name = nameOf(foreign.author)
     return (
       <span className="note-foreign">
         <FilePen size={13} aria-hidden />

@@ -42,6 +42,7 @@ import type {
   WindowId,
 } from './contract.ts'
 import {
+  authorLengthMax,
   changesShape,
   choiceShape,
   chosenNotesShape,
@@ -62,7 +63,6 @@ import {
   tagsShape,
   timeShape,
   votersShape,
-  windowClientLengthMax,
 } from './shapes.ts'
 
 const noteId = z.string().refine(isNoteId)
@@ -72,7 +72,7 @@ const title = z.string().max(titleLengthMax)
 /** The limit is in UTF-8 bytes. A UTF-16 unit takes at least one byte, so this first check refuses no valid text. */
 const body = z.string().max(bodyBytesMax)
 const importRun = z.strictObject({
-  run: z.string().min(1).max(windowClientLengthMax),
+  run: z.string().min(1).max(authorLengthMax),
   source: sourceShape,
 })
 /** One chunk of an upload that is too large for one call. Chunks are sent in order. */
@@ -132,7 +132,7 @@ export const calls = {
   'status/get': call(nothing).answers<Status>(),
   /**
    * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
-   * in another group. `window` identifies the caller; it is the client id of text steps made for it (an import, a review).
+   * in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
    */
   'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
   /** Dismisses `Status.caution`, so that it is not shown again. */
@@ -156,7 +156,7 @@ export const calls = {
       steps: z
         .array(
           z.strictObject({
-            client: z.string().min(1).max(windowClientLengthMax),
+            author: z.string().min(1).max(authorLengthMax),
             changes: changesShape,
           }),
         )
@@ -238,7 +238,7 @@ export const calls = {
   /** A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here. */
   'files/add': call(
     z.strictObject({
-      run: z.string().min(1).max(windowClientLengthMax),
+      run: z.string().min(1).max(authorLengthMax),
       note: noteId,
       name: z.string().max(filePathLengthMax),
       ...piece,

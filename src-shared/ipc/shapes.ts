@@ -28,7 +28,7 @@ export const notesPerAskMax = 10_000
 export const queryLengthMax = 1_000
 export const searchLimitMax = 10_000
 export const stepsPerPushMax = 1_000
-export const windowClientLengthMax = 64
+export const authorLengthMax = 64
 export const importFilesPerAskMax = 50_000
 export const linksPerAskMax = 1_000
 export const codeUnitsMax = 32
@@ -96,7 +96,7 @@ export const placesShape = z
   .max(sectionsMax)
   .optional()
 
-/** The first validation error, as one line with its path: `steps.0.client: …`. */
+/** The first validation error, as one line with its path: `steps.0.author: …`. */
 export function describeIssues(error: z.ZodError): string {
   const first = error.issues[0]
   if (first === undefined) return 'it does not have the right shape'

@@ -38,7 +38,7 @@ test('a window creates a note, types in it and finds it again', async () => {
   const open = await calls['notes/open']({ id }, 'w')
   if (!open.ok) throw new Error(open.error.message)
   const { version } = open.value
-  const step = { client: 'w1', changes: [3, [0, ' two']] }
+  const step = { author: 'w1', changes: [3, [0, ' two']] }
   const pushed = await calls['notes/push']({ id, version, steps: [step] }, 'w')
   expect(pushed).toEqual({ ok: true, value: { version: version + 1 } })
   const late = await calls['notes/push']({ id, version, steps: [step] }, 'w')
@@ -74,9 +74,9 @@ test('what has the wrong shape is refused as data where the answer has room for 
     ['notes/edit', { id: noteId, notebook: 'a//b' }],
     ['notes/trash', { ids: Array.from({ length: notesPerAskMax + 1 }, () => noteId) }],
     ['notes/push', { id: noteId, version: -1, steps: [] }],
-    ['notes/push', { id: noteId, version: 0, steps: [{ client: '', changes: [] }] }],
-    ['notes/push', { id: noteId, version: 0, steps: [{ client: 'w', changes: ['x'] }] }],
-    ['notes/push', { id: noteId, version: 0, steps: [{ client: 'w', changes: [[0, 1]] }] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ author: '', changes: [] }] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: ['x'] }] }],
+    ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: [[0, 1]] }] }],
     ['files/import', { files: [{ path: 'a.md', bytes: 'not base64!' }] }],
     ['devices/add', { address: 'a', code: '1'.repeat(codeUnitsMax + 1), bring: false }],
     ['devices/rename', { id: 'nobody', name: 'x' }],
@@ -109,7 +109,7 @@ test('limits are what may just be', async () => {
   const calls = await opened()
   const title = await calls['notes/create']({ title: 'x'.repeat(titleUnitsMax) }, 'w')
   expect(title.ok).toBe(true)
-  const steps = Array.from({ length: stepsPerPushMax }, () => ({ client: 'w', changes: [] }))
+  const steps = Array.from({ length: stepsPerPushMax }, () => ({ author: 'w', changes: [] }))
   const push = await calls['notes/push']({ id: noteId, version: 0, steps }, 'w')
   expect(push).toMatchObject({ ok: false, error: { kind: 'not-found' } })
   const within = { kind: 'tag', tag: 'x'.repeat(tagLengthMax) }

@@ -60,7 +60,7 @@ export class Desk {
     if (start < 0) throw new Error(`there is no ${find} in ${this.text}`)
     const from = start + find.length
     const changes = replacing(this.text.length, from, from + remove, insert)
-    const pushed = push(this.document, this.document.version, [{ client: 'w', changes }], this.now)
+    const pushed = push(this.document, this.document.version, [{ author: 'w', changes }], this.now)
     if (!pushed.ok) throw new Error(pushed.error.kind)
     this.document = pushed.value
     return this

@@ -19,7 +19,7 @@ test('[D4] a foreign change maps what is pending, and windows get it as it looks
   desk.apply([change({ client: two, seq: 1, base: 1, changes: [7, [0, ' three']] })])
   expect(desk.text).toBe('one and a half two three')
   const [update] = missedSince(desk.document, desk.document.version - 1) ?? []
-  expect(update?.client).toBe(two)
+  expect(update?.author).toBe(two)
   expect(splice(before, update?.changes ?? [])).toBe(desk.text)
   expect(desk.pending).toMatchObject({ base: 2, baseText: 'one two three' })
 })
@@ -305,7 +305,7 @@ test('words too many for one creation are rescued in several commands', () => {
 
 test('a push whose answer was lost can be tried again: its own steps are among what it missed', () => {
   const desk = Desk.open(started(), one)
-  const steps = [{ client: 'w1', changes: [5, [0, '!']] }]
+  const steps = [{ author: 'w1', changes: [5, [0, '!']] }]
   const pushed = push(desk.document, 0, steps, at)
   if (!pushed.ok) throw new Error('refused')
   const again = push(pushed.value, 0, steps, at)
@@ -316,7 +316,7 @@ test('a window that is behind gets what came between, in order; one that is too 
   let { document } = Desk.open(started(''), one)
   for (let typed = 0; typed <= stepsMax; typed++) {
     const changes = replacing(document.text.length, 0, 0, 'x')
-    const pushed = push(document, document.version, [{ client: 'w', changes }], at)
+    const pushed = push(document, document.version, [{ author: 'w', changes }], at)
     if (!pushed.ok) throw new Error('refused')
     document = pushed.value
   }
@@ -333,7 +333,7 @@ test('the steps that are kept for windows are bounded in text, too', () => {
   for (const insert of [half, half.slice(1), 'y', 'z']) {
     const to = document.text.length
     const changes = replacing(to, 0, to, insert)
-    const pushed = push(document, document.version, [{ client: 'w', changes }], at)
+    const pushed = push(document, document.version, [{ author: 'w', changes }], at)
     if (!pushed.ok) throw new Error('refused')
     document = pushed.value
   }
@@ -347,14 +347,14 @@ test('steps that do not fit are refused whole, and nothing changes', () => {
   const odd = [[null], [{ 0: 3 }], [3, ['0', 'x']]]
   const bad: unknown[] = [[2, [1]], [9], 'x', [3, [0, '\ud83d']], [[1, 'b'], 1], ...odd]
   for (const changes of bad) {
-    const good = { client: 'w', changes: [3, [0, 'ok']] }
-    const pushed = push(document, 0, [good, { client: 'w', changes }], at)
+    const good = { author: 'w', changes: [3, [0, 'ok']] }
+    const pushed = push(document, 0, [good, { author: 'w', changes }], at)
     expect(pushed, JSON.stringify(changes)).toMatchObject({ ok: false, error: { kind: 'refused' } })
   }
 })
 
 test('an idle step counts for the window and is no command', () => {
   const { document } = Desk.open(started(), one)
-  const pushed = push(document, 0, [{ client: 'w', changes: [5] }], at)
+  const pushed = push(document, 0, [{ author: 'w', changes: [5] }], at)
   expect(pushed).toMatchObject({ ok: true, value: { version: 1, pending: { commands: [] } } })
 })

@@ -128,7 +128,7 @@ test('limits of what a person may do are refused at once', () => {
   const full = createDocument(opening, { ...facts, body })
   if (!full.ok) throw new Error('it fits')
   const type = (text: string) =>
-    push(full.value, 0, [{ client: 'w', changes: replacing(body.length, 0, 1, text) }], at)
+    push(full.value, 0, [{ author: 'w', changes: replacing(body.length, 0, 1, text) }], at)
   expect(type('y').ok).toBe(true)
   expect(type('yy')).toMatchObject({ ok: false, error: { kind: 'too-large' } })
 })
@@ -152,7 +152,7 @@ test('one edit adds at most so much, whatever the note has already; a long note 
   expect(log.note.body === longer.text).toBe(true)
   const { length } = body
   const add = (text: string) =>
-    push(fits, 0, [{ client: 'w', changes: replacing(length, length, length, text) }], at)
+    push(fits, 0, [{ author: 'w', changes: replacing(length, length, length, text) }], at)
   const added = add(body)
   expect(added.ok).toBe(true)
   // What is said together must fit one command as well.

@@ -397,7 +397,7 @@ function typed(
     let end = Math.min(text.length, start + remove)
     if (isInsidePair(text, end)) end++
     const changes = replacing(text.length, start, end, `${lines.join('\n')}${lineEnd}`)
-    const update = { client: 'w', changes }
+    const update = { author: 'w', changes }
     const pushed = push(desk.document, desk.document.version, [update], desk.now)
     if (!pushed.ok) throw new Error(pushed.error.kind)
     desk.document = pushed.value

@@ -12,8 +12,8 @@ function opened() {
 }
 
 const steps = [
-  { client: 'w', changes: [5, [0, '!']] },
-  { client: 'w', changes: [6, [0, '?']] },
+  { author: 'w', changes: [5, [0, '!']] },
+  { author: 'w', changes: [6, [0, '?']] },
 ]
 
 test('steps that are pushed together count one by one, for the windows that follow', () => {
@@ -32,7 +32,7 @@ test('what a window says of a merge goes with its edit, as a command of its own'
   const merged = { base: 0, changes: null, over: [1, 1] } as const
   const before = push(opened(), 0, steps, at)
   if (!before.ok) throw new Error('refused')
-  const pushed = push(before.value, 2, [{ client: 'w', changes: [7, [0, '!']] }], at, merged)
+  const pushed = push(before.value, 2, [{ author: 'w', changes: [7, [0, '!']] }], at, merged)
   const commands = [{ seq: 1 }, { seq: 2, receipt: merged }]
   expect(pushed).toMatchObject({ ok: true, value: { pending: { commands } } })
 })
@@ -43,7 +43,7 @@ test('a note that merging made longer than anybody may type can be shortened sti
   const long = { ...document, text, pending: { ...document.pending, baseText: text } }
   const replaced = (insert: string) => {
     const changes = [[2, insert], text.length - 2]
-    return push(long, 0, [{ client: 'w', changes }], at).ok
+    return push(long, 0, [{ author: 'w', changes }], at).ok
   }
   expect(['y', 'yy', 'yyy'].map(replaced)).toEqual([true, true, false])
 })

@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
 import { mapBoth } from '../../../src-shared/notes/editing/mapping.ts'
 import { receiptFor } from '../../../src-shared/notes/editing/merge-apart.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
@@ -38,9 +38,6 @@ export const tooLarge: Refused = {
 
 /** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
 export type IsLive = (rev: number) => boolean
-
-/** The client name of a script's steps in a document's steps. */
-const byScript = 'script'
 
 /** The text at an earlier revision; null when the note does not remember it. */
 export function textAt(note: Note | null, rev: number): string | null {
@@ -157,7 +154,7 @@ function pushed(
   { at, merged }: { readonly at: string; readonly merged?: MergedFrom | undefined },
 ): Outcome<Document, Refused> {
   if (isIdle(changes)) return ok(document)
-  const after = push(document, document.version, [{ client: byScript, changes }], at, merged)
+  const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)
   const why = after.error.kind === 'refused' ? after.error.reason : after.error.kind

@@ -15,6 +15,7 @@ import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import {
   type Document,
   type TextStep,
+  unknownAuthor,
   withSteps,
 } from '../../../src-shared/notes/editing/document.ts'
 import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
@@ -346,7 +347,7 @@ export class Documents {
       for (const window of windows) open.windows.add(window)
       const before: Document = { ...open.document, version, steps: [] }
       const steps: TextStep[] =
-        text === before.text ? [] : [{ client: noteId, changes: diff(text, before.text) }]
+        text === before.text ? [] : [{ author: unknownAuthor, changes: diff(text, before.text) }]
       open.document = before
       this.#take(open, withSteps(before, steps))
     }

@@ -144,7 +144,7 @@ export class Writes {
     const { by } = this.#ports
     const first = after.steps.length - (after.version - before.version)
     if (by === undefined || first === after.steps.length) return after
-    const steps = after.steps.map((step, at) => (at < first ? step : { ...step, client: by }))
+    const steps = after.steps.map((step, at) => (at < first ? step : { ...step, author: by }))
     return { ...after, steps }
   }
 

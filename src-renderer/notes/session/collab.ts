@@ -13,12 +13,12 @@ import {
 import { mapOnce } from './equal-steps.ts'
 
 interface Step {
-  readonly clientID: string
+  readonly author: string
   readonly changes: ChangeSet
 }
 
 interface Synced {
-  readonly clientID: string
+  readonly author: string
   /** The number of steps received. */
   readonly version: number
   readonly unconfirmed: readonly Step[]
@@ -27,18 +27,18 @@ interface Synced {
 const received = Annotation.define<Synced>()
 
 const synced = StateField.define<Synced>({
-  create: () => ({ clientID: '', version: 0, unconfirmed: [] }),
+  create: () => ({ author: '', version: 0, unconfirmed: [] }),
   update: (before, transaction) => {
     const after = transaction.annotation(received)
     if (after !== undefined) return after
     if (!transaction.docChanged) return before
-    const step = { clientID: before.clientID, changes: transaction.changes }
+    const step = { author: before.author, changes: transaction.changes }
     return { ...before, unconfirmed: [...before.unconfirmed, step] }
   },
 })
 
-export function collab(clientID: string): Extension {
-  return synced.init(() => ({ clientID, version: 0, unconfirmed: [] }))
+export function collab(author: string): Extension {
+  return synced.init(() => ({ author, version: 0, unconfirmed: [] }))
 }
 
 export function sendableUpdates(state: EditorState): readonly Step[] {
@@ -49,12 +49,12 @@ export function getSyncedVersion(state: EditorState): number {
   return state.field(synced).version
 }
 
-/** A step with our client id confirms the oldest unconfirmed step. Any other step changes the text. */
+/** A step with our author id confirms the oldest unconfirmed step. Any other step changes the text. */
 export function receiveUpdates(state: EditorState, steps: readonly Step[]): Transaction {
-  let { clientID, version, unconfirmed } = state.field(synced)
+  let { author, version, unconfirmed } = state.field(synced)
   let changes = state.changes()
   for (const step of steps) {
-    if (step.clientID === clientID && unconfirmed.length > 0) {
+    if (step.author === author && unconfirmed.length > 0) {
       unconfirmed = unconfirmed.slice(1)
       continue
     }
@@ -62,11 +62,11 @@ export function receiveUpdates(state: EditorState, steps: readonly Step[]): Tran
     unconfirmed = unconfirmed.flatMap((waiting) => {
       const { own, remote } = mapOnce(waiting.changes, over)
       over = remote
-      return own.empty ? [] : [{ clientID, changes: own }]
+      return own.empty ? [] : [{ author, changes: own }]
     })
     changes = changes.compose(over)
   }
-  const after = received.of({ clientID, version: version + steps.length, unconfirmed })
+  const after = received.of({ author, version: version + steps.length, unconfirmed })
   if (changes.empty) return state.update({ annotations: after })
   const annotations = [after, Transaction.addToHistory.of(false), Transaction.remote.of(true)]
   return state.update({ changes, annotations, filter: false })

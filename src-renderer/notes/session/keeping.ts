@@ -29,21 +29,21 @@ interface Ports {
 
 /**
  * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
- * client id, so that the device and any duplicate of this tab recognise them.
+ * author id, so that the device and any duplicate of this tab recognise them.
  */
 export function keepWords(ports: Ports): Keeping {
   const { bridge, sessions, keeper, status, notices } = ports
   const strangers = createStore<string | null>(null)
-  /** For each client with stored edits: the id of the note to create if the original note is deleted. */
+  /** For each author with stored edits: the id of the note to create if the original note is deleted. */
   const rescues = new Map<string, NoteId>()
   const rescuing = new Set<NoteSession>()
   let isDue = false
   /** The install that this page is connected to. Never changes once set. */
   let install: string | null = null
 
-  const rescueOf = (client: string): NoteId => {
-    const rescue = rescues.get(client) ?? randomHex(16)
-    rescues.set(client, rescue)
+  const rescueOf = (author: string): NoteId => {
+    const rescue = rescues.get(author) ?? randomHex(16)
+    rescues.set(author, rescue)
     return rescue
   }
   const keep = (olderThanMs: number): boolean => {
@@ -51,17 +51,17 @@ export function keepWords(ports: Ports): Keeping {
     let isAllKept = true
     const held = new Set<string>()
     for (const session of sessions.unconfirmed()) {
-      held.add(session.client)
+      held.add(session.author)
       const words = ageOf(session) < olderThanMs ? null : session.unsentWords
       if (words === null) continue
-      const rescue = rescueOf(words.client)
+      const rescue = rescueOf(words.author)
       const device = status.get()?.device.name ?? ''
       if (!keeper.keep({ ...words, rescue, install, device })) isAllKept = false
     }
-    for (const client of [...rescues.keys()]) {
-      if (held.has(client)) continue
-      rescues.delete(client)
-      keeper.drop(client)
+    for (const author of [...rescues.keys()]) {
+      if (held.has(author)) continue
+      rescues.delete(author)
+      keeper.drop(author)
     }
     return isAllKept
   }
@@ -81,7 +81,7 @@ export function keepWords(ports: Ports): Keeping {
   const rescue = async (session: NoteSession): Promise<void> => {
     if (session.status.get().phase !== 'gone' || rescuing.has(session)) return
     rescuing.add(session)
-    const id = rescueOf(session.client)
+    const id = rescueOf(session.author)
     try {
       const made = await bridge.call('notes/create', { id, body: session.text })
       if (!made.ok) return
@@ -98,7 +98,7 @@ export function keepWords(ports: Ports): Keeping {
   }
 
   const bringBack = async (words: KeptWords): Promise<void> => {
-    rescues.set(words.client, words.rescue)
+    rescues.set(words.author, words.rescue)
     const session = sessions.restore(words)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return

@@ -14,14 +14,14 @@ export interface SessionStatus {
   /** Why the main process refuses edits; null while it accepts them. */
   readonly problem: string | null
   /** Who last changed the text from outside this window, and when (ms). */
-  readonly foreign: { readonly client: string; readonly at: number } | null
+  readonly foreign: { readonly author: string; readonly at: number } | null
 }
 
 export interface SessionPorts {
   readonly call: Bridge['call']
-  /** This session's client id; no other session uses it. */
-  readonly client: string
-  /** The client id on steps that the main process makes at this window's request; null until known. */
+  /** This session's author id; no other session uses it. */
+  readonly author: string
+  /** The author id on steps that the main process makes at this window's request; null until known. */
   window(): string | null
   /** The id that a draft gets when it becomes a note. */
   readonly draftId: NoteId
@@ -42,7 +42,7 @@ export interface ViewLike {
  * steps from last to first gives the main process's text at `version` in `epoch`.
  */
 export interface UnsentWords {
-  readonly client: string
+  readonly author: string
   readonly note: NoteId
   readonly isDraft: boolean
   readonly epoch: string | null

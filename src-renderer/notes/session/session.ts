@@ -72,7 +72,7 @@ export class NoteSession {
     if (id === null) this.status.merge({ phase: 'open' })
   }
 
-  /** Rebuilds a session after a reload. `ports` must have the original client id. */
+  /** Rebuilds a session after a reload. `ports` must have the original author id. */
   static restored(ports: SessionPorts, words: UnsentWords): NoteSession {
     const session = new NoteSession(ports, words.isDraft ? null : words.note)
     session.#restore(words)
@@ -102,8 +102,8 @@ export class NoteSession {
     this.#countUnsent()
   }
 
-  get client(): string {
-    return this.#ports.client
+  get author(): string {
+    return this.#ports.author
   }
 
   /** Call after the unsent edits of a deleted note were saved as a new note. */
@@ -114,7 +114,7 @@ export class NoteSession {
 
   /** The edits that would be lost if the window closed now, or null. */
   get unsentWords(): UnsentWords | null {
-    const { client, draftId } = this.#ports
+    const { author, draftId } = this.#ports
     const title = this.title.get()
     let doc = this.#base
     const steps = sendableUpdates(this.#state).map(({ changes }) => {
@@ -124,7 +124,7 @@ export class NoteSession {
     })
     if (steps.length === 0 && title === null) return null
     return {
-      client,
+      author,
       note: this.#id ?? draftId,
       isDraft: this.#id === null,
       epoch: this.#epoch,
@@ -342,12 +342,12 @@ export class NoteSession {
 
   #receiveForeign(changes: ChangeSet): void {
     if (changes.empty) return
-    this.#dispatch(receiveUpdates(this.#state, [{ changes, clientID: '' }]))
+    this.#dispatch(receiveUpdates(this.#state, [{ changes, author: '' }]))
   }
 
   /** Applies steps. A step that the main process made at this window's request is added to the undo history. */
   #take(steps: StepBatch['steps']): void {
-    const own = steps.findIndex((step) => step.client === this.#ports.window())
+    const own = steps.findIndex((step) => step.author === this.#ports.window())
     if (own < 0) return this.#takeAll(steps)
     this.#takeAll(steps.slice(0, own))
     const before = this.#state.doc
@@ -366,18 +366,18 @@ export class NoteSession {
       )
       if (changes.length !== doc.length) return void this.resume() // our base text is out of sync
       doc = changes.apply(doc)
-      received.push({ clientID: step.client, changes })
+      received.push({ author: step.author, changes })
     }
     this.#base = doc
     this.#dispatch(receiveUpdates(this.#state, received))
-    const foreign = steps.findLast((step) => step.client !== this.#ports.client)
-    if (foreign !== undefined) this.#heardOf(foreign.client, Date.now())
+    const foreign = steps.findLast((step) => step.author !== this.#ports.author)
+    if (foreign !== undefined) this.#heardOf(foreign.author, Date.now())
   }
 
-  #heardOf(client: string, at: number): void {
+  #heardOf(author: string, at: number): void {
     const { foreign } = this.status.get()
-    const isNews = foreign?.client !== client || at - foreign.at >= foreignGapMs
-    if (isNews) this.status.merge({ foreign: { client, at } })
+    const isNews = foreign?.author !== author || at - foreign.at >= foreignGapMs
+    if (isNews) this.status.merge({ foreign: { author, at } })
   }
 
   /**
@@ -387,7 +387,7 @@ export class NoteSession {
   #mustHold(batch: StepBatch): boolean {
     if (this.#resuming || this.#held.length > 0 || this.status.get().phase === 'opening')
       return true
-    const isForeign = batch.steps.some((step) => step.client !== this.#ports.client)
+    const isForeign = batch.steps.some((step) => step.author !== this.#ports.author)
     return isForeign ? this.#view?.composing === true : this.#unanswered > 0
   }
 
@@ -415,9 +415,9 @@ export class NoteSession {
     if (this.status.get().phase !== 'open' || this.#cancelRetry !== null) return
     const unsent = sendableUpdates(this.#state).slice(0, pushStepsMax)
     if (unsent.length === 0) return
-    const steps = unsent.map(({ clientID: client, changes }) => {
+    const steps = unsent.map(({ author, changes }) => {
       const made = changes.toJSON() as Changes
-      return { client, changes: this.#hasOldEnds ? toOldEnds(made) : made }
+      return { author, changes: this.#hasOldEnds ? toOldEnds(made) : made }
     })
     const push: StepBatch = { id, version: this.version, steps }
     this.#pushing = true
@@ -487,7 +487,7 @@ export class NoteSession {
   #stateOf(doc: Text): EditorState {
     return EditorState.create({
       doc,
-      extensions: [collab(this.#ports.client), this.#ports.extensions],
+      extensions: [collab(this.#ports.author), this.#ports.extensions],
     })
   }
 }

@@ -41,7 +41,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   }
   const ports = (created: (id: NoteId) => void): SessionPorts => ({
     call: bridge.call,
-    client: randomHex(12), // unique across all windows and devices
+    author: randomHex(12), // unique across all windows and devices
     window: () => ownName,
     draftId: randomHex(16),
     extensions,
@@ -130,8 +130,8 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       return session
     },
     restore: (words) => {
-      const { client, note } = words
-      const session = NoteSession.restored({ ...ports(() => {}), client, draftId: note }, words)
+      const { author, note } = words
+      const session = NoteSession.restored({ ...ports(() => {}), author, draftId: note }, words)
       session.status.subscribe(count)
       loose.add(session)
       count()

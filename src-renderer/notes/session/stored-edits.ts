@@ -18,7 +18,7 @@ export interface WordsKeeper {
   all(): readonly KeptWords[]
   /** False if the storage is full; the previously stored entry then remains. */
   keep(words: KeptWords): boolean
-  drop(client: string): void
+  drop(author: string): void
 }
 
 const prefix = 'quire.words.'
@@ -31,12 +31,12 @@ export function keeperIn(storage: Storage): WordsKeeper {
       return keys.flatMap((key) => read(storage.getItem(key)))
     },
     keep: (words) => {
-      const key = prefix + words.client
+      const key = prefix + words.author
       const text = JSON.stringify({ format: version, ...words })
       if (storage.getItem(key) === text) return true
       return tryToStore(storage, key, text)
     },
-    drop: (client) => storage.removeItem(prefix + client),
+    drop: (author) => storage.removeItem(prefix + author),
   }
 }
 

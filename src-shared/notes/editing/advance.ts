@@ -3,11 +3,12 @@
  * duplicate or snapshot, the note still records which of this device's commands were applied.
  */
 import { assert } from '../../base/assert.ts'
+import type { DeviceId } from '../../base/ids.ts'
 import type { CreateNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
 import type { AppliedChange, Note } from '../replicated/note.ts'
 import { areEqual, type Changes, isIdle, splice } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
-import { type Document, type TextStep, withSteps } from './document.ts'
+import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
 import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
 import { mapOver, shownLength, textAfter, withCommands } from './queue.ts'
 import { composeAll } from './text.ts'
@@ -60,7 +61,7 @@ export const noneApart = 0
 /** The mutable state of one `advance`. `text` is the agreed text at `base`. */
 interface Walk {
   readonly note: Note
-  readonly client: string
+  readonly client: DeviceId
   readonly apartUpTo: number
   text: string
   base: number
@@ -151,7 +152,7 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
   walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
   walk.base = note.rev
   walk.text = note.body
-  show(walk, mapped.foreign, note.id)
+  show(walk, mapped.foreign, unknownAuthor)
 }
 
 /** The texts have no common base, so the receipt uses the empty text as the base. */
@@ -164,7 +165,7 @@ function unrelated({ body }: CreateNote, note: Note): { readonly receipt?: Merge
 type Run = readonly [AppliedChange, ...AppliedChange[]]
 
 /** Groups consecutive remote changes into runs. Each of our own changes is a run by itself. */
-function runsOf(path: readonly AppliedChange[], client: string): readonly Run[] {
+function runsOf(path: readonly AppliedChange[], client: DeviceId): readonly Run[] {
   const runs: [AppliedChange, ...AppliedChange[]][] = []
   for (const change of path) {
     const last = runs.at(-1)
@@ -205,11 +206,11 @@ function takeOwn(walk: Walk, change: AppliedChange): boolean {
   return true
 }
 
-function takeForeign(walk: Walk, client: string, meeting: Meeting): void {
+function takeForeign(walk: Walk, author: string, meeting: Meeting): void {
   const { commands, foreign, apart } = meet(walk.commands, walk.sentCount, meeting, walk.apart)
   walk.commands = commands
   walk.apart = apart
-  show(walk, foreign, client)
+  show(walk, foreign, author)
 }
 
 function meetingOf(walk: Walk, foreign: Changes, over: readonly [number, number]): Meeting {
@@ -217,9 +218,9 @@ function meetingOf(walk: Walk, foreign: Changes, over: readonly [number, number]
   return { text, base, foreign, over, apartUpTo, isGuess: false }
 }
 
-function show(walk: Walk, changes: Changes, client: string): void {
+function show(walk: Walk, changes: Changes, author: string): void {
   walk.isMapped = true
-  if (!isIdle(changes)) walk.steps.push({ client, changes })
+  if (!isIdle(changes)) walk.steps.push({ author, changes })
 }
 
 /** The changes in between are unknown. Assumes that our confirmed commands were applied unchanged, and diffs the rest. */
@@ -230,7 +231,7 @@ function jump(walk: Walk): void {
   confirm(walk, at + 1)
   const foreign = diff(text, walk.note.body)
   const known = meetingOf(walk, foreign, [walk.base + 1, walk.note.rev])
-  takeForeign(walk, walk.note.id, { ...known, text, isGuess: at >= 0 })
+  takeForeign(walk, unknownAuthor, { ...known, text, isGuess: at >= 0 })
   walk.text = walk.note.body
   walk.base = walk.note.rev
 }

@@ -47,11 +47,17 @@ export interface Document {
   readonly isSettled: boolean
 }
 
-/** One step of the screen's text. `client` is the window that made it, or the device whose edit came in. */
+/** One step of the screen's text. */
 export interface TextStep {
-  readonly client: string
+  /** The id of the editor that typed it, of the window that asked for it, or of the device whose edit came in. */
+  readonly author: string
   readonly changes: Changes
 }
+
+/** The author of a step from the local API. */
+export const scriptAuthor = 'script'
+/** The author of a step that was found by comparing two texts. */
+export const unknownAuthor = 'unknown'
 
 /** How many steps a window may lag behind before it has to open the note again. */
 export const stepsMax = 1024

@@ -73,7 +73,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Answere
   })
   const back = wayBack(pending)
   const cleared: Document = {
-    ...withSteps(document, [{ client: document.client, changes: back }]),
+    ...withSteps(document, [{ author: document.client, changes: back }]),
     pending: withCommands(pending, commands),
     text: pending.baseText,
     proposedSeq: 0,

@@ -38,7 +38,7 @@ export function resolve(
   const resolves = { receipt, as }
   const command: ChangeNote = { kind: 'note.change', ...said, base: 0, changes, resolves }
   return ok({
-    ...withSteps(document, [{ client: document.client, changes }]),
+    ...withSteps(document, [{ author: document.client, changes }]),
     pending: withCommands(pending, [...pending.commands, command]),
     text: splice(text, changes),
   })
@@ -62,7 +62,7 @@ export function withoutChoice(document: Document, first: ChangeNote): Document {
   const isSent = pending.sentCount > 0
   const kept = isSent ? [emptyCommand(first), ...commands] : commands
   return {
-    ...withSteps(document, [{ client, changes: foreign }]),
+    ...withSteps(document, [{ author: client, changes: foreign }]),
     pending: withCommands(pending, kept, first.seq),
     text: splice(document.text, foreign),
     proposedSeq: 0,

@@ -33,7 +33,7 @@ export type PushRefused =
 export function push(
   document: Document,
   version: number,
-  given: readonly { readonly client: string; readonly changes: unknown }[],
+  given: readonly { readonly author: string; readonly changes: unknown }[],
   at: string,
   merged?: MergedFrom,
 ): Outcome<Document, PushRefused> {
@@ -44,7 +44,7 @@ export function push(
   if (isGone(document)) return refuse('the note was deleted')
   let text = document.text
   const steps: TextStep[] = []
-  for (const { client, changes: value } of given) {
+  for (const { author, changes: value } of given) {
     const changes = readChanges(value)
     if (changes === null) return refuse('that is not a change')
     const fault = misfit(changes, text)
@@ -52,7 +52,7 @@ export function push(
     const before = text.length
     text = splice(text, changes)
     if (text.length > before && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
-    steps.push({ client, changes })
+    steps.push({ author, changes })
   }
   const shown = withSteps(document, steps)
   const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))

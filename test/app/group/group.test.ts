@@ -140,8 +140,8 @@ test('windows stay open while their device joins, and go on under the group', as
   b.hear((event) => event.name === 'note' && steps.push(event))
   await house.pair(a, b, true)
   expect(b.windows.pull(id, opened.version)).toEqual({ id, version: opened.version, steps: [] })
-  const push = { id, version: opened.version, steps: [{ client: 'w1', changes: [5, [0, '!']] }] }
-  value(await b.windows.push({ ...push, steps: [{ client: 'w1', changes: [5, [0, '!']] }] }, 'w'))
+  const push = { id, version: opened.version, steps: [{ author: 'w1', changes: [5, [0, '!']] }] }
+  value(await b.windows.push({ ...push, steps: [{ author: 'w1', changes: [5, [0, '!']] }] }, 'w'))
   await until('the other has it', async () => (await textOf(a, id)) === 'typed!')
   expect(steps).toHaveLength(1)
 })

@@ -25,7 +25,7 @@ export class DeskWindow {
     this.session = new NoteSession(
       {
         call,
-        client: `${this.#name}-keys`,
+        author: `${this.#name}-keys`,
         draftId: id,
         window: () => this.#name,
         extensions: actHistory(),

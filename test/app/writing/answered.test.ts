@@ -27,7 +27,7 @@ async function typing(device: Device, id: string) {
   const { version } = value(await device.windows.open(id, 'w'))
   const state = { isAnswered: false }
   const answer = device.windows.push(
-    { id, version, steps: [{ client: 'w', changes: [[0, 'x']] }] },
+    { id, version, steps: [{ author: 'w', changes: [[0, 'x']] }] },
     'w',
   )
   const done = answer.then((answered) => {
@@ -76,7 +76,7 @@ test('a courier that goes home while the disk is full answers nobody with a yes'
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
   desk.disk.capacity = 0
   const version = desk.documents.openFor(id, 'w')?.version ?? 0
-  const steps = [{ client: 'w', changes: [[0, 'x']] as never }]
+  const steps = [{ author: 'w', changes: [[0, 'x']] as never }]
   value(desk.documents.push({ id, version, steps }, 'w'))
   const kept = desk.documents.kept(id).then(
     () => 'yes',
@@ -95,7 +95,7 @@ test('each step of a burst is durable before the burst is over, and leaves with 
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
   let version = desk.documents.openFor(id, 'w')?.version ?? 0
   for (const [at, letter] of [...'abc'].entries()) {
-    const steps = [{ client: 'w', changes: replacing(at, at, at, letter) }]
+    const steps = [{ author: 'w', changes: replacing(at, at, at, letter) }]
     version = value(desk.documents.push({ id, version, steps }, 'w')).version
     await desk.documents.kept(id)
     const again = await Desk.open(

@@ -84,7 +84,7 @@ test('the first keystroke leaves at once, those within 50 ms after it as one com
   let version = document?.version ?? 0
   const type = (text: string, at: number): void => {
     const changes = at === 0 ? [[0, text]] : [at, [0, text]]
-    const steps = [{ client: 'w', changes: changes as never }]
+    const steps = [{ author: 'w', changes: changes as never }]
     version = value(desk.documents.push({ id, version, steps }, 'w')).version
   }
   type('a', 0)
@@ -110,7 +110,7 @@ test('what a burst gathered is durable although it may not leave yet', async () 
   const push = (at: number, from: number) =>
     value(
       desk.documents.push(
-        { id, version: from, steps: [{ client: 'w', changes: [...keep(at), [0, 'x']] }] },
+        { id, version: from, steps: [{ author: 'w', changes: [...keep(at), [0, 'x']] }] },
         'w',
       ),
     ).version

@@ -126,7 +126,7 @@ class Scene {
     for (let left = this.#dice.below(4); left > 0; left--) {
       const { version, text } = documents.openFor(id, 'w') as Document
       const word = this.#word()
-      const steps = [{ client: 'w', changes: replacing(text.length, 0, 0, `${word}\n`) }]
+      const steps = [{ author: 'w', changes: replacing(text.length, 0, 0, `${word}\n`) }]
       value(documents.push({ id, version, steps }, 'w'))
       const isFull = disk.capacity === 0
       if (!isFull) await documents.kept(id)

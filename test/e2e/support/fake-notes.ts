@@ -119,14 +119,14 @@ export class FakeNotes {
     return { id, version, steps: note.steps.slice(version - note.since) }
   }
 
-  /** Someone else's change: `client` is the device that made it. */
-  changeElsewhere(id: NoteId, client: string, from: number, to: number, insert: string): void {
+  /** Someone else's change: `author` is the device that made it. */
+  changeElsewhere(id: NoteId, author: string, from: number, to: number, insert: string): void {
     const note = this.#get(id)
     const changes = ChangeSet.of(
       { from, to, insert: Text.of(insert.split('\n')) },
       note.text.length,
     )
-    this.push({ id, version: versionOf(note), steps: [{ client, changes: changes.toJSON() }] })
+    this.push({ id, version: versionOf(note), steps: [{ author, changes: changes.toJSON() }] })
   }
 
   /** A restart: the text stays, its versions count anew. */

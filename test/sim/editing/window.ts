@@ -42,8 +42,8 @@ export class Window {
 
   /** Pushes what it has; with `isAnswerLost` it never learns what became of it. Answers the document afterwards. */
   push(document: Document, at: string, isAnswerLost: boolean): Document {
-    const steps = sendableUpdates(this.#state).map(({ clientID, changes }) => ({
-      client: clientID,
+    const steps = sendableUpdates(this.#state).map(({ author, changes }) => ({
+      author,
       changes: changes.toJSON() as unknown,
     }))
     if (steps.length === 0) return document
@@ -68,8 +68,8 @@ export class Window {
 
   #receive(steps: readonly TextStep[]): void {
     if (steps.length === 0) return
-    const received = steps.map(({ client, changes }) => ({
-      clientID: client,
+    const received = steps.map(({ author, changes }) => ({
+      author,
       changes: ChangeSet.fromJSON(changes as Changes),
     }))
     this.#state = receiveUpdates(this.#state, received).state

@@ -20,7 +20,7 @@ test('a tick inside a larger remote step is made once', async () => {
   const authority = new Authority('- [ ] tea')
   const view = await openView(authority)
   view.dispatch(view.state.update({ changes: tick }))
-  authority.apply([{ client: 'other-device', changes: [3, [1, 'x'], 5, [0, '?']] }])
+  authority.apply([{ author: 'other-device', changes: [3, [1, 'x'], 5, [0, '?']] }])
   await authority.settle()
   expect([view.text, authority.text.toString()]).toEqual(['- [x] tea?', '- [x] tea?'])
 })
@@ -37,7 +37,7 @@ test('three windows that tick and type keep every letter, and tick each box once
     fc.asyncProperty(fc.array(act, { maxLength: 20, size: 'max' }), async (acts) => {
       const authority = new Authority('- [ ] \n- [ ] \n- [ ] ')
       const views = []
-      for (const client of ['a', 'b', 'c']) views.push(await openView(authority, client))
+      for (const author of ['a', 'b', 'c']) views.push(await openView(authority, author))
       for (const { who, line, ticks, types, pause } of acts) {
         const view = views[who]
         if (view === undefined) continue

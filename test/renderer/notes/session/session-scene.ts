@@ -36,11 +36,11 @@ export class Authority {
     return this.since + this.steps.length
   }
 
-  session(client: string, isDraft = false): NoteSession {
+  session(author: string, isDraft = false): NoteSession {
     const session = new NoteSession(
       {
         call: ((name: keyof Calls, ask: never) => this.call(name, ask)) as never,
-        client,
+        author,
         draftId: id,
         window: () => 'page-1',
         extensions: actHistory(),
@@ -117,7 +117,7 @@ export class Authority {
 
   elsewhere(from: number, to: number, insert: string): void {
     const changes = ChangeSet.of({ from, to, insert }, this.text.length)
-    this.apply([{ client: 'other-device', changes: changes.toJSON() }])
+    this.apply([{ author: 'other-device', changes: changes.toJSON() }])
   }
 
   /** Lets everything that waits go, until nothing does. */
@@ -153,8 +153,8 @@ export class View {
   }
 }
 
-export async function openView(authority: Authority, client = 'window-1'): Promise<View> {
-  const session = authority.session(client)
+export async function openView(authority: Authority, author = 'window-1'): Promise<View> {
+  const session = authority.session(author)
   void session.resume()
   await authority.settle()
   return new View(session)

@@ -76,7 +76,7 @@ test('a text whose lines end with a carriage return alone shows as lines, and ke
   const view = await openView(authority)
   expect(view.text).toBe('one\ntwo')
   view.dispatch(view.state.update(view.state.replaceSelection('zero\n')))
-  authority.apply([{ client: 'other-device', changes: [3, [0, '\rand a half'], 4] }])
+  authority.apply([{ author: 'other-device', changes: [3, [0, '\rand a half'], 4] }])
   await authority.settle()
   expect(view.text).toBe('zero\none\nand a half\ntwo')
   expect(authority.text.toString()).toBe('zero\rone\rand a half\rtwo')
@@ -131,7 +131,7 @@ test('keystrokes of a lost connection are kept and sent on return', async () => 
   expect(view.session.status.get().unsent).toBe(2)
   authority.isCut = false
   authority.apply([
-    { client: 'other-device', changes: ChangeSet.of({ from: 0, insert: '>' }, 1).toJSON() },
+    { author: 'other-device', changes: ChangeSet.of({ from: 0, insert: '>' }, 1).toJSON() },
   ])
   void view.session.resume()
   await authority.settle()
@@ -163,7 +163,7 @@ test('what a main process did not have durably when it was killed is sent to the
   authority.answer('notes/push', {
     id,
     version: view.session.version,
-    steps: [{ client: 'window-1', changes: [1, [0, 'b']] }],
+    steps: [{ author: 'window-1', changes: [1, [0, 'b']] }],
   })
   expect(authority.text.toString()).toBe('ab')
   expect(view.session.status.get().unsent).toBe(1)
@@ -189,7 +189,7 @@ test('what others do while an own step waits for its answer comes after it, in o
   const push: StepBatch = {
     id,
     version: view.session.version,
-    steps: [{ client: 'window-1', changes: [1, [0, 'b']] }],
+    steps: [{ author: 'window-1', changes: [1, [0, 'b']] }],
   }
   const [answered] = authority.waiting.splice(0)
   authority.answer('notes/push', push)
@@ -213,7 +213,7 @@ test('a main process of another life has other versions, whatever their numbers'
   authority.epoch = 'second'
   authority.since = 2
   authority.steps = [
-    { client: 'other-device', changes: ChangeSet.of({ from: 0, insert: 'zz' }, 1).toJSON() },
+    { author: 'other-device', changes: ChangeSet.of({ from: 0, insert: 'zz' }, 1).toJSON() },
   ]
   authority.text = Text.of(['zza'])
   void view.session.resume()
