@@ -1,22 +1,28 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
 
 /** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
 export const idleNotesMax = 4
 /** A note up to this size, in UTF-16 units, is written in full, so that it does not depend on earlier frames. */
 export const wholeUnitsMax = 1024
-/** A longer note is written in full after this many deltas, because replay copies its text once per delta. */
+/** A longer note is written in full after this many deltas or changes, because replay copies its text for each. */
 export const updatesMax = 1000
 
 interface Known {
   readonly pending: PendingNote
   /** Sequence number of the frame with the note's last update. */
   readonly sequence: number
-  /** Deltas since the note was last written in full. */
+  /** Deltas and changes since the note was last written in full. */
   readonly updates: number
   readonly units: number
+}
+
+/** Changes of a base text that are not written yet. They lead to `to`. */
+interface Trail extends BaseChange {
+  readonly to: string
 }
 
 /** The logged state of all notes with pending commands, and of a few that recently had some. */
@@ -24,7 +30,22 @@ export class KnownNotes {
   /** In the order in which they became pending. */
   readonly #pending = new Map<NoteId, Known>()
   readonly #idle = new Map<NoteId, Known>()
+  readonly #trails = new Map<NoteId, Trail>()
   #units = 0
+
+  /** Collects the change for the note's next update. Several come together while nothing is pending, or during a write. */
+  follow({ noteId, baseText: to }: PendingNote, change: BaseChange): void {
+    const known = this.#get(noteId)
+    const last = this.#trails.get(noteId)
+    if (known === undefined || to.length <= wholeUnitsMax || to === last?.to) return
+    const { from, changes } =
+      last?.to === change.from
+        ? { from: last.from, changes: [...last.changes, ...change.changes] }
+        : change
+    const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
+    if (changes.length > updatesMax || weight > to.length) this.#trails.delete(noteId)
+    else this.#trails.set(noteId, { from, changes, to })
+  }
 
   /** Null if the log needs no update. */
   updateTo(pending: PendingNote, agreed: LogPlace): OutboxChange | null {
@@ -33,7 +54,8 @@ export class KnownNotes {
     const known = this.#get(noteId)
     const isWhole =
       known === undefined || known.updates >= updatesMax || pendingUnits(pending) <= wholeUnitsMax
-    const update = updateFrom(isWhole ? noneOf(noteId) : known.pending, pending)
+    const before = isWhole ? noneOf(noteId) : known.pending
+    const update = updateFrom(before, pending, this.#takeTrail(before, pending))
     return { after: isWhole ? 0 : known.sequence, agreed, ...update }
   }
 
@@ -51,9 +73,11 @@ export class KnownNotes {
     return sentCount === commands.length
   }
 
-  put(pending: PendingNote, sequence: number, isWhole: boolean): void {
+  /** `update`: how it was written; by default in full. */
+  put(pending: PendingNote, sequence: number, update?: OutboxChange): void {
     const { noteId, commands } = pending
-    const updates = isWhole ? 0 : (this.#get(noteId)?.updates ?? 0) + 1
+    const isWhole = update === undefined || update.after === 0
+    const updates = isWhole ? 0 : (this.#get(noteId)?.updates ?? 0) + (update.changes?.length || 1)
     const [home, other] =
       commands.length > 0 ? [this.#pending, this.#idle] : [this.#idle, this.#pending]
     this.#forget(other, noteId)
@@ -61,7 +85,9 @@ export class KnownNotes {
     this.#units += units - (home.get(noteId)?.units ?? 0)
     home.set(noteId, { pending, sequence, updates, units })
     const [oldest] = this.#idle.keys()
-    if (oldest !== undefined && this.#idle.size > idleNotesMax) this.#forget(this.#idle, oldest)
+    if (oldest === undefined || this.#idle.size <= idleNotesMax) return
+    this.#forget(this.#idle, oldest)
+    this.#trails.delete(oldest)
   }
 
   get pending(): readonly PendingNote[] {
@@ -75,6 +101,13 @@ export class KnownNotes {
   /** Roughly the length of a log without garbage. */
   get units(): number {
     return this.#units
+  }
+
+  /** The changes between the two base texts, if they are known. The next trail begins at the later text. */
+  #takeTrail(before: PendingNote, { noteId, baseText }: PendingNote): Trail['changes'] | null {
+    const trail = this.#trails.get(noteId)
+    this.#trails.set(noteId, { from: baseText, changes: [], to: baseText })
+    return trail?.from === before.baseText && trail.to === baseText ? trail.changes : null
   }
 
   #get(noteId: NoteId): Known | undefined {

@@ -1,6 +1,6 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
@@ -45,11 +45,12 @@ export class LoggedOutbox {
   constructor(disk: Disk, place: { dir: string; garbageBytesMax: number }, found: FoundPending) {
     this.#writer = new OutboxWriter(disk, place.dir, found)
     this.#garbageBytesMax = place.garbageBytesMax
-    for (const pending of found.pending) this.#known.put(pending, 0, true)
+    for (const pending of found.pending) this.#known.put(pending, 0)
     this.#agreed = found.agreed
   }
 
-  put(pending: PendingNote): Promise<void> {
+  put(pending: PendingNote, change: BaseChange | null = null): Promise<void> {
+    if (change !== null) this.#known.follow(pending, change)
     const { noteId, commands } = pending
     const isUrgent = this.#draining !== null || !this.#known.hasLeft(noteId)
     if (commands.length === 0 && !isUrgent) {
@@ -136,7 +137,7 @@ export class LoggedOutbox {
     if (this.#isTimeToSwitch() && (await this.#switch(batch))) return
     const sequence = await this.#writer.append(updates.map(({ bytes }) => bytes))
     for (const { pending, update } of updates) {
-      this.#known.put(pending, sequence, update.after === 0)
+      this.#known.put(pending, sequence, update)
     }
   }
 
@@ -151,10 +152,10 @@ export class LoggedOutbox {
   /** Compacts into a new file. False if there is no space for it but the old file is still appendable. */
   async #switch(batch: readonly PendingNote[]): Promise<boolean> {
     const next = new KnownNotes()
-    for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0, true)
+    for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
     try {
       await this.#writer.switchTo(wholes(next.all, this.#agreed), ({ pending }, sequence) =>
-        next.put(pending, sequence, true),
+        next.put(pending, sequence),
       )
     } catch (failure) {
       if (!isTransient(failure) || !this.#writer.isAppendable) throw failure

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox.ts'
@@ -15,8 +15,10 @@ export interface Outbox {
    * may resolve at once and be written at the next `settle`. Calls during a write share the next fsync, and the last put per
    * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
    * other failure is final, also for later calls.
+   *
+   * `change` led to the note's base text, and is written in its place. Without it a new base text is written whole.
    */
-  put(pending: PendingNote): Promise<void>
+  put(pending: PendingNote, change?: BaseChange | null): Promise<void>
   /** Call every 100 ms: removes agreed commands from the log, unless another write has done so. */
   settle(): void
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */

@@ -1,9 +1,8 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { commonEnd, commonStart } from '../../src-shared/notes/editing/common-ends.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
-import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
+import { type Changes, splice, weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
 /** One note's update: a delta from its last logged state, or from the empty state. */
 export interface OutboxChange {
@@ -14,7 +13,9 @@ export interface OutboxChange {
   readonly agreed: LogPlace
   readonly base: number
   readonly sentCount: number
+  /** Replaces base text; then the agreed `changes` are applied to it. */
   readonly text: Splice
+  readonly changes?: readonly Changes[]
   /** The range of old commands that stay. `commands` follow them. */
   readonly kept: readonly [from: number, count: number]
   readonly commands: readonly NoteCommand[]
@@ -29,38 +30,33 @@ export function noneOf(noteId: NoteId): PendingNote {
 
 /**
  * Commands are immutable, so object identity finds the unchanged ones; all others are written in full. A start therefore reads
- * the results of mapping and merging and never recomputes them.
+ * the results of mapping and merging and never recomputes them. `changes` lead from the old base text to the new one.
  */
 export function updateFrom(
   before: PendingNote,
   { noteId, base, baseText, commands, sentCount }: PendingNote,
+  changes: readonly Changes[] | null = null,
 ): Omit<OutboxChange, 'after' | 'agreed'> {
   const from = Math.max(0, before.commands.indexOf(commands[0] as NoteCommand))
   const changed = commands.findIndex((command, at) => command !== before.commands[from + at])
   const count = changed < 0 ? commands.length : changed
-  const text = spliceBetween(before.baseText, baseText)
-  return { noteId, base, sentCount, text, kept: [from, count], commands: commands.slice(count) }
+  const isWhole = changes === null && before.baseText !== baseText
+  const text: Splice = isWhole ? [0, before.baseText.length, baseText] : [0, 0, '']
+  const queue = { sentCount, kept: [from, count], commands: commands.slice(count) } as const
+  return { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
 }
 
 export function updated(before: PendingNote, update: OutboxChange): PendingNote {
-  const { noteId, base, sentCount, kept, commands } = update
+  const { noteId, base, sentCount, kept, commands, changes = [] } = update
   const [at, deleted, inserted] = update.text
   const { baseText: text } = before
   return {
     noteId,
     base,
-    baseText: text.slice(0, at) + inserted + text.slice(at + deleted),
+    baseText: changes.reduce(splice, text.slice(0, at) + inserted + text.slice(at + deleted)),
     commands: [...before.commands.slice(kept[0], kept[0] + kept[1]), ...commands],
     sentCount,
   }
-}
-
-/** Replaces the text between the common prefix and the common suffix. */
-function spliceBetween(before: string, after: string): Splice {
-  if (before === after) return [0, 0, '']
-  const from = commonStart(before, after)
-  const same = commonEnd(before, after, Math.min(before.length, after.length) - from)
-  return [from, before.length - from - same, after.slice(from, after.length - same)]
 }
 
 /** Roughly the length of its JSON. */

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { type Outbox, openOutbox } from '../../src-main/outbox/outbox.ts'
+import { type Changes, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { noteId, nothingOf, pendingNote, typed } from '../outbox/examples.ts'
 
 /** The outbox on a real disk, fsync on: how fast edits are safe, and what a burst in a long note costs. */
@@ -50,14 +51,17 @@ async function bursts(disk: NodeDisk, outbox: Outbox): Promise<object> {
     return write(name, at, piece)
   }
   const costs: number[] = []
+  let baseText = half + half
   for (let n = 1; n <= 500; n++) {
-    const baseText = half + 'x'.repeat(n) + half
-    const commands = [typed(id, n, n, [half.length + n, [0, 'x'], half.length])]
+    const changes: Changes = [half.length + n - 1, [0, 'x'], half.length]
+    const commands = [typed(id, n, n, changes)]
     const began = performance.now()
     await outbox.put(pendingNote(id, { base: n, baseText, commands }))
     costs.push(performance.now() - began)
     await outbox.put(pendingNote(id, { base: n, baseText, commands, sentCount: 1 }))
-    await outbox.put(nothingOf(id, baseText))
+    const change = { from: baseText, changes: [changes] }
+    baseText = splice(baseText, changes)
+    await outbox.put(nothingOf(id, baseText), change)
   }
   costs.sort((a, b) => a - b)
   return {

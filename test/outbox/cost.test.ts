@@ -3,7 +3,7 @@ import { idleNotesMax, updatesMax, wholeUnitsMax } from '../../src-main/outbox/k
 import { batchUnitsMax } from '../../src-main/outbox/logged-outbox.ts'
 import { frameBytesTarget } from '../../src-main/outbox/outbox-writer.ts'
 import { addChanges } from '../../src-shared/notes/editing/queue.ts'
-import { replacing } from '../../src-shared/notes/replicated/splice.ts'
+import { replacing, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
 import { created, failures, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'
 
@@ -28,6 +28,30 @@ async function counted() {
 const id = noteId(1)
 const megabytes = 'Two megabytes of one note. 日本\n'.repeat(65_000)
 
+function inserted(from: string, at: number, text: string) {
+  return { from, changes: [replacing(from.length, at, at, text)] }
+}
+
+test('changes of others at both ends of a long note are written as changes, up to a limit', async () => {
+  const { outbox, written, disk } = await counted()
+  let baseText = megabytes.slice(0, 100_000)
+  const typedAfter = async (count: number) => {
+    for (let n = 0; n < count; n++) {
+      const change = inserted(baseText, n % 2 === 0 ? 0 : baseText.length, 'y')
+      baseText = change.changes.reduce(splice, baseText)
+      void outbox.put(nothingOf(id, baseText), change)
+    }
+    const pending = pendingNote(id, { baseText, sentCount: 1 })
+    const bytes = await written(() => outbox.put(pending))
+    expect((await opened(disk)).pending).toEqual([pending])
+    return bytes
+  }
+  await typedAfter(0)
+  expect(await typedAfter(2)).toBeLessThan(500)
+  expect(await typedAfter(updatesMax + 1)).toBeGreaterThan(100_000)
+  expect(await typedAfter(updatesMax)).toBeLessThan(30_000)
+})
+
 test('a burst in a note of two megabytes writes a few hundred bytes, online', async () => {
   const { outbox, written, disk } = await counted()
   const text = (rev: number) =>
@@ -38,7 +62,7 @@ test('a burst in a note of two megabytes writes a few hundred bytes, online', as
     await outbox.put(
       pendingNote(id, { base: rev, baseText: text(rev), commands: [command], sentCount: 1 }),
     )
-    await outbox.put(nothingOf(id, text(rev + 1)))
+    await outbox.put(nothingOf(id, text(rev + 1)), inserted(text(rev), 1_000_000, 'x'))
   }
   await written(burst(1))
   for (const rev of [2, 3, 4]) expect(await written(burst(rev))).toBeLessThan(1_000)
@@ -154,7 +178,9 @@ test('of so many notes the text stays known when nothing of them is pending any 
     await outbox.put(nothingOf(each, text))
   }
   const again = (each: string) =>
-    written(() => outbox.put(pendingNote(each, { baseText: `${text}!` })))
+    written(() =>
+      outbox.put(pendingNote(each, { baseText: `${text}!` }), inserted(text, text.length, '!')),
+    )
   expect(await again(ids[0] as string)).toBeGreaterThan(2_000)
   expect(await again(ids[1] as string)).toBeLessThan(500)
 })

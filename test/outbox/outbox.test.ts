@@ -104,12 +104,12 @@ test('a log of a later version is refused and left as it is', async () => {
   await outbox.put(pendingNote(a))
   const [name] = disk.fileNames()
   const bytes = disk.get(name as string).slice()
-  bytes[8] = 2
+  bytes[8] = 3
   const { crc32 } = await import('node:zlib')
   new DataView(bytes.buffer).setUint32(20, crc32(bytes.subarray(0, 20)), true)
   disk.put(name as string, bytes)
   const refused = await openOutbox(disk, { dir })
-  expect(refused).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 2 } })
+  expect(refused).toEqual({ ok: false, error: { kind: 'newer', file: name, version: 3 } })
   expect(disk.get(name as string)).toEqual(bytes)
 })
 

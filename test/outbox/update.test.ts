@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { noneOf, type OutboxChange, updated, updateFrom } from '../../src-main/outbox/update.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
+import { type Changes, replacing } from '../../src-shared/notes/replicated/splice.ts'
 import { created, noteId, pendingNote, typed } from './examples.ts'
 
 const id = noteId(1)
@@ -33,8 +34,12 @@ const pendings = fc.array(
   { minLength: 1, maxLength: 8 },
 )
 
-function stored(before: PendingNote, after: PendingNote): OutboxChange {
-  const update = { ...updateFrom(before, after), after: 0, agreed: { index: 0, term: 0 } }
+function stored(
+  before: PendingNote,
+  after: PendingNote,
+  changes?: readonly Changes[],
+): OutboxChange {
+  const update = { ...updateFrom(before, after, changes), after: 0, agreed: { index: 0, term: 0 } }
   return JSON.parse(JSON.stringify(update)) as OutboxChange
 }
 
@@ -52,12 +57,15 @@ test('whatever is put one after the other, reading the updates back gives each',
   )
 })
 
-test('what stays is not written again, and the middle of a text only where it is another', () => {
+test('what stays is not written again, and of a text only the agreed change', () => {
   const [first, second, third] = commands as [NoteCommand, NoteCommand, NoteCommand]
   const before = pendingNote(id, { baseText: long, commands: [first, second] })
   const after = { ...before, baseText: `!${long}?`, commands: [second, third], sentCount: 1 }
   expect(stored(before, after)).toMatchObject({ kept: [1, 1], commands: [third] })
   expect(stored(before, after).text).toEqual([0, long.length, `!${long}?`])
   const one = { ...before, baseText: `${long.slice(0, 999)}!${long.slice(999)}` }
-  expect(stored(before, one)).toMatchObject({ text: [999, 0, '!'], kept: [0, 2], commands: [] })
+  const changes = [replacing(long.length, 999, 999, '!')]
+  const update = stored(before, one, changes)
+  expect(update).toMatchObject({ text: [0, 0, ''], changes, kept: [0, 2], commands: [] })
+  expect(updated(before, update)).toEqual(one)
 })

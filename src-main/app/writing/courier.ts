@@ -169,7 +169,7 @@ export class Courier {
 
   async #put(open: OpenNote, pending: PendingNote): Promise<void> {
     try {
-      await this.#ports.outbox.put(pending)
+      await this.#ports.outbox.put(pending, open.document.baseChange)
     } catch (error) {
       this.#refusedByDisk(open, error)
       throw error

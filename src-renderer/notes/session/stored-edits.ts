@@ -22,7 +22,7 @@ export interface WordsKeeper {
 }
 
 const prefix = 'quire.words.'
-const version = 1
+const version = 2
 
 export function keeperIn(storage: Storage): WordsKeeper {
   return {

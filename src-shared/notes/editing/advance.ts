@@ -30,12 +30,18 @@ export function advance(
   // Until it catches up, title and tags come from the old revision.
   if (note.rev < pending.base) return document.note === null ? { ...document, note } : document
   const walk = newWalk(document, note, apartUpTo)
+  const isCreated = pending.commands[0]?.kind === 'note.create'
   settleCreation(walk)
   const path = pathTo(note, walk.base, heard)
   if (path === null) jump(walk)
   else for (const run of runsOf(path, document.client)) takeRun(walk, run)
   settleRest(walk)
-  return arrived(document, walk)
+  const moved = arrived(document, walk)
+  if (moved.pending === pending) return moved
+  // The outbox replays these changes instead of storing the text, so they must give exactly that text.
+  const isKnown = path !== null && !isCreated && walk.text === note.body
+  const changes = path?.map((change) => change.changes) ?? []
+  return { ...moved, baseChange: isKnown ? { from: pending.baseText, changes } : null }
 }
 
 /** From this length on, a merge may cause a noticeable delay. UTF-16 units. */

@@ -21,7 +21,7 @@ import type { Note } from '../replicated/note.ts'
 import { type Changes, insertedLength } from '../replicated/splice.ts'
 import { draftOf, type NoteDraft } from './draft.ts'
 import type { EarlierMerge } from './merge-apart.ts'
-import type { PendingNote } from './pending.ts'
+import type { BaseChange, PendingNote } from './pending.ts'
 import { nextSeq } from './queue.ts'
 
 export interface Document {
@@ -31,6 +31,8 @@ export interface Document {
   /** The applied note. Null until its creation is applied, or replayed after a restart. */
   readonly note: Note | null
   readonly pending: PendingNote
+  /** The last change of `pending.baseText`, for the outbox; null: it is unknown. */
+  readonly baseChange: BaseChange | null
   /** Pending commands up to this seq were made offline, and count as such until they are applied; 0: none. */
   readonly apartUpTo: number
   /** Earlier merges whose results are still pending. */

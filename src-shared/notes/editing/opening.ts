@@ -38,6 +38,7 @@ export function openDocument(opening: Opening): Document {
     client,
     note: opening.pending === null ? note : null,
     pending,
+    baseChange: null,
     // Kept on the document, because the note may still be behind `pending.base` while the log is replayed.
     apartUpTo: pending.base > 0 ? (pending.commands.at(-1)?.seq ?? noneApart) : noneApart,
     apart: [],

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../base/ids.ts'
 import type { NoteCommand } from '../replicated/command.ts'
+import type { Changes } from '../replicated/splice.ts'
 
 /**
  * This device's unconfirmed commands for one note. The screen shows `baseText` with `commands` applied. The outbox replaces the
@@ -14,4 +15,10 @@ export interface PendingNote {
   readonly commands: readonly NoteCommand[]
   /** This many leading commands may have been sent. They are only mapped, never composed or renumbered. */
   readonly sentCount: number
+}
+
+/** How a pending note's base text came about: the agreed `changes`, applied in order to the earlier base text `from`. */
+export interface BaseChange {
+  readonly from: string
+  readonly changes: readonly Changes[]
 }

@@ -193,13 +193,7 @@ test('files of a newer version are damage to nobody: the advice is to update', a
 
 test('what a killed process left behind is named, and is no damage', async () => {
   const disk = await used()
-  const left = [
-    'import-2.zip',
-    'api.json.tmp',
-    'settings.json.tmp',
-    'switch.json.tmp',
-    'lock.tmp',
-  ]
+  const left = ['import-2.zip', 'api.json.tmp', 'settings.json.tmp', 'switch.json.tmp', 'lock.tmp']
   for (const name of left) disk.tamper(name, bytes('x'))
   await disk.makeDir('joining/wal')
   disk.tamper('joining/wal/mark', bytes('x'))
