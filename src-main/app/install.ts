@@ -28,6 +28,7 @@ import { Neighbourhood } from './group/neighbourhood.ts'
 import type { Member } from './member/member.ts'
 import { statusOf } from './member/member-status.ts'
 import { Memberships } from './memberships.ts'
+import { FirstTexts } from './reading/first-text.ts'
 import { appVersion } from './version.ts'
 import type { LongMerges } from './writing/long-merges.ts'
 
@@ -100,7 +101,8 @@ export class Install {
       summary: (id) => this.#memberships.current.view.shown(id),
     })
     this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
-    this.#memberships = this.#makeMemberships()
+    const firstTexts = new FirstTexts(disk, ports.id)
+    this.#memberships = this.#makeMemberships(firstTexts.yieldingDisk)
     const memberships = this.#memberships
     const current = () => memberships.current
     const access: Access = { clock, member: () => memberships.settled() }
@@ -110,6 +112,7 @@ export class Install {
       ...access,
       files: this.files,
       firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
+      firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
     })
     this.versions = new VersionsApi(access)
     this.transfer = new TransferApi(access, disk)
@@ -273,8 +276,8 @@ export class Install {
     this.windows.windowGone(window)
   }
 
-  #makeMemberships(): Memberships {
-    const { disk, clock, random, log, longMerges, listener, channel, vault, caution } = this.#ports
+  #makeMemberships(disk: HostDisk): Memberships {
+    const { clock, random, log, longMerges, listener, channel, vault, caution } = this.#ports
     return new Memberships({
       disk,
       contents: this.#contents,

@@ -2,7 +2,8 @@ import type { Disk } from './disk.ts'
 
 /** The same disk, one directory down: a membership does not know where in the data directory it lives. */
 export function diskUnder(disk: Disk, dir: string): Disk {
-  const under = (name: string): string => (name === '' || name === '.' ? dir : `${dir}/${name}`)
+  const prefix = dir === '' ? '' : `${dir}/`
+  const under = (name: string): string => (name === '' || name === '.' ? dir : prefix + name)
   return {
     read: (name, from, to, into) => disk.read(under(name), from, to, into),
     write: (name, at, bytes) => disk.write(under(name), at, bytes),

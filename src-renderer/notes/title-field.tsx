@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { inWords } from '../bridge.ts'
-import { useStore } from '../ui/store.ts'
+import { useSelected, useStore } from '../ui/store.ts'
 import { useNotes } from './notes.ts'
 import type { NoteSession } from './session/session.ts'
 
@@ -28,6 +28,12 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const field = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState<string | null>(null)
   const waiting = useStore(session.title)
+  // Until the list arrives, only the rows of the previous run have a title.
+  const cached = useSelected(notes.store, ({ phase, first }) =>
+    phase === 'loading' && session.id !== null
+      ? (first.find(({ id }) => id === session.id)?.title ?? '')
+      : null,
+  )
   const given = waiting ?? (note === undefined || note.titleDerived ? '' : note.title)
   useEffect(() => {
     if (asked !== 'title') return
@@ -59,6 +65,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     }
   }
   const derived = note?.titleDerived === true ? note.title : ''
+  const placeholder = cached ?? (derived === '' ? untitled(session, note) : derived)
   return (
     <input
       ref={field}
@@ -70,7 +77,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
           ? 'The title follows the text or the file’s name. Type to give it one of its own.'
           : given
       }
-      placeholder={derived === '' ? untitled(session, note) : derived}
+      placeholder={placeholder}
       value={typed ?? given}
       maxLength={titleLengthMax}
       readOnly={!isWritable}

@@ -139,9 +139,11 @@ export const calls = {
   'status/dismiss': call(nothing).answers<null>(),
   /**
    * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
-   * except `status/alive` wait for the replay.
+   * except `status/alive` and `notes/first-text` wait for the replay.
    */
   'notes/first': call(nothing).answers<readonly FirstRow[]>(),
+  /** While the device replays its log: one note's text with all saved edits. Null: wait for `notes/open`. */
+  'notes/first-text': call(oneNote).answers<string | null>(),
   'notes/list': call(nothing).answers<readonly NoteSummary[]>(),
   'notes/open': call(oneNote).tries<OpenedNote>(),
   'notes/close': call(oneNote).answers<null>(),

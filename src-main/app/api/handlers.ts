@@ -29,6 +29,7 @@ function answersOf(device: Device): Answers {
       return null
     },
     'notes/first': () => device.notes.first(),
+    'notes/first-text': ({ id }) => device.notes.firstText(id),
     'notes/list': () => device.notes.all(),
     'notes/open': (ask, window) => device.windows.open(ask.id, window),
     'notes/close': async (ask, window) => {
@@ -123,7 +124,11 @@ function answersOf(device: Device): Answers {
 }
 
 /** Answered while the device still reads its log. */
-const early: ReadonlySet<string> = new Set<CallName>(['status/alive', 'notes/first'])
+const early: ReadonlySet<string> = new Set<CallName>([
+  'status/alive',
+  'notes/first',
+  'notes/first-text',
+])
 
 export type Handlers = {
   readonly [N in CallName]: (ask: unknown, window: WindowId) => Promise<Calls[N]['answer']>

@@ -37,6 +37,7 @@ export interface NotesPorts extends Access {
   readonly files: FileApi
   /** The cached first rows while the log is being read; null: ask the membership. */
   firstRows(): readonly FirstRow[] | null
+  firstText(id: NoteId): Promise<string | null>
 }
 
 type Writing = Promise<Outcome<Written, Refused>>
@@ -52,6 +53,11 @@ export class NotesApi {
   /** The top of the list, pinned notes first. Comes from the cache until the log is read. */
   async first(): Promise<readonly FirstRow[]> {
     return this.#ports.firstRows() ?? (await this.#ports.member()).view.first()
+  }
+
+  /** One note's text, read from the files while the device starts; null afterwards, or if it cannot be read alone. */
+  firstText(id: NoteId): Promise<string | null> {
+    return this.#ports.firstText(id)
   }
 
   /** Every note there is, in the trash or not, newest first. */

@@ -277,6 +277,14 @@ export class NoteSession {
     if (this.#creating === null) await this.#sendTitle()
   }
 
+  /** Shows the text while the device is still starting. Edits wait in this window until `resume` has its answer. */
+  async openEarly(): Promise<void> {
+    const isWaiting = () => this.status.get().phase === 'opening'
+    if (this.#id === null || !isWaiting()) return
+    const text = await this.#ports.call('notes/first-text', { id: this.#id }).catch(() => null) // `resume` reports errors
+    if (text !== null && isWaiting()) this.#beginWith(text)
+  }
+
   gone(): void {
     this.#cancelRetry?.()
     const { phase } = this.status.get()
@@ -285,17 +293,20 @@ export class NoteSession {
 
   // ---- the main process's text -----------------------------------------------------------------------------------
 
+  #beginWith(text: string): void {
+    this.#hasOldEnds = hasOldEnds(text)
+    this.#base = textOf(text)
+    this.#state = this.#stateOf(this.#base)
+    this.status.merge({ phase: 'open', problem: null })
+  }
+
   async #stand(opened: OpenedNote): Promise<void> {
-    const text = textOf(opened.text)
-    this.#hasOldEnds = hasOldEnds(opened.text)
     if (this.status.get().phase === 'opening') {
-      this.#base = text
-      this.#state = this.#stateOf(text)
       this.#offset = opened.version
       this.#epoch = opened.epoch
-      this.status.merge({ phase: 'open', problem: null })
-      return
+      return this.#beginWith(opened.text)
     }
+    this.#hasOldEnds = hasOldEnds(opened.text)
     const { id } = opened.summary
     const missed = opened.epoch === this.#epoch ? await this.#missed(id) : null
     if (this.#unanswered > 0 || this.#isRestored) {
@@ -304,7 +315,7 @@ export class NoteSession {
       if (!kept.ok) return this.#refused(kept.error)
     }
     this.#epoch = opened.epoch
-    if (missed === null) this.#resyncByDiff(opened.version, text)
+    if (missed === null) this.#resyncByDiff(opened.version, textOf(opened.text))
     else {
       this.#take(missed.steps)
       this.#unanswered = 0

@@ -91,7 +91,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     greet()
     if (bridge.connection.get().kind !== 'open') return
     tidy()
-    for (const session of all()) void session.resume()
+    for (const session of all()) connect(session)
   })
 
   return {
@@ -109,7 +109,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       )
       session.status.subscribe(count)
       keep(id, session)
-      void session.resume()
+      connect(session)
       return session
     },
     draft: (created) => {
@@ -144,6 +144,11 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       }
     },
   }
+}
+
+function connect(session: NoteSession): void {
+  void session.resume()
+  void session.openEarly()
 }
 
 function isHolding(session: NoteSession): boolean {

@@ -186,6 +186,7 @@ function usualAnswers(main: FakeMain): {
     'status/get': () => steadied(state.status),
     'status/alive': () => ({ install: 'fake', window: 'page-1' }),
     'notes/first': () => [],
+    'notes/first-text': () => null,
     'notes/list': () => notes.list(),
     'notes/open': ({ id }) => notes.open(id),
     'notes/close': () => null,

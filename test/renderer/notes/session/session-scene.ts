@@ -69,6 +69,8 @@ export class Authority {
     switch (name) {
       case 'notes/create':
         return ok({ id })
+      case 'notes/first-text':
+        return this.text.toString()
       case 'notes/open':
         return ok({
           summary: { id },

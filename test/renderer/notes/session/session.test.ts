@@ -18,6 +18,33 @@ test('what is typed shows at once, and reaches the main process as steps', async
   expect(view.session.status.get().unsent).toBe(0)
 })
 
+test('what is typed while the device starts is sent when it has started, beside what came since', async () => {
+  const authority = new Authority('milk')
+  const session = authority.session('window-1')
+  void session.resume()
+  const early = session.openEarly()
+  authority.waiting.pop()?.()
+  await early
+  const view = new View(session)
+  view.type(4, ' and eggs')
+  expect(session.status.get()).toMatchObject({ phase: 'open', unsent: 1 })
+  authority.elsewhere(0, 0, 'oat ')
+  await authority.settle()
+  expect([view.text, authority.text.toString()]).toEqual(['oat milk and eggs', 'oat milk and eggs'])
+})
+
+test('an early text that comes late changes nothing', async () => {
+  const authority = new Authority('milk')
+  const session = authority.session('window-1')
+  const [early, resumed] = [session.openEarly(), session.resume()]
+  authority.waiting.pop()?.()
+  await resumed
+  new View(session).type(4, '!')
+  authority.waiting.shift()?.()
+  await early
+  expect(session.text).toBe('milk!')
+})
+
 test('what is typed while a push is on its way goes with the next one, and nothing goes twice', async () => {
   const authority = new Authority('')
   const view = await openView(authority)

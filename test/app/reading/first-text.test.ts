@@ -1,0 +1,54 @@
+import { afterAll, expect, test } from 'vitest'
+import { handlers } from '../../../src-main/app/api/handlers.ts'
+import { readOneText } from '../../../src-main/app/reading/first-text.ts'
+import { withDisk } from '../../../src-main/host/node-disk.ts'
+import { fillDirectory } from '../../support/filled-directory.ts'
+import { applied, Household, value, wait } from '../support/devices.ts'
+
+const house = new Household()
+afterAll(() => house.close())
+
+test('a note is answered before the start is over, from snapshot, log and outbox', async () => {
+  const dataDir = await house.newDir()
+  await fillDirectory(dataDir, { notes: 20, entries: 12_000, unitsPerNote: 20 })
+  await withDisk(dataDir, async (disk) => expect(await disk.names('snap')).not.toEqual([]))
+  const [laptop, desktop] = [await house.start('Laptop', dataDir), await house.start('Desktop')]
+  await house.pair(laptop, desktop)
+  await house.settled([laptop, desktop])
+  const id = (await laptop.notes.all())[0]?.id ?? ''
+  const { body } = value(await laptop.notes.read(id, { linearizable: false }))
+  applied(await laptop.notes.putText(id, { body: `${body} agreed`, baseRev: null }, wait))
+  await house.stop(desktop)
+  const saved = { body: `${body} agreed saved`, baseRev: null }
+  expect(value(await laptop.notes.putText(id, saved, { ms: 0 })).state).toBe('saved')
+  await house.stop(laptop)
+
+  let early: unknown
+  const again = await house.start('Laptop', dataDir, {
+    early: async (device) => {
+      early = await handlers(device)['notes/first-text']({ id }, 'w')
+    },
+  })
+  expect(early).toBe(saved.body)
+  expect(await again.notes.firstText(id)).toBeNull()
+  await withDisk(dataDir, async (disk) => {
+    for (const note of await again.notes.all()) {
+      const { text } = value(await again.windows.open(note.id, 'w'))
+      expect(await readOneText(disk, again.id, note.id)).toBe(text)
+    }
+  })
+})
+
+test('the files give every answered edit at once, and no note that is trashed or deleted', async () => {
+  const dataDir = await house.newDir()
+  const { notes, id: selfId } = await house.start('Laptop', dataDir)
+  const { id } = applied(await notes.create({ body: 'first' }, wait))
+  await withDisk(dataDir, async (disk) => {
+    applied(await notes.putText(id, { body: 'second', baseRev: null }, wait))
+    expect(await readOneText(disk, selfId, id)).toBe('second')
+    applied(await notes.trash(id, wait))
+    expect(await readOneText(disk, selfId, id)).toBeNull()
+    applied(await notes.purge(id, wait))
+    expect(await readOneText(disk, selfId, id)).toBeNull()
+  })
+})
