@@ -97,6 +97,7 @@ export class Replica {
     if (this.#retryIn > 0) this.#retryIn--
     if (this.#owedCommit > 0 && ++this.#owedTicks >= commitFlushTicks) this.#flushCommit()
     this.#kickAppend()
+    if (this.#applying === null) this.#snapshotIfDue()
   }
 
   /** The caller must have authenticated the sender. */
@@ -453,6 +454,10 @@ export class Replica {
     if (last !== undefined) this.#moveApplied(last.index)
     this.#isAhead = false
     this.#snapshots.applied(apply.entries)
+    this.#snapshotIfDue()
+  }
+
+  #snapshotIfDue(): void {
     this.#snapshots.maybeTake(this.#applied, this.#confState, this.#ports.machine)
   }
 

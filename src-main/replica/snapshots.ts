@@ -67,7 +67,7 @@ export class Snapshots {
     return this.#entriesSince >= entries || this.#bytesSince >= bytes
   }
 
-  /** Takes one snapshot at a time. If another is due meanwhile, a later apply starts it. */
+  /** Takes one snapshot at a time. If another is due meanwhile, a later apply or tick starts it. */
   maybeTake(applied: number, confState: ConfState, machine: Machine): void {
     if (this.#taking !== null || !this.isDue) return
     this.take(applied, confState, machine.freeze()).catch((error) => this.#notTaken(error))
@@ -81,7 +81,8 @@ export class Snapshots {
 
   /** Resolves when the snapshot is durable and the log is compacted. */
   async take(applied: number, confState: ConfState, state: FrozenState): Promise<void> {
-    await this.settled()
+    // Checked again after each wait: another caller may have been waiting too.
+    while (this.#taking !== null) await this.settled()
     if (applied <= this.#lastIndex) return
     const { storage, log } = this.#options
     const term = storage.term(applied)

@@ -27,6 +27,24 @@ function holdSnapshots({ journal }: ReturnType<ReplicaWorld['member']>): () => v
   return () => release()
 }
 
+test('seed 803204654: a snapshot that falls due during another is taken though nothing more is written', async () => {
+  const world = new ReplicaWorld(1, {
+    entries: 5,
+    bytes: 1e9,
+    trailingEntries: 0,
+    trailingBytes: 0,
+  })
+  const member = await world.elect(1)
+  const release = holdSnapshots(member)
+  for (let n = 0; n < 20; n++) {
+    world.propose(member, `entry ${n}`)
+    await world.settle()
+  }
+  release()
+  await world.run(3)
+  expect((await member.journal.openSnapshot())?.metadata.index).toBe(member.replica.applied)
+})
+
 test('a stop lets the disk finish what it has begun, and tells of no failure after it', async () => {
   const world = new ReplicaWorld(1)
   const { replica, journal } = await world.elect(1)

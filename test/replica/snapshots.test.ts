@@ -177,6 +177,17 @@ test('one snapshot is taken at a time, and none of what the last one holds', asy
   expect(saved).toEqual([5, 10])
 })
 
+test('two snapshots that are asked for in one turn are written one after the other', async () => {
+  const { journal, take } = taker({ entries: 1 })
+  const { saved, release } = holdSnapshots(journal)
+  const both = [take(5), take(10)]
+  await new Promise((resolve) => setImmediate(resolve))
+  expect(saved).toEqual([5])
+  release()
+  await Promise.all(both)
+  expect(saved).toEqual([5, 10])
+})
+
 test.each([10, 20])(
   'one of our own that is done when another member’s has taken its place, at %i, changes nothing',
   async (index) => {

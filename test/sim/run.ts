@@ -74,6 +74,8 @@ export async function rest(world: World): Promise<void> {
   const isAtRest = await world.until(() => isQuiet(world), restMsMax)
   if (world.violations.length > 0) return
   if (isAtRest) {
+    // A slow disk may still be writing the snapshot that shortens the log.
+    await world.until(() => isQuiet(world) && unbounded(world).length === 0, restMsMax)
     await wakeTexts(world)
     examine(world)
     if (world.violations.length > 0) return // and time stands still
@@ -152,15 +154,18 @@ function hasItsVoters({ profile }: World, { process }: Member): boolean {
   return voters.length === votersWanted(voters.length + learners.length, wish?.most)
 }
 
+function unbounded(world: World): readonly string[] {
+  return belongs(world).flatMap((member) =>
+    member.process === null ? [] : boundsBroken(heldBy(member), world.profile),
+  )
+}
+
 /** Bytes, words and bounds, once nothing moves any more. */
 function examine(world: World): void {
   const members = belongs(world).filter(({ process }) => process !== null)
   const images = new Set(members.map(imageOf))
   if (images.size > 1) world.accuse('states are equal to the byte', `${images.size} of them`)
-  for (const member of members) {
-    const broken = boundsBroken(heldBy(member), world.profile)
-    for (const what of broken) world.accuse('what is kept is bounded', what)
-  }
+  for (const what of unbounded(world)) world.accuse('what is kept is bounded', what)
   const state = members[0]?.process?.machine.state
   const texts = Array.from(state?.notes.values() ?? [], (note) => awake(note).body)
   const faults = world.history.faults(texts, ({ told, member }) => {
