@@ -46,6 +46,7 @@ test.each([
   [803301217, 'one moves a heading past a line that the other moves and rewrites'],
   [803306303, 'one splits a line, and its first part equals a line that the other adds'],
   [803502851, 'one puts a heading between two lines that both rewrite'],
+  [803603636, 'one adds lines above a word that the other takes out when joining two lines'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

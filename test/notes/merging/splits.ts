@@ -93,6 +93,43 @@ export const splits: readonly Case[] = [
     is: ['See below.\n\nRent is 135\nRent is 142\n', 'See below.\n\nRent is 142\nRent is 135\n'],
   },
   {
+    name: 'two functions with blank lines stay whole',
+    base: '```\nimport os\n```\n',
+    one: '```\nimport os\n\ndef a():\n    x = 1\n\n    return x\n```\n',
+    other: '```\nimport os\n\ndef b():\n    y = 2\n\n    return y\n```\n',
+    is: [
+      '```\nimport os\n\ndef a():\n    x = 1\n\n    return x\n\ndef b():\n    y = 2\n\n    return y\n```\n',
+      '```\nimport os\n\ndef b():\n    y = 2\n\n    return y\n\ndef a():\n    x = 1\n\n    return x\n```\n',
+    ],
+  },
+  {
+    name: 'what each side wrote under its version of a heading stays there',
+    base: '## Day TBD\n',
+    one: '## Day Monday\n- dentist\n',
+    other: '## Day Friday\n- party\n',
+    is: [
+      '## Day Monday\n- dentist\n## Day Friday\n- party\n',
+      '## Day Friday\n- party\n## Day Monday\n- dentist\n',
+    ],
+  },
+  {
+    name: 'a new label keeps its items',
+    base: '- milk\n',
+    one: 'For Ann:\n- tea\n- milk\n',
+    other: 'For Bob:\n- jam\n- milk\n',
+    is: [
+      'For Ann:\n- tea\nFor Bob:\n- jam\n- milk\n',
+      'For Bob:\n- jam\nFor Ann:\n- tea\n- milk\n',
+    ],
+  },
+  {
+    name: 'a line that both add below a conflict stands once, with or without a blank line',
+    base: 'Meet at 5.\n',
+    one: 'Meet at 6.\nBring cake.\n',
+    other: 'Meet at 7.\n\nBring cake.\n',
+    is: ['Meet at 6.\nMeet at 7.\n\nBring cake.\n', 'Meet at 7.\nMeet at 6.\nBring cake.\n'],
+  },
+  {
     name: 'both add a line beside a changed line that begins like it',
     base: 'Call Ann\n',
     one: 'Call Bob\nCall Ann today\n',

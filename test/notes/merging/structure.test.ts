@@ -81,7 +81,7 @@ function paragraphsOf(text: string): readonly string[] {
 
 /**
  * Leaves out what the rules join: conflicts in neighbouring parts (rule 4), and two lists with nothing between them. Also leaves
- * out several new headings, because it is open which of them an old line belongs to.
+ * out several new headings and new lines under a heading in two versions: it is open which heading a line belongs to.
  */
 function areApart(parts: readonly Part[]): boolean {
   const isNew = ({ lines }: Part) => lines.every((fate) => fates[fate].base === null)
@@ -94,6 +94,8 @@ function areApart(parts: readonly Part[]): boolean {
     const near = end < 0 ? later : later.slice(0, end + 1)
     if (part.form === 'list' && near.some(({ form }) => form === 'list')) return false
     const [next] = later
+    const isFollowedByNew = next !== undefined && fates[next.lines[0] as Fate].base === null
+    if (part.form === 'heading' && part.lines[0] === 'clashing' && isFollowedByNew) return false
     if (next === undefined || (part.form !== 'heading' && part.form !== next.form)) return true
     return oldIn(part).at(-1) !== 'clashing' || next.lines[0] !== 'clashing'
   })

@@ -243,17 +243,20 @@ export function putInTwice(
 function inOrder(committed: readonly Addition[], own: readonly Addition[]): readonly Addition[] {
   if (committed.length === 1 && isBegunBy(own[0], committed[0])) return own
   if (own.length === 1 && isBegunBy(committed[0], own[0])) return committed
-  const [end, ownEnd] = [startOfLeadIn(committed), startOfLeadIn(own)]
-  return [
-    ...continuationsFirst(committed.slice(0, end), own.slice(0, ownEnd)),
-    ...continuationsFirst(committed.slice(end), own.slice(ownEnd)),
-  ]
+  const [end, ownEnd] = [startOfLeadIn(committed, own), startOfLeadIn(own, committed)]
+  const before = continuationsFirst(committed.slice(0, end), own.slice(0, ownEnd))
+  // A lead-in without a break inside stands next to what it leads into.
+  const isWhole = (all: readonly Addition[]) => Number(!all.some(({ isLast }) => isLast))
+  const leadIns = [committed.slice(end), own.slice(ownEnd)].sort((a, b) => isWhole(a) - isWhole(b))
+  return [...before, ...leadIns.flat()]
 }
 
-/** Index of the first addition that belongs to the following paragraph or list; the length if none does. */
-function startOfLeadIn(all: readonly Addition[]): number {
-  const start = all.findLastIndex(({ isFirst }) => isFirst)
-  return start < 0 || all.at(-1)?.isLast || all.some(isHeading) ? all.length : start
+/** Where the additions begin that run on into the following paragraph or list; the length if none do. */
+function startOfLeadIn(all: readonly Addition[], others: readonly Addition[]): number {
+  const start = all.findIndex(({ isFirst }) => isFirst)
+  const opensList = (each?: Addition) => each?.isFirst && each.isLine && each.closes <= 100
+  const isSameList = opensList(all[start]) && opensList(others[0])
+  return start < 0 || all.at(-1)?.isLast || isSameList ? all.length : start
 }
 
 /** Additions that continue the preceding list or line come before additions that end it. */

@@ -283,9 +283,12 @@ function settle(old: readonly Token[], group: Group): readonly Token[] | null {
   )
 }
 
-/** Whether both have an equal line that is not blank. */
+/** Whether both have an equal line that is not blank, or an equal start of a line. */
 function sharesLine(one: readonly Token[], other: readonly Token[]): boolean {
-  const linesOf = (tokens: readonly Token[]) => textOf(tokens).split('\n').slice(0, -1)
+  const linesOf = (tokens: readonly Token[]) => {
+    const lines = textOf(tokens).split('\n')
+    return lines.length > 1 ? lines : []
+  }
   const lines = new Set(linesOf(one))
   return linesOf(other).some((line) => line.trim() !== '' && lines.has(line))
 }

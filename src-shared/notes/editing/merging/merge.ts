@@ -112,8 +112,9 @@ function settle(given: TextVersions): readonly Stretch[] {
     for (const addition of own[at] ?? []) point.own.push({ ...addition, place: 2 * at })
     const [block, result] = [blocks[at], results[at]]
     // New paragraphs and sections stand before or after both versions of a conflict, never between them.
-    if (point.areVersions && !isContested(block, result)) {
-      const next = cutOffNew(point, 2 * at)
+    const hasNew = current.length + (own[at]?.length ?? 0) > 0
+    if (point.areVersions && hasNew && !isContested(block, result)) {
+      const next = cutOffNew(point, 2 * at, isHeading(versions.base, blocks[at - 1]?.from ?? -1))
       if (next !== null) endPoint(next)
     }
     if (block === undefined || result === undefined || isMoved(block)) continue
@@ -154,14 +155,29 @@ function isContested(block: Block | undefined, result: Result | undefined): bool
   return deleters === 2 || (deleters === 1 && result?.kind === 'stands')
 }
 
-/** Moves the paragraphs and sections that were inserted at `place` into a new point; null if there are none. */
-function cutOffNew(point: Point, place: number): Point | null {
-  const cutOff = (side: 'committed' | 'own') => {
-    const from = point[side].findIndex((each) => each.place === place && each.isFirst)
-    return from < 0 ? [] : point[side].splice(from)
+/**
+ * Moves the paragraphs and sections that were inserted at `place` into a new point. Null if there are none, if each side wrote
+ * under its own version of a heading, or if the cut would part a line from its equal on the other side.
+ */
+function cutOffNew(point: Point, place: number, isUnderHeading: boolean): Point | null {
+  const split = (all: readonly Placed[]) => {
+    const first = all.findIndex((each) => each.place === place && each.isFirst)
+    const at = first < 0 ? all.length : first
+    return { kept: all.slice(0, at), cut: all.slice(at) }
   }
-  const [committed, own] = [cutOff('committed'), cutOff('own')]
-  return committed.length + own.length === 0 ? null : { ...newPoint(), committed, own }
+  const [committed, own] = [split(point.committed), split(point.own)]
+  const writers = Number(committed.cut.length > 0) + Number(own.cut.length > 0)
+  if (writers === 0 || (writers === 2 && isUnderHeading)) return null
+  if (shareUnit(committed.cut, own.kept) || shareUnit(own.cut, committed.kept)) return null
+  point.committed.length = committed.kept.length
+  point.own.length = own.kept.length
+  return { ...newPoint(), committed: committed.cut, own: own.cut }
+}
+
+function shareUnit(some: readonly Addition[], others: readonly Addition[]): boolean {
+  const nameOf = ({ line, pieces }: Addition) => line ?? pieces[0]?.text
+  const names = new Set(some.map(nameOf))
+  return others.some((each) => names.has(nameOf(each)))
 }
 
 /** Whether a list, table, section or prose begins at a unit. A conflict block ends there: its rows would leave their table. */

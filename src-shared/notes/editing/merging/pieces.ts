@@ -69,6 +69,7 @@ export function spaceBefore({ text, units }: TextVersion, at: number): string {
 export function isBreakBefore(version: TextVersion, at: number): boolean {
   const [last, next] = [version.units[at - 1], version.units[at]]
   if (last === undefined || next === undefined) return true
+  if (next.head >= 0 || next.indent >= 2) return false // inside an item or a code block
   if (last.form === 'heading' || next.form === 'heading') return true
   return structureOf(last) !== structureOf(next) || hasBlankLine(spaceBefore(version, at))
 }
