@@ -28,12 +28,15 @@ export async function syncDirOrFail(disk: Disk, dir: string): Promise<void> {
   await finalIfFailed(disk.syncDir(dir))
 }
 
+/** Always `broken`. */
+export class SyncFailed extends DiskFailed {}
+
 async function finalIfFailed(syncing: Promise<void>): Promise<void> {
   try {
     await syncing
   } catch (cause) {
-    if (!(cause instanceof DiskFailed) || cause.failure === 'broken') throw cause
-    throw new DiskFailed('broken', cause.file, `a failed sync is final (${cause.message})`)
+    if (!(cause instanceof DiskFailed)) throw cause
+    throw new SyncFailed('broken', cause.file, `a failed sync is final (${cause.message})`)
   }
 }
 

@@ -1,8 +1,8 @@
-import { isTransient } from './durable.ts'
+import { SyncFailed } from './durable.ts'
 
 /**
- * A small file that is rewritten whole, in the background, whenever its content changes. After a full or read-only disk the
- * next change tries again. Any other failure, such as a failed fsync, is final: the file is not written again in this run.
+ * A small file that is rewritten whole, in the background, whenever its content changes. After a failure (a full disk, a
+ * virus scanner that holds the file) the next change tries again. A failed fsync is final: the file is not written again in this run.
  */
 export class RewrittenFile {
   readonly #write: () => Promise<void>
@@ -26,7 +26,7 @@ export class RewrittenFile {
       try {
         if (!this.#isBroken) await this.#write()
       } catch (cause) {
-        this.#isBroken = !isTransient(cause)
+        this.#isBroken = cause instanceof SyncFailed
         this.#failed(cause)
       }
     })

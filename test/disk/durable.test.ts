@@ -51,14 +51,14 @@ test.each(Object.entries(operations))(
 )
 
 test.each([
-  ['a full disk, it is written at the next change', 'write', 'text'],
+  ['a failed rename, it is written at the next change', 'rename', 'text'],
   ['a failed fsync, it is never written again', 'sync', null],
 ])('when a rewritten file meets %s', async (_name, failing, expected) => {
   const disk = new LyingDisk()
   const failures: unknown[] = []
   const write = () => replaceFile(disk, 'file', bytes('text'))
   const file = new RewrittenFile(write, (cause) => failures.push(cause))
-  disk.fault = async ({ verb }) => (verb === failing ? { kind: 'fail', failure: 'full' } : null)
+  disk.fault = async ({ verb }) => (verb === failing ? { kind: 'fail', failure: 'broken' } : null)
   file.changed()
   await file.settled()
   disk.fault = async () => null
