@@ -16,7 +16,7 @@ export interface Outbox {
    * note wins. Rejects with `DiskFailed`: after `full` and `read-only` the note is unchanged and the caller may retry; any
    * other failure is final, also for later calls.
    *
-   * `change` led to the note's base text, and is written in its place. Without it a new base text is written whole.
+   * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
    */
   put(pending: PendingNote, change?: BaseChange | null): Promise<void>
   /** Call every 100 ms: removes agreed commands from the log, unless another write has done so. */

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { commonEnd, commonStart } from '../../src-shared/notes/editing/common-ends.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
@@ -24,6 +25,8 @@ export interface OutboxChange {
 /** Position and count are in UTF-16 units. */
 type Splice = readonly [at: number, deleted: number, inserted: string]
 
+const unchanged: Splice = [0, 0, '']
+
 export function noneOf(noteId: NoteId): PendingNote {
   return { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
 }
@@ -40,8 +43,7 @@ export function updateFrom(
   const from = Math.max(0, before.commands.indexOf(commands[0] as NoteCommand))
   const changed = commands.findIndex((command, at) => command !== before.commands[from + at])
   const count = changed < 0 ? commands.length : changed
-  const isWhole = changes === null && before.baseText !== baseText
-  const text: Splice = isWhole ? [0, before.baseText.length, baseText] : [0, 0, '']
+  const text = changes === null ? spliceBetween(before.baseText, baseText) : unchanged
   const queue = { sentCount, kept: [from, count], commands: commands.slice(count) } as const
   return { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
 }
@@ -57,6 +59,14 @@ export function updated(before: PendingNote, update: OutboxChange): PendingNote 
     commands: [...before.commands.slice(kept[0], kept[0] + kept[1]), ...commands],
     sentCount,
   }
+}
+
+/** Replaces the text between the common prefix and the common suffix. */
+function spliceBetween(before: string, after: string): Splice {
+  if (before === after) return unchanged
+  const from = commonStart(before, after)
+  const same = commonEnd(before, after, Math.min(before.length, after.length) - from)
+  return [from, before.length - from - same, after.slice(from, after.length - same)]
 }
 
 /** Roughly the length of its JSON. */

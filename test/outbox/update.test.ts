@@ -64,6 +64,7 @@ test('what stays is not written again, and of a text only the agreed change', ()
   expect(stored(before, after)).toMatchObject({ kept: [1, 1], commands: [third] })
   expect(stored(before, after).text).toEqual([0, long.length, `!${long}?`])
   const one = { ...before, baseText: `${long.slice(0, 999)}!${long.slice(999)}` }
+  expect(stored(before, one).text).toEqual([999, 0, '!'])
   const changes = [replacing(long.length, 999, 999, '!')]
   const update = stored(before, one, changes)
   expect(update).toMatchObject({ text: [0, 0, ''], changes, kept: [0, 2], commands: [] })
