@@ -141,11 +141,12 @@ export function createActs(parts: WindowParts): Acts {
 
 /** Why the command cannot run now; null if it can. */
 export function whyNot(command: CommandId, { notes, layout }: WindowParts): string | null {
-  const { byId } = notes.store.get()
+  const { byId, phase } = notes.store.get()
   const note = byId.get(notes.session.get()?.id ?? '')
   const needs = neededBy(command)
   if (needs === 'note') {
     if (layout.get().screen !== 'notes') return 'No note is on the screen.'
+    if (phase === 'loading') return 'Quire is still reading your notes.'
     if (note === undefined) return 'There is no note open.'
   }
   if (command === 'note.review' && note?.reviews === 0) return 'Nothing here waits for a review.'

@@ -45,11 +45,12 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
   const current = useSelected(notes.browse, (browse) => browse.current)
   const note = useSelected(notes.store, ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
+  const isEarly = useSelected(session.status, (status) => status.isEarly)
   if (phase === 'missing') {
     const words = 'This note was deleted on another device.'
     return <NoNote words={words} before={before} keys={keysOf('note.new')} />
   }
-  const isWritable = closed === null && note?.trashed !== true && phase !== 'gone'
+  const isWritable = closed === null && note?.trashed !== true && phase !== 'gone' && !isEarly
   return (
     <>
       <header className="pane-bar note-bar">
@@ -58,6 +59,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
         <div className="note-head">
           <TitleField key={current} session={session} note={note} isWritable={isWritable} />
           <div className="note-under">
+            {isEarly ? <span className="note-edited">Reading your notes…</span> : null}
             {note === undefined ? null : (
               <>
                 <Edited note={note} session={session} nameOf={nameOf} />

@@ -15,8 +15,8 @@ export function useSettled<T extends string | null>(value: T, isUrgent = false):
       return
     }
     if (isUrgent || said === null) return say(value)
-    outdatedSince.current ??= Date.now()
-    const left = outdatedSince.current + outdatedMsMax - Date.now()
+    outdatedSince.current ??= performance.now()
+    const left = outdatedSince.current + outdatedMsMax - performance.now()
     const timer = setTimeout(() => say(value), Math.min(settledMs, left))
     return () => clearTimeout(timer)
   }, [value, said, isUrgent])

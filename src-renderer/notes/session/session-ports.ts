@@ -7,9 +7,11 @@ import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 export interface SessionStatus {
   /** `gone`: permanently deleted while open; only the editor still has the text. `missing`: deleted before it could be opened. */
   readonly phase: 'opening' | 'open' | 'gone' | 'missing'
+  /** The device is still starting. The text is read-only, because a start can fail and would then take no edit. */
+  readonly isEarly: boolean
   /** Number of steps that the main process has not made durable, plus one for an unconfirmed title. */
   readonly unsent: number
-  /** Since when unsent edits have been waiting (ms); null if there are none. */
+  /** Since when unsent edits have been waiting, by `performance.now`; null if there are none. */
   readonly since: number | null
   /** Why the main process refuses edits; null while it accepts them. */
   readonly problem: string | null

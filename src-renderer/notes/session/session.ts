@@ -31,6 +31,7 @@ export const refusedRetryMs = 3_000
 export class NoteSession {
   readonly status = createStore<SessionStatus>({
     phase: 'opening',
+    isEarly: false,
     unsent: 0,
     since: null,
     problem: null,
@@ -177,7 +178,7 @@ export class NoteSession {
     this.#state = state
     if (!transactions.some((transaction) => transaction.docChanged)) return
     this.edits.set(this.edits.get() + 1)
-    this.#typedSincePush ??= Date.now()
+    this.#typedSincePush ??= performance.now()
     this.#countUnsent()
     if (this.#id === null) void this.#becomeNote()
     else void this.#push()
@@ -244,7 +245,7 @@ export class NoteSession {
     const titles = this.title.get() === null ? 0 : 1
     const unsent = sendableUpdates(this.#state).length + titles
     const { since } = this.status.get()
-    this.status.merge({ unsent, since: unsent === 0 ? null : (since ?? Date.now()) })
+    this.status.merge({ unsent, since: unsent === 0 ? null : (since ?? performance.now()) })
   }
 
   /** The note of this session, created if it was a draft. Rejects with LostConnection or NotCreated. */
@@ -277,12 +278,12 @@ export class NoteSession {
     if (this.#creating === null) await this.#sendTitle()
   }
 
-  /** Shows the text while the device is still starting. Edits wait in this window until `resume` has its answer. */
+  /** Shows the text while the device is still starting. */
   async openEarly(): Promise<void> {
     const isWaiting = () => this.status.get().phase === 'opening'
     if (this.#id === null || !isWaiting()) return
     const text = await this.#ports.call('notes/first-text', { id: this.#id }).catch(() => null) // `resume` reports errors
-    if (text !== null && isWaiting()) this.#beginWith(text)
+    if (text !== null && isWaiting()) this.#beginWith(text, true)
   }
 
   gone(): void {
@@ -293,18 +294,18 @@ export class NoteSession {
 
   // ---- the main process's text -----------------------------------------------------------------------------------
 
-  #beginWith(text: string): void {
+  #beginWith(text: string, isEarly: boolean): void {
     this.#hasOldEnds = hasOldEnds(text)
     this.#base = textOf(text)
     this.#state = this.#stateOf(this.#base)
-    this.status.merge({ phase: 'open', problem: null })
+    this.status.merge({ phase: 'open', isEarly, problem: null })
   }
 
   async #stand(opened: OpenedNote): Promise<void> {
     if (this.status.get().phase === 'opening') {
       this.#offset = opened.version
       this.#epoch = opened.epoch
-      return this.#beginWith(opened.text)
+      return this.#beginWith(opened.text, false)
     }
     this.#hasOldEnds = hasOldEnds(opened.text)
     const { id } = opened.summary
@@ -320,7 +321,7 @@ export class NoteSession {
       this.#take(missed.steps)
       this.#unanswered = 0
     }
-    this.status.merge({ problem: null })
+    this.status.merge({ isEarly: false, problem: null })
   }
 
   /** The steps since our version; null if the main process no longer has them all. */

@@ -56,10 +56,10 @@ export function followUnconfirmed({
     isDue = false
     const late = sessions.unconfirmed().filter((session) => ageOf(session) >= unsavedMs)
     if (late.length > 0) {
-      lateAt = Date.now()
+      lateAt = performance.now()
       const next = { notes: new Set(late.map(({ id }) => id)), ...reason(late) }
       if (!isSame(next, notSaved.get())) notSaved.set(next)
-    } else if (Date.now() - lateAt >= settledMs) notSaved.set(null)
+    } else if (performance.now() - lateAt >= settledMs) notSaved.set(null)
     if (sessions.unsent.get() > 0 || notSaved.get() !== null) lookSoon()
   }
   // Every keystroke is briefly unsent, so one timer covers many of them.
@@ -106,7 +106,8 @@ export function nothingUnsent({ status }: NoteSession): Promise<void> {
 }
 
 export function ageOf({ status }: NoteSession): number {
-  return Date.now() - (status.get().since ?? Date.now())
+  const { since } = status.get()
+  return since === null ? 0 : performance.now() - since
 }
 
 type Reason = Pick<NotSaved, 'cause' | 'why'>
@@ -122,8 +123,9 @@ function reasonOf(
   if (connection !== 'open') {
     return { cause: 'no answer', why: 'Quire on this machine does not answer.' }
   }
-  const disk = status?.diagnostics.disk ?? 'fine'
-  if (status !== null && status.trouble !== null) {
+  if (status === null) return { cause: 'starting', why: 'Quire is still reading your notes.' }
+  const { disk } = status.diagnostics
+  if (status.trouble !== null) {
     return { cause: disk === 'fine' ? 'stopped' : `disk ${disk}`, why: status.trouble }
   }
   const problem = sessions.find((session) => session.status.get().problem !== null)

@@ -18,7 +18,7 @@ test('what is typed shows at once, and reaches the main process as steps', async
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('what is typed while the device starts is sent when it has started, beside what came since', async () => {
+test('a text that is shown while the device starts gets what came since, and then takes edits', async () => {
   const authority = new Authority('milk')
   const session = authority.session('window-1')
   void session.resume()
@@ -26,9 +26,11 @@ test('what is typed while the device starts is sent when it has started, beside 
   authority.waiting.pop()?.()
   await early
   const view = new View(session)
-  view.type(4, ' and eggs')
-  expect(session.status.get()).toMatchObject({ phase: 'open', unsent: 1 })
+  expect([view.text, session.status.get().isEarly]).toEqual(['milk', true])
   authority.elsewhere(0, 0, 'oat ')
+  await authority.settle()
+  expect(session.status.get().isEarly).toBe(false)
+  view.type(8, ' and eggs')
   await authority.settle()
   expect([view.text, authority.text.toString()]).toEqual(['oat milk and eggs', 'oat milk and eggs'])
 })
