@@ -9,6 +9,7 @@ import type { DesktopBridge, OutsideFile, Unconfirmed } from '../src-shared/ipc/
 import { noteHash } from '../src-shared/ipc/note-address.ts'
 import { keepAsking } from './process-check.ts'
 import { type Connection, LostConnection, type SocketLike, socketBridge } from './socket-bridge.ts'
+import { tryToStore } from './ui/storage.ts'
 import { createStore, type Readable } from './ui/store.ts'
 
 export { type Connection, LostConnection } from './socket-bridge.ts'
@@ -174,7 +175,7 @@ function takeToken(): string | null {
 }
 
 function keepToken(token: string): void {
-  sessionStorage.setItem(tokenKey, token)
+  tryToStore(sessionStorage, tokenKey, token)
 }
 
 /** From `http://127.0.0.1:4810/#token=…`, `#token=…` or the bare token. */

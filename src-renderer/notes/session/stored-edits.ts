@@ -22,16 +22,16 @@ export interface WordsKeeper {
 }
 
 const prefix = 'quire.words.'
-const version = 2
+const version = 1
 
 export function keeperIn(storage: Storage): WordsKeeper {
   return {
     all: () => {
       const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
-      return keys.flatMap((key) => read(storage.getItem(key)))
+      return keys.flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
     },
-    keep: (words) => {
-      const key = prefix + words.author
+    keep: ({ author, ...words }) => {
+      const key = prefix + author
       const text = JSON.stringify({ format: version, ...words })
       if (storage.getItem(key) === text) return true
       return tryToStore(storage, key, text)
@@ -41,7 +41,7 @@ export function keeperIn(storage: Storage): WordsKeeper {
 }
 
 /** An entry in another format is skipped but not deleted: another version of the page can read it. */
-function read(text: string | null): readonly KeptWords[] {
+function read(author: string, text: string | null): readonly KeptWords[] {
   const { format, ...words } = JSON.parse(text ?? '{}') as KeptWords & { format?: number }
-  return format === version ? [words] : []
+  return format === version ? [{ ...words, author }] : []
 }
