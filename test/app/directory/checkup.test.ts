@@ -165,7 +165,7 @@ test('files of a newer version are damage to nobody: the advice is to update', a
     return content
   }
   const newerOutbox = (content: Buffer): Buffer => {
-    content.writeUInt32LE(2, 8)
+    content.writeUInt32LE(3, 8)
     content.writeUInt32LE(crc32(content.subarray(0, 20)), 20)
     return content
   }
