@@ -47,6 +47,8 @@ test.each([
   [803306303, 'one splits a line, and its first part equals a line that the other adds'],
   [803502851, 'one puts a heading between two lines that both rewrite'],
   [803603636, 'one adds lines above a word that the other takes out when joining two lines'],
+  [803707275, 'a line seems moved because its heading was copied, and the other joins it'],
+  [803707303, 'both split a line alike, and one moves the first part past the next line'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

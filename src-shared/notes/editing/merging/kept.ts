@@ -61,7 +61,7 @@ function keptFor(
   }
 
   const isElsewhere = movesOf(versions, editor, blocks)
-  const isRewritten = rewritesOf(versions.base.text, versions[deleter].text)
+  const shareLeft = rewritesOf(versions.base.text, versions[deleter].text)
   for (const block of blocks) {
     const edited = block[editor]
     if (block[deleter] !== null || edited === null) continue
@@ -72,7 +72,8 @@ function keptFor(
     const isChanged = before !== after && saidBy(tokensOf(before)) !== saidBy(tokensOf(after))
     if (isElsewhere(block, edited)) {
       // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
-      if (isChanged || edited.isMoved || !isRewritten(before)) keepWithAll(block.from)
+      // Nor is a moved line kept if the other side has all its words in another line.
+      if (isChanged || shareLeft(before) < (edited.isMoved ? 1 : 0.5)) keepWithAll(block.from)
     } else if (isChanged) keepWhole(block.from)
   }
   for (const { head, above } of additionsOf(versions[editor], editor, blocks, isElsewhere)) {
@@ -84,8 +85,8 @@ function keptFor(
   return [...kept].map((unit) => blockOf[unit] as number)
 }
 
-/** Whether `later` still has at least half of the words that occur only in this part of `base`. */
-function rewritesOf(base: string, later: string): (part: string) => boolean {
+/** Of the words that occur only in this part of `base`, the share that `later` still has: 0 to 1. */
+function rewritesOf(base: string, later: string): (part: string) => number {
   const wordsIn = (text: string) =>
     tokensOf(text).flatMap((each) => (isWord(each) ? [each.text] : []))
   let all: { readonly counts: ReadonlyMap<string, number>; readonly left: Set<string> } | undefined
@@ -93,7 +94,7 @@ function rewritesOf(base: string, later: string): (part: string) => boolean {
     all ??= { counts: countsOf(wordsIn(base)), left: new Set(wordsIn(later)) }
     const { counts, left } = all
     const own = wordsIn(part).filter((word) => counts.get(word) === 1)
-    return own.length > 0 && 2 * own.filter((word) => left.has(word)).length >= own.length
+    return own.filter((word) => left.has(word)).length / Math.max(1, own.length)
   }
 }
 

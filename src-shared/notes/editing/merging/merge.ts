@@ -99,6 +99,7 @@ function settle(given: TextVersions): readonly Stretch[] {
   const outdated = outdatedFields(committed.flat(), own.flat())
   // Blocks that are unchanged or merged into one text go to `standing`, each between two points.
   const [points, standing]: [Point[], Stretch[]] = [[], []]
+  const restored = new Map<number, Block>()
   let point = newPoint()
   const endPoint = (next: Point, between: Stretch = { pieces: [], place: null }) => {
     points.push(point)
@@ -132,6 +133,7 @@ function settle(given: TextVersions): readonly Stretch[] {
       point.blocks.push(block)
       point.areVersions = true
     } else if (result.kind === 'stands') {
+      if (isContested(block, result)) restored.set(at, block)
       endPoint(newPoint(), result)
     } else if (block.committed === null && block.own === null) {
       point.blocks.push(block)
@@ -140,12 +142,38 @@ function settle(given: TextVersions): readonly Stretch[] {
     }
   }
   points.push(point)
-  const twice = putInTwice(points, listsOf(versions, blocks))
-  const once = (all: readonly Placed[]) => all.filter((addition) => !twice.has(addition))
+  const lists = listsOf(versions, blocks)
+  const twice = putInTwice(points, lists)
+  const isRestored = restoredLines(versions, restored, lists)
+  const once = (all: readonly Placed[]) =>
+    all.filter((each) => !twice.has(each) && !isRestored(each))
   return points.flatMap((each, at) => {
     const stretch = { ...each, committed: once(each.committed), own: once(each.own) }
     return [stretchAt(versions, stretch), ...standing.slice(at, at + 1)]
   })
+}
+
+/** Whether an added line is one that its side deleted nearby, and that the other side's edit brings back. */
+function restoredLines(
+  versions: TextVersions,
+  restored: ReadonlyMap<number, Block>,
+  lists: readonly Lists[],
+): (addition: Placed) => boolean {
+  const names = new Set<string>()
+  for (const [at, block] of restored) {
+    const isOwnDeletion = block.own === null
+    for (const { line, pieces } of versionsIn(
+      versions,
+      isOwnDeletion ? 'committed' : 'own',
+      block,
+    )) {
+      if (line !== null) names.add(`${isOwnDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
+    }
+  }
+  return ({ line, isLine, place, pieces: [piece] }) =>
+    line !== null &&
+    !isLine &&
+    names.has(`${piece?.own !== null} ${lists[place >> 1]?.stretch} ${piece?.text}`)
 }
 
 /** Whether one side deleted the block and the other deleted or changed it. New units beside it may then be versions of it. */
