@@ -49,6 +49,16 @@ test('notes come from the quick window and from a terminal, and Escape loses non
   await listed(again, 'for later')
 })
 
+test('a text from a terminal is kept while the running Quire does not answer', async () => {
+  const shell = machine.start()
+  await shell.opened()
+  shell.child.kill('SIGSTOP')
+  const said = await machine.start(['add', 'no hurry']).output
+  shell.child.kill('SIGCONT')
+  expect(said).toContain('Kept.')
+  await listed(shell, 'no hurry')
+})
+
 test('a link opens its note in the Quire that runs, a window shows a note of its own, and all come back', async () => {
   const shell = machine.start()
   await shell.opened()

@@ -26,6 +26,7 @@ class App extends EventEmitter {
   readonly isPackaged = false
   /** Ends what the runtime started. */
   ended: () => Promise<void> = async () => undefined
+  #hasLock = false
   #isReady = false
   #isQuitting = false
   #isExiting = false
@@ -34,6 +35,7 @@ class App extends EventEmitter {
   readonly #paths = new Map<string, string>()
   readonly #ready = new Promise<void>((resolve) => this.once('ready', resolve))
 
+  hasSingleInstanceLock = (): boolean => this.#hasLock
   isReady = (): boolean => this.#isReady
   whenReady = (): Promise<void> => this.#ready
   getAppPath = (): string => process.argv[1] ?? ''
@@ -64,11 +66,12 @@ class App extends EventEmitter {
     const file = join(this.getPath('userData'), 'first-instance')
     const holder = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
     if (isAlive(holder)) {
-      const tell = `require('net').connect(process.argv[1]).end(process.argv[2])`
+      const tell = `require('net').connect(process.argv[1]).end(process.argv[2], () => process.exit())`
       spawnSync(process.execPath, ['-e', tell, `${file}.socket`, JSON.stringify(process.argv)])
       return false
     }
     writeFileSync(file, String(process.pid))
+    this.#hasLock = true
     rmSync(`${file}.socket`, { force: true })
     createServer((other) => {
       let heard = ''

@@ -60,5 +60,6 @@ const isHandled = (error: Error): boolean => process.emit('uncaughtException', e
 await import(pathToFileURL(join(path, about.main ?? '')).href).catch((error: Error) => {
   if (!isHandled(error)) electron.dialog.showErrorBox('A JavaScript error occurred', error.message)
 })
-await startBrowser()
+// Only the first instance has windows. Chromium, unlike Electron, refuses to start on a profile that is in use.
+if (app.hasSingleInstanceLock()) await startBrowser()
 app.becomeReady()
