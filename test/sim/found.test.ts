@@ -137,3 +137,21 @@ test('seed 700822: nobody is lost while the removal of another may still be deci
   world.leaving.add(leaving.id)
   expect(mayLose(world, lost)).toBe(false)
 })
+
+test('seeds 803802826, 803813656, 803819779: who needs no snapshot tells the leader how far it is', async () => {
+  const world = await openStory({ snapshotEntries: 1_000, trailingEntries: 0 })
+  const leader = await leaderOf(world)
+  const [member] = others(world, leader)
+  if (member === undefined) throw new Error('there are three')
+  await writeThrough(world, leader)
+  const id = BigInt(member.id)
+  world.network.censor = (message) => (message.from === id ? null : message)
+  await writeThrough(world, leader)
+  const { replica } = world.process(leader.id)
+  void replica.snapshot()
+  await world.run(500)
+  expect(member.process?.replica.applied).toBe(replica.applied)
+  replica.reportUnreachable(id) // it falls back to the last index that it heard of
+  await writeThrough(world, leader)
+  await endWell(world)
+})

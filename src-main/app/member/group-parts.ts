@@ -273,7 +273,12 @@ async function receiveSnapshot(
   message: Message,
 ): ReturnType<NetworkEvents['receiveSnapshot']> {
   const metadata = message.snapshot?.metadata
-  if (metadata === undefined || metadata.index <= member.replica.applied) return null
+  if (metadata === undefined) return null
+  if (metadata.index <= member.replica.applied) {
+    // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot for ever.
+    if (!stopsForkedLeader(member, inside, message)) member.replica.receive(message)
+    return null
+  }
   try {
     return await inside.files.journal.receiveSnapshot(metadata)
   } catch (error) {
