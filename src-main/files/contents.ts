@@ -65,6 +65,8 @@ export class Contents {
   /** Reference counts of contents that are added but not yet named. `remove` skips them. */
   readonly #unnamed = new Map<string, number>()
   readonly #arriving = new Set<string>()
+  /** The last queued operation on each content's file. */
+  readonly #queued = new Map<string, Promise<unknown>>()
   #isPrepared: Promise<void> | null = null
   #isBroken = false
   #next = 1
@@ -167,10 +169,12 @@ export class Contents {
   /** Removes the content durably, unless it is about to be named. */
   async remove(hash: string): Promise<void> {
     if (this.#unnamed.has(hash)) return
-    const held = await this.#list()
-    held.delete(hash)
-    this.#sound.delete(hash)
-    await removeForGood(this.#disk, fileOf(hash))
+    await this.#inTurn(hash, async () => {
+      const held = await this.#list()
+      held.delete(hash)
+      this.#sound.delete(hash)
+      await removeForGood(this.#disk, fileOf(hash))
+    })
   }
 
   /** The next read of each content checks its hash anew. */
@@ -226,10 +230,23 @@ export class Contents {
   async #place(temporary: string, hash: string): Promise<void> {
     const held = await this.#list()
     await this.#synced(syncOrFail(this.#disk, temporary))
-    await this.#disk.rename(temporary, fileOf(hash))
-    await this.#synced(syncDirOrFail(this.#disk, contentsDir))
-    held.add(hash)
-    this.#sound.set(hash, Promise.resolve(true))
+    await this.#inTurn(hash, async () => {
+      await this.#disk.rename(temporary, fileOf(hash))
+      await this.#synced(syncDirOrFail(this.#disk, contentsDir))
+      held.add(hash)
+      this.#sound.set(hash, Promise.resolve(true))
+    })
+  }
+
+  /** Placing, verifying and removing one content never overlap, or a slow removal would take the copy that came after it. */
+  async #inTurn<T>(hash: string, work: () => Promise<T>): Promise<T> {
+    const turn = this.#queued.get(hash)?.then(work, work) ?? work()
+    this.#queued.set(hash, turn)
+    try {
+      return await turn
+    } finally {
+      if (this.#queued.get(hash) === turn) this.#queued.delete(hash)
+    }
   }
 
   /** [P4] */
@@ -262,7 +279,7 @@ export class Contents {
   #isSound(hash: string): Promise<boolean> {
     const known = this.#sound.get(hash)
     if (known !== undefined) return known
-    const looking = this.#look(hash)
+    const looking = this.#inTurn(hash, () => this.#look(hash))
     this.#sound.set(hash, looking)
     void looking.then(
       (isSound) => !isSound && this.#sound.delete(hash),
@@ -275,7 +292,7 @@ export class Contents {
     const held = await this.#list()
     if (!held.has(hash)) return false
     if (await isSoundIn(this.#disk, hash)) return true
-    if (!held.delete(hash)) return false // removed meanwhile
+    held.delete(hash)
     this.#warn(`files: ${fileOf(hash)} is damaged; set aside, and fetched from another device`)
     try {
       await makeDurableDir(this.#disk, damagedDir)

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { setTimeout as pause } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { type Content, Contents } from '../../src-main/files/contents.ts'
 import { syncStepBytes } from '../../src-main/files/new-file.ts'
@@ -176,7 +177,8 @@ test('a content that is removed while somebody reads it is whole or gone, and no
     const { contents, lines } = open(disk)
     let calls = 0
     disk.fault = async () => {
-      if (++calls === verb) await contents.remove(content.hash)
+      // A removal waits for a check of the same content, so the disk cannot wait for it without end.
+      if (++calls === verb) await Promise.race([contents.remove(content.hash), pause(20)])
       return null
     }
     found.add(await all(contents, content))
@@ -203,4 +205,27 @@ test('a content that rots while the device runs is found at the next verificatio
   disk.tamper(`files/${content.hash}`, Buffer.from('hallo'))
   contents.verifyAgain()
   expect(await all(contents, content)).toBeNull()
+})
+
+test('seed 803815742: a slow removal does not take the same content that was added after it', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const { hash } = await added(contents, 'again')
+  contents.named(hash)
+  const remove = disk.remove.bind(disk)
+  disk.remove = (name) => pause(20).then(() => remove(name))
+  const [, content] = await Promise.all([contents.remove(hash), added(contents, 'again')])
+  expect(await all(contents, content)).toBe('again')
+})
+
+test('a sound copy is not set aside in place of the damaged one that it replaces', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const content = await added(contents, 'sound')
+  await disk.write(`files/${content.hash}`, 0, Uint8Array.of(0))
+  contents.verifyAgain()
+  const makeDir = disk.makeDir.bind(disk)
+  disk.makeDir = (name) => pause(20).then(() => makeDir(name))
+  await Promise.all([all(contents, content), added(contents, 'sound')])
+  expect(await all(contents, content)).toBe('sound')
 })

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { fileOf } from '../../src-main/files/content-file.ts'
+import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
 import type { Life } from './agenda.ts'
 import type { Member } from './member.ts'
 import type { Process } from './process.ts'
@@ -20,6 +21,9 @@ export class AddedFiles {
   /** Whoever was told that a file is safe on the device. */
   readonly #told = new Map<string, Set<number>>()
   readonly #purged = new Set<string>()
+  /** The names that people were given, and those that somebody wanted gone, folded. */
+  readonly #given: { readonly key: string; readonly hash: string; readonly member: number }[] = []
+  readonly #purgedKeys = new Set<string>()
   /** Lives in which somebody waits for an answer, once for each file. */
   readonly waiting = new Map<symbol, Life>()
 
@@ -31,22 +35,28 @@ export class AddedFiles {
     this.#holders.set(hash, (this.#holders.get(hash) ?? new Set()).add(member))
   }
 
-  told(hash: string, member: number): void {
+  told(hash: string, member: number, path: string): void {
+    this.#given.push({ key: fileKey({ source: '', path }), hash, member })
     this.held(hash, member)
     this.#told.set(hash, (this.#told.get(hash) ?? new Set()).add(member))
   }
 
-  purging(hash: string): void {
-    this.#purged.add(hash)
+  purging(record: FileRecord): void {
+    this.#purged.add(record.hash)
+    this.#purgedKeys.add(fileKey(record))
   }
 
-  /** Contents that one of these members had, and nobody wanted gone. */
+  /** Contents that one of these members had, and nobody wanted gone, or only under another name. */
   owed(members: readonly Member[]): readonly string[] {
     const ids = new Set(members.map(({ id }) => id))
     const isTheirs = (holders: ReadonlySet<number>) => [...holders].some((id) => ids.has(id))
-    return [...this.#holders].flatMap(([hash, holders]) =>
+    const untouched = [...this.#holders].flatMap(([hash, holders]) =>
       isTheirs(holders) && !this.#purged.has(hash) ? [hash] : [],
     )
+    const named = this.#given.filter(
+      ({ key, member }) => ids.has(member) && !this.#purgedKeys.has(key),
+    )
+    return [...new Set([...untouched, ...named.map(({ hash }) => hash)])]
   }
 
   /** Contents that somebody at one of these members was told to be safe, and nobody wanted gone. */
@@ -73,7 +83,7 @@ export function addFileAt(world: World, member: Member): void {
     .add(home, name, [bytes])
     .then((added) => {
       if (!life.isAlive || !added.ok) return
-      world.added.told(hash, member.id)
+      world.added.told(hash, member.id, added.value.name)
       world.tell(`${member.id} has added ${added.value.name}`)
     })
     .catch((error: unknown) => {
@@ -96,7 +106,7 @@ export function markFileAt(world: World, member: Member): void {
   if (process?.isOpen !== true || files.length === 0) return
   const record = world.dice.pick(files)
   const as = world.dice.pick(['trashed', 'kept', 'trashed', 'purged'] as const)
-  if (as === 'purged') world.added.purging(record.hash)
+  if (as === 'purged') world.added.purging(record)
   process.attachments
     .mark(record, as)
     .catch((error: unknown) => world.accuse('deleting a file does not throw', String(error)))

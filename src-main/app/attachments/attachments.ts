@@ -41,6 +41,8 @@ export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose'>
   readonly pipes: FetcherPorts['pipes']
   state(): Pick<NotesState, 'files' | 'members' | 'notes'>
   applied(): number
+  /** Index of the last entry in this device's log, committed or not. */
+  logged(): number
   memberIds(): readonly DeviceId[]
   /** Called when file names or their holders change. */
   changed(): void
@@ -52,6 +54,8 @@ export class Attachments {
   readonly links: NoteLinks
   readonly #fetcher: Fetcher
   readonly #holders: Holders
+  /** Contents that have lost a name, and are removed unless they have another. */
+  readonly #purged = new Set<string>()
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
@@ -110,6 +114,7 @@ export class Attachments {
 
   /** Call once per tick. */
   tick(): void {
+    this.#freePurged()
     this.naming.tick()
     this.#holders.tick()
     this.#ticks++
@@ -138,7 +143,7 @@ export class Attachments {
   /** Call after a file command has been applied. */
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
-    for (const { state, hash } of result.changed) if (state === 'purged') void this.#free(hash)
+    for (const { state, hash } of result.changed) if (state === 'purged') this.#purged.add(hash)
     this.#renamed(result.index)
   }
 
@@ -146,7 +151,7 @@ export class Attachments {
   renamed(): void {
     let newest = 0
     for (const { state, hash, changedAt } of this.#ports.state().files.values()) {
-      if (state === 'purged' && this.#here?.has(hash) === true) void this.#free(hash)
+      if (state === 'purged' && this.#here?.has(hash) === true) this.#purged.add(hash)
       newest = Math.max(newest, changedAt)
     }
     this.#renamed(newest)
@@ -291,14 +296,22 @@ export class Attachments {
     return (await this.naming.mark(record, as)) ? ok(null) : fail(notAgreed)
   }
 
-  /** Removes the content unless an agreed or pending name still refers to it. */
-  async #free(hash: string): Promise<void> {
-    const { state, contents, log } = this.#ports
-    for (const record of state().files.values()) {
-      if (record.hash === hash && record.state !== 'purged') return
+  /**
+   * Removes the purged contents that no agreed or pending name refers to. Waits until the whole log is applied: a start replays
+   * old purges, and a later entry may name the content again.
+   */
+  #freePurged(): void {
+    const { contents, log, applied, logged } = this.#ports
+    if (this.#purged.size === 0 || this.#here === null || applied() < logged()) return
+    for (const { hash } of this.records()) this.#purged.delete(hash)
+    for (const hash of this.#purged) {
+      if (this.naming.needs(hash)) continue
+      this.#purged.delete(hash)
+      contents.remove(hash).then(
+        () => this.#fetcher.look(), // it may have got a name meanwhile
+        (error: unknown) => log.warn(`files: ${String(error)}`),
+      )
     }
-    if (this.naming.pending.some((file) => file.hash === hash)) return
-    await contents.remove(hash).catch((error: unknown) => log.warn(`files: ${String(error)}`))
   }
 }
 

@@ -59,6 +59,8 @@ interface Pending {
 export class Naming {
   readonly #ports: NamingPorts
   readonly #pending = new Map<string, Pending>()
+  /** Commands that are over, while the files that lost their name get another. */
+  readonly #settling = new Set<Pending>()
   #next = 1
 
   constructor(ports: NamingPorts) {
@@ -87,6 +89,12 @@ export class Naming {
   /** Files that have no name in the group yet. */
   get pending(): readonly NamedFile[] {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
+  }
+
+  /** Whether a name for this content is still to come. */
+  needs(hash: string): boolean {
+    const open = [...this.#pending.values(), ...this.#settling]
+    return open.some(({ records }) => records.some((record) => record.hash === hash))
   }
 
   /** The pending names as this device shows them. No other device holds them: they lie beyond every log index. */
@@ -223,6 +231,7 @@ export class Naming {
   /** If another device took a name first, the content gets the next free name, so that a collision never loses a file. */
   async #settle(pending: Pending): Promise<void> {
     if (!this.#pending.delete(pending.file)) return
+    this.#settling.add(pending)
     const { log } = this.#ports
     const lost = pending.command.files.filter((file) => {
       const record = this.#recordOf(file)
@@ -235,6 +244,7 @@ export class Naming {
         await this.#give([next])
       }
       await removeForGood(this.#ports.disk, pending.file)
+      this.#settling.delete(pending)
     } catch (error) {
       log.error(`files: ${pending.file}: ${String(error)}; the next start looks at it again`)
     }

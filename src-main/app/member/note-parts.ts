@@ -138,6 +138,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     pipes: member.network,
     state: () => member.machine.state,
     applied: () => member.machine.index,
+    logged: () => inside.files.storage.lastIndex(),
     memberIds: () => member.roster.memberIds(),
     isLed: () => inside.mayPropose() && !member.isRemoved,
     propose: (entry) => member.replica.propose(entry),

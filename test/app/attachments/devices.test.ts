@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -159,4 +160,19 @@ test('a copy that is found damaged is fetched again, and the sentence follows', 
   expect(await sentence()).toMatch(/^All texts .* still on their way/)
   const again = await until('it is fetched again', () => bytesAt(laptop, 'a.png'))
   expect(again.equals(png('sound'))).toBe(true)
+})
+
+test('a file that was deleted for ever and added again outlives the replay of its deletion', async () => {
+  const dir = await household.newDir()
+  const before = await household.start('Again', dir)
+  value(await before.files.put('a.png', [png('back')], wait))
+  value(await before.files.mark('a.png', 'purged'))
+  value(await before.files.put('b.png', [png('back')], wait))
+  await household.stop(before)
+  const device = await household.start('Again', dir)
+  // When a later deletion has freed its bytes, the replayed one has had its turn.
+  const { hash } = value(await device.files.put('c.png', [png('gone')], wait)).facts
+  value(await device.files.mark('c.png', 'purged'))
+  await until('its bytes are gone', async () => !existsSync(join(dir, 'files', hash)))
+  expect(await bytesAt(device, 'b.png')).toEqual(png('back'))
 })

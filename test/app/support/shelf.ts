@@ -49,6 +49,7 @@ export class Shelf {
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
       state: () => machine.state,
       applied: () => machine.index,
+      logged: () => machine.index,
       memberIds: () => ['7'],
       isLed: () => true,
       propose: (entry) => ok(void desk.sent.push(entry)),

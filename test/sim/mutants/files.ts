@@ -45,8 +45,8 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'bytes go though another name has them',
     file: attachments,
-    from: "record.hash === hash && record.state !== 'purged') return\n    }\n    if (this.naming",
-    to: "record.hash === hash && record.state === 'trashed') return\n    }\n    if (this.naming",
+    from: '    for (const { hash } of this.records()) this.#purged.delete(hash)\n',
+    to: '',
     tests: ['test/app/attachments/devices.test.ts'],
   },
   {
