@@ -26,7 +26,8 @@ const patterns: readonly (readonly [Kind, string])[] = [
   ],
   ['word', `${letter}(?:[a-zA-Z]+\\p{M}*|${letter}|${joint}|${inNumber})*|[${alone}]\\p{M}*`],
   ['mark', '\\*+|_+|~+|`+|#+|=+|-+|>+|\\|'],
-  ['sign', '[\\s\\S]\\p{M}*'],
+  // A rule or a row of dots is one token. The bound keeps the matcher's stack small.
+  ['sign', '(?<sign>[\\s\\S])(?:\\k<sign>{3,999})?\\p{M}*'],
 ]
 const pattern = new RegExp(patterns.map(([, source]) => `(${source})`).join('|'), 'gu')
 
@@ -92,7 +93,7 @@ export function begins(one: readonly Token[], other: readonly Token[]): boolean 
 /** Removes trailing punctuation and white space. */
 export function withoutEnd(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.findLastIndex(
-    (token) => !isBlank(token) && !/^[.,;:!?…。，；：！？]$/.test(token.text),
+    (token) => !isBlank(token) && !/^[.,;:!?…。，；：！？]+$/.test(token.text),
   )
   return tokens.slice(0, last + 1)
 }
