@@ -20,6 +20,40 @@ export const markup: readonly Case[] = [
     ],
   },
   {
+    name: 'one gives the link another address, one another label',
+    base: 'See [docs](http://old.example/x).\n',
+    one: 'See [the docs](http://old.example/x).\n',
+    other: 'See [docs](https://manual.test/start).\n',
+    is: ['See [the docs](https://manual.test/start).\n'],
+  },
+  {
+    name: 'one puts another link in the place of one, one comments on the old link',
+    base: '- [Maps](http://old.example/x)\n',
+    one: '- [Maps](http://old.example/x) is slow\n',
+    other: '- [Trains](https://rail.test/start)\n',
+    is: [
+      '- [Maps](http://old.example/x) is slow\n- [Trains](https://rail.test/start)\n',
+      '- [Trains](https://rail.test/start)\n- [Maps](http://old.example/x) is slow\n',
+    ],
+  },
+  ...['See [[Q3]].', 'As said[^1].', 'Run `ls`.', 'That is 5 %.', 'We fixed it.'].map((first) => ({
+    name: `a conflict does not double the sentence before it: ${first}`,
+    base: `${first} Meet on Monday.\n`,
+    one: `${first} Meet on Friday.\n`,
+    other: `${first} Meet on Thursday evening.\n`,
+    is: [
+      `${first} Meet on Friday. Meet on Thursday evening.\n`,
+      `${first} Meet on Thursday evening. Meet on Friday.\n`,
+    ],
+  })),
+  {
+    name: 'a row of dots does not outweigh the words beside it',
+    base: `Intro ${'.'.repeat(60)} 3\n`,
+    one: `Intro ${'.'.repeat(64)} 3\n`,
+    other: `Intro ${'.'.repeat(60)} 4\n`,
+    is: [`Intro ${'.'.repeat(64)} 4\n`],
+  },
+  {
     name: 'one makes a word bold, one puts another in its place',
     base: 'a big day\n',
     one: 'a **big** day\n',

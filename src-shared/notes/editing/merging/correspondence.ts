@@ -73,6 +73,7 @@ function movedAmong(old: readonly Item[], other: readonly Item[], same: readonly
 interface Word {
   readonly text: string
   readonly letters: number
+  readonly isAddress: boolean
   /** Index of its unit. */
   readonly unit: number
 }
@@ -205,7 +206,9 @@ function wordsOf(units: readonly Unit[], from: number, to: number): readonly Wor
   const words: Word[] = []
   for (let unit = from; unit < to; unit++) {
     for (const token of tokensOf((units[unit] as Unit).text)) {
-      if (isWord(token)) words.push({ text: token.text, letters: lettersOf(token), unit })
+      if (!isWord(token)) continue
+      const { text, kind } = token
+      words.push({ text, letters: lettersOf(token), isAddress: kind === 'address', unit })
     }
   }
   return words
@@ -224,7 +227,7 @@ const uniqueWeight = 3
 
 /**
  * Pairs equal words, ignoring case. In gaps with the same number of words on both sides, it also pairs corrected words and
- * numbers: a changed price is still the price of the same thing.
+ * numbers: a changed price is still the price of the same thing. Likewise a new URL behind the same label.
  */
 function samePlaces(
   words: readonly Word[],
@@ -247,8 +250,12 @@ function samePlaces(
     const end = isWhole ? next : endOfUnit(words, at, next)
     const otherEnd = isWhole ? otherNext : endOfUnit(others, otherAt, otherNext)
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
-      const [one, other] = [(words[at] as Word).text, (others[otherAt] as Word).text]
-      if (isCorrection(one, other) || (isNumber(one) && isNumber(other))) places.push([at, otherAt])
+      const [one, other] = [words[at] as Word, others[otherAt] as Word]
+      const isLabelled = places.at(-1)?.[0] === at - 1 && words[at - 1]?.unit === one.unit
+      const isRelinked = isLabelled && one.isAddress && other.isAddress
+      const isRecounted = isNumber(one.text) && isNumber(other.text)
+      if (isRelinked || isRecounted || isCorrection(one.text, other.text))
+        places.push([at, otherAt])
     }
     if (next < words.length) places.push([next, otherNext])
     at = next + 1

@@ -153,9 +153,15 @@ function sentence(line: Line, from: number, to: number): Unit {
 /** A full stop ends a sentence unless what follows goes on in lower case or the word before looks like an abbreviation. */
 function isEnd(before: string, after: string): boolean {
   if (/^\s*["'“‘«([*_~]*\p{Ll}/u.test(after)) return false
+  if (closingSign.test(before)) return true
   const word = /([\p{L}\p{N}\p{M}]+)[^\p{L}\p{N}]*$/u.exec(before)?.[1] ?? ''
-  return word.length >= 5 || (word.length >= 3 && !/^\p{Lu}/u.test(word))
+  return word.length >= 5 || (word.length >= 3 && !/^\p{Lu}/u.test(word)) || shortWord.test(word)
 }
+
+/** An abbreviation's full stop follows its last letter, never the end of a link, of markup or of an amount. */
+const closingSign = /[\])*_~`"”»%\p{Sc}]$/u
+/** English words of two letters that often end a sentence. */
+const shortWord = /^(?:be|by|do|go|in|is|it|me|of|on|so|to|up|us)$/
 
 /** Whether the unit is a table's header: a row followed by a delimiter row. */
 export function isHeadOfTable(units: readonly Unit[], at: number): boolean {
