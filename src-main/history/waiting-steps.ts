@@ -1,3 +1,4 @@
+import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { after, type Walk } from './walk.ts'
@@ -42,7 +43,5 @@ export function following(
 /** Approximate memory size of a step, in UTF-16 units. */
 export function unitsOf({ command, removed }: StepFrame): number {
   if (command.kind === 'note.create') return command.body.length
-  return (
-    removed.length + (command.kind === 'note.change' ? JSON.stringify(command.changes).length : 100)
-  )
+  return removed.length + (command.kind === 'note.change' ? weightOf(command.changes) : 100)
 }

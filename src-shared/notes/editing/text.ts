@@ -12,6 +12,7 @@ export function compose(first: Changes, second: Changes): Changes {
 
 /** Composes consecutive change sets pairwise, in O(n log n). */
 export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
+  if (changes.length === 1) return changes[0]
   let sets = changes.map(toSet)
   while (sets.length > 1) {
     const pairs: ChangeSet[] = []

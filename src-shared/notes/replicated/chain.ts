@@ -15,6 +15,25 @@ export const chainStart = ''
  * device can verify a history from any source.
  */
 export function chainAfter(previous: string, command: NoteCommand, at: LogPlace): string {
-  const link = [previous, at.index, at.term, commandToTuple(command)]
-  return sha256Hex(JSON.stringify(link))
+  const { index, term } = at
+  const known = links.get(command)
+  if (known?.previous === previous && known.index === index && known.term === term)
+    return known.chain
+  const chain = sha256Hex(JSON.stringify([previous, index, term, commandToTuple(command)]))
+  links.set(command, { previous, index, term, chain })
+  return chain
+}
+
+/** The arguments and the result of one `chainAfter`. */
+export interface ChainLink extends LogPlace {
+  readonly previous: string
+  readonly chain: string
+}
+
+/** The state machine and the history both need a command's link, which is hashed only once. */
+const links = new WeakMap<NoteCommand, ChainLink>()
+
+/** Takes a link that another thread has computed. */
+export function rememberLink(command: NoteCommand, link: ChainLink): void {
+  links.set(command, link)
 }

@@ -16,7 +16,7 @@ import {
   titleLengthMax,
 } from './limits.ts'
 import type { Origin, Taken } from './note.ts'
-import { type Changes, insertedBy, insertsWithin, weightOf } from './splice.ts'
+import { type Changes, insertsWithin, weightOf } from './splice.ts'
 
 /** Why the command is invalid, or null. The decoder checks types; apply checks that changes fit the text. */
 export function commandFault(command: NoteCommand): string | null {
@@ -122,7 +122,8 @@ function takenFault({ source, text, rev, changes }: Taken): string | null {
 function changesFault(changes: Changes): string | null {
   if (changes.length > sectionsMax) return `more than ${sectionsMax} sections`
   for (const section of changes) {
-    if (typeof section === 'number' || isWellFormed(insertedBy(section))) continue
+    if (typeof section === 'number') continue
+    if (section.every((line) => typeof line === 'number' || isWellFormed(line))) continue
     return 'an insertion holds half a surrogate pair'
   }
   return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxInWords}`

@@ -46,6 +46,8 @@ function isLine(line: unknown): boolean {
 /** Parses and normalises a change set from a window or script. Null if malformed. */
 export function readChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > 2 * sectionsMax) return null
+  const canonical = parseChanges(value)
+  if (canonical !== null) return canonical
   const isReadable = value.every(
     (section) =>
       isCount(section) ||
@@ -89,8 +91,15 @@ export function replacing(length: number, from: number, to: number, text: string
 }
 
 export function insertedBy(section: readonly [number, ...string[]]): string {
-  return section.length === 2 ? (section[1] as string) : section.slice(1).join('\n')
+  if (section.length === 2) return section[1] as string
+  const text = joinedLines.get(section) ?? section.slice(1).join('\n')
+  if (section.length > linesUncachedMax) joinedLines.set(section, text)
+  return text
 }
+
+/** A long insertion is checked, measured and spliced. Its lines are joined only once. */
+const joinedLines = new WeakMap<readonly unknown[], string>()
+const linesUncachedMax = 1_000
 
 /** Whether the change set changes nothing. */
 export function isIdle(changes: Changes): boolean {
