@@ -3,6 +3,10 @@ import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
 
 export const contentsDir = 'files'
+/** Temporary files. A file becomes a content only when it is renamed. */
+export const newDir = `${contentsDir}/new`
+/** Files that no longer match their hash. They are kept for the user, and the content is fetched again. */
+export const damagedDir = `${contentsDir}/damaged`
 /** Size of one read or write; bounds the memory used per file. */
 export const pieceBytes = 256 * 1024
 

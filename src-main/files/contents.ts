@@ -11,17 +11,9 @@ import {
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
-
 import { Arriving } from './arriving.ts'
-import { contentsDir, fileOf, isSoundIn, piecesOf } from './content-file.ts'
-import { NewFile } from './new-file.ts'
-
-/** Temporary files. A file becomes a content only when it is renamed. */
-const newDir = `${contentsDir}/new`
-/** Files that no longer match their hash. They are kept for the user, and the content is fetched again. */
-const damagedDir = `${contentsDir}/damaged`
-/** How much of the user's file name is encoded in the temporary file's name, in UTF-8 bytes. */
-const shownNameBytesMax = 120
+import { contentsDir, damagedDir, fileOf, isSoundIn, newDir, piecesOf } from './content-file.ts'
+import { NewFile, nameIn, shownIn } from './new-file.ts'
 
 export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
@@ -302,15 +294,4 @@ export class Contents {
     }
     return false
   }
-}
-
-/** Encodes a name in any script with characters that every file system accepts. */
-function shownIn(name: string): string {
-  const bytes = Buffer.from(name).subarray(0, shownNameBytesMax)
-  return bytes.toString('base64url')
-}
-
-function nameIn(temporary: string): string {
-  const name = Buffer.from(temporary.slice(temporary.indexOf('-') + 1), 'base64url').toString()
-  return name.replace(/\ufffd+$/, '…')
 }

@@ -47,3 +47,17 @@ export class NewFile {
     return this.#running.digest('hex')
   }
 }
+
+/** How much of the user's file name is encoded in the temporary file's name, in UTF-8 bytes. */
+const shownNameBytesMax = 120
+
+/** Encodes a name in any script with characters that every file system accepts. */
+export function shownIn(name: string): string {
+  const bytes = Buffer.from(name).subarray(0, shownNameBytesMax)
+  return bytes.toString('base64url')
+}
+
+export function nameIn(temporary: string): string {
+  const name = Buffer.from(temporary.slice(temporary.indexOf('-') + 1), 'base64url').toString()
+  return name.replace(/\ufffd+$/, '…')
+}
