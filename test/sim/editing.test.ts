@@ -49,6 +49,8 @@ test.each([
   [803603636, 'one adds lines above a word that the other takes out when joining two lines'],
   [803707275, 'a line seems moved because its heading was copied, and the other joins it'],
   [803707303, 'both split a line alike, and one moves the first part past the next line'],
+  [804003528, 'one has a line in both versions from an earlier merge, the other in the new one'],
+  [804003784, 'a line under a new heading brings back the heading above that one'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

@@ -53,7 +53,8 @@ export function additionOf(
   }
 }
 
-function lineOf(version: TextVersion, at: number): string | null {
+/** See `Addition.line`. */
+export function lineOf(version: TextVersion, at: number): string | null {
   const unit = version.units[at] as Unit
   if (unit.indent > 0) return null
   if (isListed(unit)) return saidByItem(unit.text).toLowerCase()
@@ -199,25 +200,36 @@ export interface Placed extends Addition {
   readonly place: number
 }
 
+type BySide = Readonly<Record<'committed' | 'own', readonly Placed[]>>
+
 /**
  * Finds duplicates to drop: items that both sides added to one list, and lines that one side added before a changed line and the
- * other after it. `lists` gives the context before each block.
+ * other after it. An addition also repeats an equal line that the other side has `reworded` there. `lists` gives the context
+ * before each block.
  */
 export function putInTwice(
-  points: readonly Readonly<Record<'committed' | 'own', readonly Placed[]>>[],
+  points: readonly BySide[],
   lists: readonly Lists[],
+  reworded: BySide,
 ): ReadonlySet<Placed> {
   const twice = new Set<Placed>()
   const known = new Map<string, Placed[]>()
+  const nameOf = ({ line, isLine, place }: Placed) => {
+    const { list, stretch } = lists[place >> 1] as Lists
+    return line === null || (isLine && list < 0) ? null : `${isLine ? list : stretch} ${line}`
+  }
+  const isDone = ({ pieces }: Addition) => isTicked(pieces[0]?.text ?? '')
   const lines = function* (side: 'committed' | 'own') {
+    const others = reworded[side === 'own' ? 'committed' : 'own']
+    const standing = new Map(others.map((each) => [nameOf(each), each]))
     for (const { [side]: additions } of points) {
       for (const [at, addition] of additions.entries()) {
         if (isHeading(addition)) break // what follows is in a list of its own
-        const { line, isLine, place } = addition
-        const { list, stretch } = lists[place >> 1] as Lists
-        const isAlone = additions[at + 1]?.isContinued !== true
-        if (line === null || !isAlone || (isLine && list < 0)) continue
-        yield { addition, name: `${isLine ? list : stretch} ${line}` }
+        const name = nameOf(addition)
+        if (name === null || additions[at + 1]?.isContinued === true) continue
+        const same = standing.get(name)
+        if (same === undefined || (isDone(addition) && !isDone(same))) yield { addition, name }
+        else if (standing.delete(name)) twice.add(addition)
       }
     }
   }
@@ -226,14 +238,12 @@ export function putInTwice(
     if (same === undefined) known.set(name, [addition])
     else same.push(addition)
   }
-  if (known.size === 0) return twice
   for (const { addition, name } of lines('own')) {
     const same = known.get(name) ?? []
     // `together` removes duplicates at the same position.
     if (same.some(({ place }) => place === addition.place)) continue
     const other = same.shift()
     if (other === undefined) continue
-    const isDone = ({ pieces }: Addition) => isTicked(pieces[0]?.text ?? '')
     twice.add(isDone(addition) && !isDone(other) ? other : addition)
   }
   return twice

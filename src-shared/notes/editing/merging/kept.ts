@@ -76,10 +76,15 @@ function keptFor(
       if (isChanged || shareLeft(before) < (edited.isMoved ? 1 : 0.5)) keepWithAll(block.from)
     } else if (isChanged) keepWhole(block.from)
   }
-  for (const { head, above } of additionsOf(versions[editor], editor, blocks, isElsewhere)) {
+  const additions = additionsOf(versions[editor], editor, blocks, isElsewhere)
+  for (const { head, above, newLevel } of additions) {
     if (head >= 0 && areGone(head, outline.end[head] as number)) keepWhole(head)
     else if (above >= 0 && isGone(above)) {
-      keepHeadings(levelOf(base[above] as Unit) > 0 ? above : (outline.heading[above] as number))
+      let heading = levelOf(base[above] as Unit) > 0 ? above : (outline.heading[above] as number)
+      // A new heading ends the sections of its own level and below.
+      while (heading >= 0 && levelOf(base[heading] as Unit) >= newLevel)
+        heading = outline.heading[heading] as number
+      keepHeadings(heading)
     }
   }
   return [...kept].map((unit) => blockOf[unit] as number)
@@ -184,6 +189,8 @@ interface Addition {
   readonly head: number
   /** The preceding unit. */
   readonly above: number
+  /** The level of the most important new heading between the two; Infinity: there is none. */
+  readonly newLevel: number
 }
 
 /** New and moved units, except headings. */
@@ -202,11 +209,12 @@ function additionsOf(
     }
   }
   const additions: Addition[] = []
-  let above = -1
+  let place = { above: -1, newLevel: Infinity }
   units.forEach((unit, at) => {
-    const known = baseOf[at] as number
-    if (known >= 0) above = known
-    else if (levelOf(unit) === 0) additions.push({ head: baseOf[unit.head] ?? -1, above })
+    const [known, level] = [baseOf[at] as number, levelOf(unit)]
+    if (known >= 0) place = { above: known, newLevel: Infinity }
+    else if (level > 0) place = { ...place, newLevel: Math.min(place.newLevel, level) }
+    else additions.push({ head: baseOf[unit.head] ?? -1, ...place })
   })
   return additions
 }

@@ -3,6 +3,7 @@ import {
   type Addition,
   additionOf,
   type Lists,
+  lineOf,
   type Placed,
   putInTwice,
   together,
@@ -143,7 +144,10 @@ function settle(given: TextVersions): readonly Stretch[] {
   }
   points.push(point)
   const lists = listsOf(versions, blocks)
-  const twice = putInTwice(points, lists)
+  const twice = putInTwice(points, lists, {
+    committed: rewordedBy(versions, 'committed', blocks),
+    own: rewordedBy(versions, 'own', blocks),
+  })
   const isRestored = restoredLines(versions, restored, lists)
   const once = (all: readonly Placed[]) =>
     all.filter((each) => !twice.has(each) && !isRestored(each))
@@ -174,6 +178,27 @@ function restoredLines(
     line !== null &&
     !isLine &&
     names.has(`${piece?.own !== null} ${lists[place >> 1]?.stretch} ${piece?.text}`)
+}
+
+/** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */
+function rewordedBy(
+  versions: TextVersions,
+  side: 'committed' | 'own',
+  blocks: readonly Block[],
+): readonly Placed[] {
+  const rival = side === 'own' ? 'committed' : 'own'
+  return blocks.flatMap((block, at) => {
+    const [changed, left] = [block[side], block[rival]]
+    if (changed === null || left === null || isMoved(block)) return []
+    const before = textOfRange(versions.base, block)
+    if (textOfRange(versions[rival], left) !== before) return []
+    if (textOfRange(versions[side], changed) === before) return []
+    const old = new Set<string | null>()
+    for (let unit = block.from; unit < block.to; unit++) old.add(lineOf(versions.base, unit))
+    return versionsIn(versions, side, block)
+      .filter(({ line }) => !old.has(line))
+      .map((addition) => ({ ...addition, place: 2 * at + 1 }))
+  })
 }
 
 /** Whether one side deleted the block and the other deleted or changed it. New units beside it may then be versions of it. */
