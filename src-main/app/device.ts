@@ -2,6 +2,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { newEpoch } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { FirstRow } from '../../src-shared/ipc/contract.ts'
@@ -37,7 +38,7 @@ import { type HostDisk, setAside, settleLayout } from './directory/layout.ts'
 import { clearLitter } from './directory/litter.ts'
 import { notesDir } from './directory/recover.ts'
 import { Install } from './install.ts'
-import { type LongMerges, longMerges } from './writing/long-merges.ts'
+import { threads } from './threads/threads.ts'
 
 export interface DeviceOptions {
   readonly dataDir: string
@@ -63,7 +64,7 @@ export interface DeviceOptions {
   readonly disk?: HostDisk
   readonly clock?: Clock
   readonly random?: Random
-  readonly longMerges?: LongMerges
+  readonly offload?: Offload
   readonly channel?: ChannelOf
 }
 
@@ -97,7 +98,7 @@ export async function openDevice(options: DeviceOptions): Promise<Outcome<Device
     await lock.release()
   }
   try {
-    const real = { ...options, clock, longMerges: options.longMerges ?? longMerges(log) }
+    const real = { ...options, clock, offload: options.offload ?? threads(clock, log) }
     const opened = await openLocked({ options: real, disk, log, release })
     if (!opened.ok) await release()
     return opened
@@ -155,7 +156,7 @@ export async function openLocked(own: {
     clock,
     random,
     log,
-    longMerges: options.longMerges ?? null,
+    offload: options.offload ?? noOffload,
     listener: listener.value,
     channel,
     settings: { ...settings.value, peerPort: listener.value.port },

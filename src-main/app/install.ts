@@ -1,6 +1,8 @@
 /** Wires the parts of a device together. Over 300 lines, all of it wiring: each part has a file of its own. */
+
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { type DeviceId, newEpoch } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { FirstRow, Status, WindowId } from '../../src-shared/ipc/contract.ts'
@@ -30,7 +32,6 @@ import { statusOf } from './member/member-status.ts'
 import { Memberships } from './memberships.ts'
 import { FirstTexts } from './reading/first-text.ts'
 import { appVersion } from './version.ts'
-import type { LongMerges } from './writing/long-merges.ts'
 
 export interface InstallPorts {
   readonly dataDir: string
@@ -38,7 +39,7 @@ export interface InstallPorts {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
-  readonly longMerges: LongMerges | null
+  readonly offload: Offload
   /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
   readonly channel: ChannelOf
@@ -277,14 +278,14 @@ export class Install {
   }
 
   #makeMemberships(disk: HostDisk): Memberships {
-    const { clock, random, log, longMerges, listener, channel, vault, caution } = this.#ports
+    const { clock, random, log, offload, listener, channel, vault, caution } = this.#ports
     return new Memberships({
       disk,
       contents: this.#contents,
       clock,
       random,
       log,
-      longMerges,
+      offload,
       listener,
       channel,
       name: () => this.#settings.name,

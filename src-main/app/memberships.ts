@@ -2,9 +2,11 @@
  * Over 300 lines: joining, recovering and erasing each replace one membership with another. They share all steps, and the lock
  * that blocks reads and writes during the switch.
  */
+
 import { assert } from '../../src-shared/base/assert.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
@@ -42,7 +44,6 @@ import { type Member, replayMs } from './member/member.ts'
 import type { MemberEvents, MemberOptions } from './member/member-options.ts'
 import { openMember } from './member/open-member.ts'
 import { appVersion } from './version.ts'
-import type { LongMerges } from './writing/long-merges.ts'
 
 export interface MembershipsPorts {
   readonly disk: HostDisk
@@ -50,7 +51,7 @@ export interface MembershipsPorts {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
-  readonly longMerges: LongMerges | null
+  readonly offload: Offload
   readonly listener: PeerListener
   readonly channel: ChannelOf
   readonly vault: Vault
@@ -436,7 +437,7 @@ export class Memberships {
     beginning: MemberOptions['beginning'],
     versionFloor = 0,
   ): Promise<Outcome<Member, RecoverRefused>> {
-    const { clock, random, log, longMerges, listener, events, contents } = this.#ports
+    const { clock, random, log, offload, listener, events, contents } = this.#ports
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.#ports.channel(identity.credential)
@@ -447,7 +448,7 @@ export class Memberships {
       clock,
       random,
       log,
-      longMerges,
+      offload,
       version: appVersion,
       identity,
       addresses: () => listener.addresses,

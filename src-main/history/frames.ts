@@ -11,7 +11,9 @@
  *                              That change is stored without its removed text, and the resulting text follows in full.
  *   {g: [rev, index, chain]}   a gap, where commands are missing: the note's state before the next command
  */
+
 import { crc32 } from 'node:zlib'
+import { joined } from '../../src-shared/base/bytes.ts'
 import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import {
@@ -68,6 +70,10 @@ export function encodeFrame(frame: HistoryFrame): Uint8Array {
   view.setUint32(4, crc32(payload), true)
   bytes.set(payload, frameHeaderBytes)
   return bytes
+}
+
+export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
+  return joined(frames.map(encodeFrame))
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {

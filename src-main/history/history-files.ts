@@ -13,7 +13,7 @@ import {
   writeAll,
 } from '../disk/durable.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
-import { encodeFrame, encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
+import { encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
 import {
   completeName,
   encodeFile,
@@ -84,19 +84,19 @@ export class HistoryFiles {
   async append(
     id: NoteId,
     state: FileState,
-    more: { readonly frames: readonly HistoryFrame[]; readonly walk: Walk },
+    more: { readonly bytes: Uint8Array; readonly walk: Walk },
   ): Promise<void> {
-    if (more.frames.length === 0) return
+    const { bytes } = more
+    if (bytes.length === 0) return
     await this.#makeDir()
     this.#listed?.add(id)
     const name = this.#nameOf(id, more.walk)
-    const bytes = joined(more.frames.map(encodeFrame))
     const isNew = state.size === 0
     if (state.isTorn && state.name !== null) await this.#cut(id, state.name, state.size)
     if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
     const head = isNew ? encodeHeader() : new Uint8Array(0)
     this.#files.delete(id) // if the write fails, the file must be scanned again
-    await writeAll(this.#disk, name, state.size, joined([head, bytes]))
+    await writeAll(this.#disk, name, state.size, isNew ? joined([head, bytes]) : bytes)
     const size = state.size + head.length + bytes.length
     this.#files.set(id, { name, size, isTorn: false, walk: more.walk })
     this.#dirty.add(name)

@@ -1,13 +1,15 @@
 /** Over 300 lines, because queueing, writing and forgetting share their state and run through one serial queue. */
+
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import type { AppliedChange, Kept, Note } from '../../src-shared/notes/replicated/note.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { without } from './forgotten.ts'
-import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
+import { encodeFrames, type HistoryFrame, type HistoryMark, type StepFrame } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
 import { type NotePast, pastOf } from './past.ts'
@@ -30,6 +32,8 @@ export interface HistoryOptions {
   readonly clock: Clock
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
+  /** Encodes long commands. */
+  readonly offload?: Offload
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
 }
@@ -276,7 +280,12 @@ export class History {
     const count = steps.length
     const state = await this.#files.state(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
-    await this.#files.append(id, state, { frames, walk })
+    const units = frames.reduce((sum, frame) => sum + unitsOf(frame), 0)
+    const bytes = await offloadFor(this.#options.offload ?? noOffload, units).run(
+      encodeFrames,
+      frames,
+    )
+    await this.#files.append(id, state, { bytes, walk })
     if (this.#waiting.get(id) !== waiting) return // dropped during the write
     for (const { step } of steps.splice(0, count)) this.#waitingUnits -= unitsOf(step)
     if (steps.length === 0) this.#waiting.delete(id)

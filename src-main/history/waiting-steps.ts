@@ -1,5 +1,5 @@
-import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { after, type Walk } from './walk.ts'
 
@@ -40,8 +40,10 @@ export function following(
   return { frames, walk }
 }
 
-/** Approximate memory size of a step, in UTF-16 units. */
-export function unitsOf({ command, removed }: StepFrame): number {
+/** Approximate memory size of a frame, in UTF-16 units. */
+export function unitsOf(frame: HistoryFrame): number {
+  if (frame.kind !== 'step') return frame.kind === 'text' ? frame.body.length : 0
+  const { command, removed } = frame
   if (command.kind === 'note.create') return command.body.length
   return removed.length + (command.kind === 'note.change' ? weightOf(command.changes) : 100)
 }

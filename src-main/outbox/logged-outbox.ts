@@ -1,5 +1,7 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { writeJson } from '../../src-shared/base/json.ts'
+import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -7,7 +9,7 @@ import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
-import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
+import { noneOf, type OutboxChange, pendingUnits, updateFrom, updateUnits } from './update.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
 export const garbageBytesMax = 4 * 1024 * 1024
@@ -41,8 +43,14 @@ export class LoggedOutbox {
   #switchAtBytes = 0
 
   readonly #garbageBytesMax: number
+  readonly #offload: Offload
 
-  constructor(disk: Disk, place: { dir: string; garbageBytesMax: number }, found: FoundPending) {
+  constructor(
+    disk: Disk,
+    place: { dir: string; garbageBytesMax: number; offload: Offload },
+    found: FoundPending,
+  ) {
+    this.#offload = place.offload
     this.#writer = new OutboxWriter(disk, place.dir, found)
     this.#garbageBytesMax = place.garbageBytesMax
     for (const pending of found.pending) this.#known.put(pending, 0)
@@ -131,11 +139,12 @@ export class LoggedOutbox {
   async #write(batch: readonly PendingNote[]): Promise<void> {
     const updates = batch.flatMap((pending) => {
       const update = this.#known.updateTo(pending, this.#agreed)
-      return update === null ? [] : [{ pending, update, bytes: encoded(update) }]
+      return update === null ? [] : [{ pending, update }]
     })
     if (updates.length === 0) return
     if (this.#isTimeToSwitch() && (await this.#switch(batch))) return
-    const sequence = await this.#writer.append(updates.map(({ bytes }) => bytes))
+    const bytes = await Promise.all(updates.map(({ update }) => this.#encoded(update)))
+    const sequence = await this.#writer.append(bytes)
     for (const { pending, update } of updates) {
       this.#known.put(pending, sequence, update)
     }
@@ -154,7 +163,7 @@ export class LoggedOutbox {
     const next = new KnownNotes()
     for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
     try {
-      await this.#writer.switchTo(wholes(next.all, this.#agreed), ({ pending }, sequence) =>
+      await this.#writer.switchTo(this.#wholes(next.all, this.#agreed), ({ pending }, sequence) =>
         next.put(pending, sequence),
       )
     } catch (failure) {
@@ -166,6 +175,20 @@ export class LoggedOutbox {
     this.#switchAtBytes = 0
     return true
   }
+
+  /** Encodes lazily, to limit memory use. */
+  async *#wholes(notes: readonly PendingNote[], agreed: LogPlace) {
+    for (const pending of notes) {
+      const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed }
+      yield { pending, bytes: await this.#encoded(update) }
+    }
+  }
+
+  async #encoded(update: OutboxChange): Promise<Uint8Array> {
+    const bytes = await offloadFor(this.#offload, updateUnits(update)).run(writeJson, update)
+    assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
+    return bytes
+  }
 }
 
 interface FoundPending extends FoundLogs {
@@ -176,18 +199,4 @@ interface FoundPending extends FoundLogs {
 interface Waiting {
   readonly pending: PendingNote
   readonly callers: { resolve(): void; reject(cause: unknown): void }[]
-}
-
-/** Encodes lazily, to limit memory use. */
-function* wholes(notes: readonly PendingNote[], agreed: LogPlace) {
-  for (const pending of notes) {
-    const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed }
-    yield { pending, bytes: encoded(update) }
-  }
-}
-
-function encoded(update: OutboxChange): Uint8Array {
-  const bytes = Buffer.from(JSON.stringify(update))
-  assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
-  return bytes
 }

@@ -91,7 +91,7 @@ export class OutboxWriter {
    * current until the rename is durable.
    */
   async switchTo<T extends { readonly bytes: Uint8Array }>(
-    updates: Iterable<T>,
+    updates: AsyncIterable<T>,
     placed: (update: T, sequence: number) => void,
   ): Promise<void> {
     await this.#makeDir()
@@ -116,7 +116,7 @@ export class OutboxWriter {
 
   async #writeNew<T extends { readonly bytes: Uint8Array }>(
     { half, generation }: { half: string; generation: number },
-    updates: Iterable<T>,
+    updates: AsyncIterable<T>,
     placed: (update: T, sequence: number) => void,
   ): Promise<{ size: number; sequence: number }> {
     const before = this.#current?.state ?? 'sound'
@@ -135,11 +135,11 @@ export class OutboxWriter {
 
   async #writeFrames<T extends { readonly bytes: Uint8Array }>(
     { half, generation }: { half: string; generation: number },
-    updates: Iterable<T>,
+    updates: AsyncIterable<T>,
     placed: (update: T, sequence: number) => void,
   ): Promise<{ size: number; sequence: number }> {
     let [size, sequence] = [headerBytes, 0]
-    for (const group of grouped(updates)) {
+    for await (const group of grouped(updates)) {
       sequence += 1
       const bytes = group.map((update) => update.bytes)
       const frame = encodeFrame(generation, sequence, bytes)
@@ -190,10 +190,12 @@ export class OutboxWriter {
   }
 }
 
-function* grouped<T extends { readonly bytes: Uint8Array }>(updates: Iterable<T>): Iterable<T[]> {
+async function* grouped<T extends { readonly bytes: Uint8Array }>(
+  updates: AsyncIterable<T>,
+): AsyncIterable<T[]> {
   let group: T[] = []
   let bytes = 0
-  for (const update of updates) {
+  for await (const update of updates) {
     group.push(update)
     bytes += update.bytes.length
     if (bytes < frameBytesTarget) continue

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
@@ -33,6 +34,8 @@ export interface OutboxOptions {
   readonly dir: string
   /** How much garbage the log may hold before it is written anew; `garbageBytesMax` of logged-outbox.ts when not given. */
   readonly garbageBytesMax?: number
+  /** Encodes long updates. */
+  readonly offload?: Offload
 }
 
 export interface OutboxOpened {
@@ -72,6 +75,7 @@ export async function openOutbox(
     return await open(disk, {
       dir: options.dir,
       garbageBytesMax: options.garbageBytesMax ?? garbageBytesMax,
+      offload: options.offload ?? noOffload,
     })
   } catch (failure) {
     if (!(failure instanceof DiskFailed)) throw failure

@@ -74,10 +74,17 @@ export function pendingUnits({ baseText, commands }: PendingNote): number {
   return commands.reduce((sum, each) => sum + commandUnits(each), baseText.length)
 }
 
+/** Roughly the length of its JSON. */
+export function updateUnits({ text, changes = [], commands }: OutboxChange): number {
+  const agreed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length)
+  return commands.reduce((sum, each) => sum + commandUnits(each), agreed)
+}
+
 /** Estimated size of a command without its text. */
 const fieldsUnits = 200
 
-function commandUnits(command: NoteCommand): number {
+/** Roughly the length of its JSON. */
+export function commandUnits(command: NoteCommand): number {
   if (command.kind === 'note.create') return fieldsUnits + command.body.length
   if (command.kind === 'note.change') return fieldsUnits + weightOf(command.changes)
   return JSON.stringify(command).length

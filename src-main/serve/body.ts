@@ -1,7 +1,9 @@
 import type { IncomingMessage } from 'node:http'
+import { setTimeout as pause } from 'node:timers/promises'
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
+import { offloadUnitsMin } from '../app/threads/threads.ts'
 import { problemResponse } from './problem.ts'
 
 /**
@@ -26,7 +28,7 @@ export async function readJson<T>(
   if (bytes === null) {
     return fail(problemResponse('too-large', `a request body has at most ${jsonBytesMax} bytes`))
   }
-  const value = parsed(bytes)
+  const value = await parsed(bytes)
   if (!value.ok) return fail(problemResponse('malformed', value.error))
   const result = shape.safeParse(value.value)
   if (!result.success) return fail(problemResponse('malformed', describeIssues(result.error)))
@@ -54,9 +56,16 @@ function readBytes(request: IncomingMessage, max: number): Promise<Uint8Array | 
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
 
-function parsed(bytes: Uint8Array): Outcome<unknown, string> {
+/** Other calls get a turn between the steps of a long body. */
+async function parsed(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
+  const isLong = bytes.length >= offloadUnitsMin
   try {
-    return ok(JSON.parse(decoder.decode(bytes)))
+    if (isLong) await pause(1)
+    const text = decoder.decode(bytes)
+    if (isLong) await pause(1)
+    const value: unknown = JSON.parse(text)
+    if (isLong) await pause(1)
+    return ok(value)
   } catch (error) {
     const why = error instanceof SyntaxError ? error.message : 'it is not UTF-8'
     return fail(`the body is not JSON: ${why}`)

@@ -1,4 +1,5 @@
 import type { Adapter } from 'lowdb'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { placeFile } from '../disk/durable.ts'
 import { decodeRecord, encodeRecord, type RecordFault, type RecordKind } from './record-file.ts'
@@ -18,10 +19,12 @@ export interface FilePlace {
 export class DurableFile<T> implements Adapter<T> {
   readonly #place: FilePlace
   readonly #kind: RecordKind
+  readonly #offload: Offload
   /** Bytes of the file as it was written last. */
   size = 0
 
-  constructor(kind: RecordKind, place: FilePlace) {
+  constructor(kind: RecordKind, place: FilePlace, offload = noOffload) {
+    this.#offload = offload
     this.#kind = kind
     this.#place = place
   }
@@ -36,7 +39,7 @@ export class DurableFile<T> implements Adapter<T> {
 
   async write(data: T): Promise<void> {
     const { disk, name } = this.#place
-    const bytes = encodeRecord(this.#kind, data)
+    const bytes = await this.#offload.run(encodeRecord, this.#kind, data)
     await placeFile(disk, name, bytes)
     this.size = bytes.length
   }

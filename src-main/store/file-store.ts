@@ -1,5 +1,6 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
@@ -29,6 +30,8 @@ export interface StoreOptions {
   readonly clock: Clock
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
+  /** Encodes long notes. */
+  readonly offload?: Offload
   /** Called once when a write has failed for good (a failed fsync, EIO): nothing more is written in this run. */
   readonly failed?: (failure: DiskFailed) => void
 }
@@ -40,6 +43,7 @@ export class NoteFileStore {
   readonly #disk: Disk
   readonly #clock: Clock
   readonly #dir: string
+  readonly #offload: Offload
   readonly #tell: (failure: DiskFailed) => void
   readonly #waiting: WaitingNotes
   /** What is being written now. */
@@ -61,7 +65,9 @@ export class NoteFileStore {
   /** The deadline of `close` has passed. */
   #isHurried = false
 
-  constructor(disk: Disk, { clock, dir, failed, putOffMs = putOffMsMax }: StoreOptions) {
+  constructor(disk: Disk, options: StoreOptions) {
+    const { clock, dir, failed, putOffMs = putOffMsMax, offload = noOffload } = options
+    this.#offload = offload
     this.#waiting = new WaitingNotes(putOffMs)
     this.#disk = disk
     this.#clock = clock
@@ -169,7 +175,7 @@ export class NoteFileStore {
   /** Reads the directory, once. */
   async #scan(): Promise<StoreDirectory> {
     const found = await scan(this.#disk, this.#dir)
-    const directory = new StoreDirectory(this.#disk, this.#dir, found)
+    const directory = new StoreDirectory(this.#disk, this.#dir, found, this.#offload)
     this.#directory = directory
     this.#removeSurplus(directory)
     this.#armForRest()

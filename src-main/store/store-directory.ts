@@ -1,5 +1,6 @@
 import { Low } from 'lowdb'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -17,12 +18,14 @@ const longUnitsMin = 256 * 1024
 export class StoreDirectory {
   readonly #disk: Disk
   readonly #dir: string
+  readonly #offload: Offload
   readonly #files: Map<NoteId, Imprint>
   #damaged: readonly DamagedFile[]
   #litter: readonly string[]
   #hasDir = false
 
-  constructor(disk: Disk, dir: string, found: Scan) {
+  constructor(disk: Disk, dir: string, found: Scan, offload: Offload) {
+    this.#offload = offload
     this.#disk = disk
     this.#dir = dir
     this.#files = found.files
@@ -110,7 +113,11 @@ export class StoreDirectory {
   async #writeNote(note: Note): Promise<Imprint> {
     const { index, chain } = note
     const place = { disk: this.#disk, name: this.#fileOf(note.id) }
-    const file = new DurableFile<StoredNote>('note', place)
+    const file = new DurableFile<StoredNote>(
+      'note',
+      place,
+      offloadFor(this.#offload, note.body.length),
+    )
     await new Low<StoredNote>(file, { note, index }).write()
     return { index, chain, size: file.size }
   }

@@ -1,4 +1,5 @@
 /** One life of a member: the app's own member on the simulator's disk, clock and network. */
+
 import type { Recovery } from '../../src-main/app/directory/recover.ts'
 import type { Member as AppMember } from '../../src-main/app/member/member.ts'
 import type { MemberLimits } from '../../src-main/app/member/member-options.ts'
@@ -22,6 +23,7 @@ import type { Random } from '../../src-shared/base/random.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import type { Applied } from '../../src-shared/notes/replicated/apply-entry.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
+import { slowOffload } from '../support/slow-offload.ts'
 import type { Life } from './agenda.ts'
 import { identityFor, memberContext } from './devices.ts'
 import { Links } from './links.ts'
@@ -110,7 +112,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
       clock,
       random,
       log: quiet,
-      longMerges: null,
+      offload: slowOffload(clock),
       version: self.version,
       identity,
       addresses: () => [],
@@ -159,6 +161,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     contact: app.contact,
     links,
     writes: new Writes({
+      offload: slowOffload(clock),
       wake: (id) => texts.wake(id),
       documents,
       clock,

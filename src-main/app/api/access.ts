@@ -35,12 +35,13 @@ export function refusalOf(member: Member): Refused | null {
 
 /** `by`: the requesting window, which may undo the writes. */
 export function writesOf(member: Member, clock: Clock, by?: WindowId): Writes {
-  const { documents, texts } = member
+  const { documents, texts, offload } = member
   return new Writes({
     ...(by === undefined ? {} : { by }),
     documents,
     wake: (id) => texts.wake(id),
     clock,
+    offload,
     refusal: () => refusalOf(member),
   })
 }

@@ -1,5 +1,6 @@
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Disk } from '../../disk/disk.ts'
@@ -55,6 +56,7 @@ export interface RecoverOptions {
   readonly random: Random
   readonly log: Log
   readonly machine: StateMachine
+  readonly offload?: Offload
   readonly limits?: Pick<
     MemberLimits,
     'segmentBytes' | 'outboxGarbageBytes' | 'hourMs' | 'putOffMs'
@@ -111,13 +113,14 @@ const nothingLogged: Omit<Logged, 'notices'> = {
 
 /** Opens all files of the membership other than the journal. */
 async function openFiles(
-  { disk, clock, log, limits }: RecoverOptions,
+  { disk, clock, log, limits, offload }: RecoverOptions,
   { journal, recovered, isForgetful, notices }: Logged,
 ): Promise<Outcome<Recovery, RecoverRefused>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
   if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
   const outbox = await openOutbox(disk, {
     dir: 'outbox',
+    offload,
     garbageBytesMax: limits?.outboxGarbageBytes,
   })
   if (!outbox.ok) return closing(journal, refusedFile('outbox', outbox.error))
@@ -125,6 +128,7 @@ async function openFiles(
     putOffMs: limits?.putOffMs,
     clock,
     dir: notesDir,
+    offload,
     failed: (failure) => log.error(`store: ${failure.message}; it is rebuilt at the next start`),
   })
   const loss = await lossOf(disk, outbox.value)

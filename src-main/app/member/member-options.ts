@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
@@ -11,7 +12,6 @@ import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { SnapshotLimits } from '../../replica/snapshots.ts'
 import type { TextLimits } from '../state/resting-texts.ts'
-import type { LongMerges } from '../writing/long-merges.ts'
 
 export interface MemberOptions {
   /** The membership's directory. */
@@ -31,8 +31,7 @@ export interface MemberOptions {
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
-  /** Null: long merges run on the main thread. */
-  readonly longMerges: LongMerges | null
+  readonly offload: Offload
   /** Whether presence (open notes and cursors) is sent and shown. */
   readonly isPresenceOn: () => boolean
   readonly events: MemberEvents

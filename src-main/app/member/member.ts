@@ -2,7 +2,9 @@
  * One membership: this device in one group. `close` stops the parts in the reverse order of their creation. Over 300 lines, to
  * keep the whole life cycle in one place. group-parts.ts and note-parts.ts create the parts.
  */
+
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import { hasSpoken } from '../../../src-shared/members/table.ts'
 import type { History } from '../../history/history.ts'
 import type { Identity } from '../../identity/identity.ts'
@@ -100,6 +102,7 @@ export class Member {
   readonly progress: ProgressReports
   readonly steady: Steady
   readonly contact: GroupContact
+  readonly offload: Offload
   readonly courier: Courier
   readonly ticker: Ticker
   readonly documents: Documents
@@ -134,6 +137,7 @@ export class Member {
 
   constructor(options: MemberOptions, { machine, files, raw }: MemberParts) {
     this.#options = options
+    this.offload = options.offload
     this.#tickMs = options.limits?.tickMs ?? tickMs
     this.#files = files
     this.machine = machine

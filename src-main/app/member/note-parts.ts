@@ -1,4 +1,5 @@
 /** Creates and wires the parts of a membership that deal with notes. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { History } from '../../history/history.ts'
 import { Attachments } from '../attachments/attachments.ts'
@@ -14,6 +15,7 @@ import { RestingTexts } from '../state/resting-texts.ts'
 import { Courier } from '../writing/courier.ts'
 import { Documents } from '../writing/documents.ts'
 import { FormatNotice } from '../writing/format-notice.ts'
+import { longMerges } from '../writing/long-merges.ts'
 import { PresenceExchange } from '../writing/presence.ts'
 import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
@@ -60,6 +62,7 @@ export function makeCourier(member: Member, inside: Inside): Courier {
   return new Courier({
     outbox: inside.files.outbox,
     clock: inside.options.clock,
+    offload: inside.options.offload,
     propose: (entry) => member.replica.propose(entry),
     blocked: (why) => {
       inside.blocked('outbox', why)
@@ -82,7 +85,7 @@ export function makeFormatNotice(member: Member, inside: Inside): FormatNotice {
 }
 
 export function makeDocuments(member: Member, inside: Inside): Documents {
-  const { identity, clock, random, log, longMerges, events, versionFloor } = inside.options
+  const { identity, clock, random, log, offload, events, versionFloor } = inside.options
   const ports = {
     client: identity.nodeId,
     state: () => member.machine.state,
@@ -90,7 +93,7 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
     contact: member.contact,
     clock,
     random,
-    longMerges,
+    longMerges: longMerges(offload),
     stepped: events.stepped,
     changed: (id: NoteId) => {
       member.ticker.wake()
@@ -193,9 +196,10 @@ export async function closeFiles(member: Member, inside: Inside): Promise<void> 
   await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))
 }
 
-export function makeHistory({ options: { disk, clock, log } }: Inside): History {
+export function makeHistory({ options: { disk, clock, log, offload } }: Inside): History {
   return new History(disk, {
     clock,
+    offload,
     dir: 'history',
     failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
   })

@@ -3,7 +3,7 @@ import { encodeMemberContext } from '../../../src-shared/members/context.ts'
 import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
 import type { RawNode } from '../../raft/raw-node.ts'
 import { type RecoverRefused, type Recovery, recover } from '../directory/recover.ts'
-import { StateMachine } from '../state/machine.ts'
+import { type MachineEvents, StateMachine } from '../state/machine.ts'
 import { Member } from './member.ts'
 import type { MemberOptions } from './member-options.ts'
 import { makeRaft } from './raft-settings.ts'
@@ -21,13 +21,14 @@ export async function openMember(
   watched: (parts: MemberParts) => MemberParts = (parts) => parts,
 ): Promise<Outcome<Member, RecoverRefused>> {
   let member: Member | null = null
-  const machine = new StateMachine({
+  const events: MachineEvents = {
     applied: (applied, at) => member?.machineEvents.applied(applied, at),
     settled: () => member?.machineEvents.settled(),
     members: (change, confState, index) => member?.machineEvents.members(change, confState, index),
     restored: (metadata) => member?.machineEvents.restored(metadata),
     outdated: (version, index) => member?.machineEvents.outdated(version, index),
-  })
+  }
+  const machine = new StateMachine(events, options.offload)
   // The disk lists the files while the log is read. `Attachments.start` awaits the same promise, and reports its failure.
   options.contents.hashes().catch(() => undefined)
   const recovered = await recover({ ...options, machine })

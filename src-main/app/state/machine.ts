@@ -1,12 +1,16 @@
 import { assert, unreachable } from '../../../src-shared/base/assert.ts'
 import { type DeviceId, isDeviceId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import { decodeMemberContext, type MemberContext } from '../../../src-shared/members/context.ts'
 import type { MemberChange } from '../../../src-shared/members/table.ts'
 import {
   type Applied,
+  type Assembled,
   applyEntry,
   applyMembers,
+  assemble,
+  assemblyAt,
 } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
@@ -66,6 +70,7 @@ export interface TextLoader {
  */
 export class StateMachine implements Machine {
   readonly #events: MachineEvents
+  readonly #offload: Offload
   #state: NotesState = newState()
   #index = 0
   readonly #hashes = new StateHashes()
@@ -77,8 +82,9 @@ export class StateMachine implements Machine {
   #released: () => void = () => undefined
   readonly #whenReleased: Promise<void>
 
-  constructor(events: MachineEvents) {
+  constructor(events: MachineEvents, offload = noOffload) {
     this.#events = events
+    this.#offload = offload
     this.#whenReleased = new Promise((resolve) => {
       this.#released = resolve
     })
@@ -106,12 +112,14 @@ export class StateMachine implements Machine {
 
   async apply(entries: readonly Entry[]): Promise<void> {
     for (const entry of entries) {
-      let applied = this.#take(entry)
+      const assembling = this.#assembling(entry)
+      const assembled = assembling === null ? undefined : await assembling
+      let applied = this.#take(entry, assembled)
       while (applied.kind === 'resting') {
         // Loading may be slow, so let readers see the full effect of the earlier entries meanwhile.
         this.#events.settled()
         await this.#texts.wake(applied.noteId)
-        applied = this.#take(entry)
+        applied = this.#take(entry, assembled)
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
@@ -194,10 +202,18 @@ export class StateMachine implements Machine {
     return this.#isWaiting
   }
 
-  #take(entry: Entry): Applied {
+  /** Null unless the entry completes a command that is too long to decode in this thread. */
+  #assembling(entry: Entry): Promise<Assembled> | null {
+    const assembly = assemblyAt(this.#state, entry.data, entry)
+    if (assembly === null || assembly.bytes.length < this.#offload.unitsMin) return null
+    this.#events.settled()
+    return this.#offload.run(assemble, assembly)
+  }
+
+  #take(entry: Entry, assembled?: Assembled): Applied {
     const before = this.#index
     this.#moveTo(entry.index)
-    const applied = applyEntry(this.#state, entry.data, entry)
+    const applied = applyEntry(this.#state, entry.data, entry, assembled)
     if (applied.kind === 'resting') this.#index = before
     return applied
   }

@@ -73,22 +73,31 @@ export function withChangesAt(
   return pushedAt(document, { baseRev: ask.baseRev, isLive: ask.isLive, base, changes }, at)
 }
 
+/** A diff that was computed ahead: `changes` lead from `text` to the new body. */
+export interface Compared {
+  readonly text: string
+  readonly changes: Changes
+}
+
 /** Replaces the text by applying its diff against the text at `baseRev`, or against the screen if that is null. */
 export function withTextAt(
   document: Document,
   ask: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
   at: string,
+  compared?: Compared,
 ): Outcome<Document, Refused> {
   if (!fitsInBytes(ask.body, mergedBodyBytesMax)) return fail(tooLarge)
   const fault = textFault(ask.body)
   if (fault !== null) return refuse('does-not-fit', `It cannot be taken: ${fault}.`)
   const { baseRev, isLive } = ask
+  const since = (text: string) =>
+    text === compared?.text ? compared.changes : diff(text, ask.body)
   if (baseRev === null || isMadeOnScreen(document, baseRev, ask.body)) {
-    return pushed(document, diff(document.text, ask.body), { at })
+    return pushed(document, since(document.text), { at })
   }
   const base = textAt(document.note, baseRev)
   if (base === null) return baseUnknown(document, baseRev)
-  return pushedAt(document, { baseRev, isLive, base, changes: diff(base, ask.body) }, at)
+  return pushedAt(document, { baseRev, isLive, base, changes: since(base) }, at)
 }
 
 /**

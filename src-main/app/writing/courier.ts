@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { inFlightMax } from '../../../src-shared/notes/editing/document.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
@@ -9,12 +10,14 @@ import { encodeCommand } from '../../../src-shared/notes/replicated/command-code
 import { DiskFailed } from '../../disk/disk.ts'
 import { isTransient } from '../../disk/durable.ts'
 import type { Outbox } from '../../outbox/outbox.ts'
+import { commandUnits } from '../../outbox/update.ts'
 import { DiskRetry } from './disk-retry.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 
 export interface CourierPorts {
   readonly outbox: Outbox
   readonly clock: Clock
+  readonly offload: Offload
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
   /** Reports why the disk refuses edits; null: it accepts them again. */
@@ -51,6 +54,8 @@ export class Courier {
   #flyingBytes = 0
   /** Notes held back by the in-flight limits, in order. */
   readonly #waiting = new Set<NoteId>()
+  /** The entries of long commands; null while a thread encodes them. */
+  readonly #encoded = new WeakMap<NoteCommand, ReturnType<typeof encodeCommand> | null>()
   #isLed = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
@@ -223,7 +228,7 @@ export class Courier {
       return
     }
     const { document, commands } = proposals(open.document, open.durable)
-    if (commands.length === 0) return
+    if (commands.length === 0 || !commands.every((each) => this.#isReady(open, each))) return
     open.document = document
     open.proposedAt = this.#ports.clock.now()
     const bytes = this.#proposeAll(commands)
@@ -235,11 +240,27 @@ export class Courier {
     this.#flyingBytes += bytes
   }
 
+  /** A long command is encoded in a thread first, and its note is proposed again afterwards. */
+  #isReady(open: OpenNote, command: NoteCommand): boolean {
+    const { offload, failed } = this.#ports
+    if (commandUnits(command) < offload.unitsMin) return true
+    if (this.#encoded.has(command)) return this.#encoded.get(command) !== null
+    this.#encoded.set(command, null)
+    offload
+      .run(encodeCommand, command)
+      .then((entries) => {
+        this.#encoded.set(command, entries)
+        this.#propose(open)
+      })
+      .catch(failed)
+    return false
+  }
+
   /** Returns the bytes proposed; null: a proposal was refused. */
   #proposeAll(commands: readonly NoteCommand[]): number | null {
     let bytes = 0
     for (const command of commands) {
-      const entries = encodeCommand(command)
+      const entries = this.#encoded.get(command) ?? encodeCommand(command)
       if (!entries.ok) return null // too long; validation should have refused the command
       for (const entry of entries.value) {
         if (!this.#ports.propose(entry).ok) return null

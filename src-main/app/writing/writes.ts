@@ -2,10 +2,13 @@
  * Over 300 lines: every kind of write takes the same path from request to response, and all their refusals are defined here, in
  * one place.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { TagsEdit, WindowId } from '../../../src-shared/ipc/contract.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -24,7 +27,7 @@ import {
   type Written,
 } from '../api/device-api.ts'
 import { reviewedElsewhere, withChoice } from '../past/reviews.ts'
-import { type IsLive, withChangesAt, withTextAt } from './based-edit.ts'
+import { type Compared, type IsLive, textAt, withChangesAt, withTextAt } from './based-edit.ts'
 import type { Documents } from './documents.ts'
 import type { Fate, OpenNote, Waiter } from './open-note.ts'
 import { type TakenFile, takenAt, withFileText } from './taken-file.ts'
@@ -32,6 +35,7 @@ import { type TakenFile, takenAt, withFileText } from './taken-file.ts'
 export interface WritesPorts {
   readonly documents: Documents
   readonly clock: Clock
+  readonly offload: Offload
   /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
   wake(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
@@ -77,12 +81,24 @@ export class Writes {
     )
   }
 
-  putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
+  async putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
+    const isLong = ask.body.length >= this.#ports.offload.unitsMin
+    const compared = isLong ? await this.#compared(id, ask) : undefined
     return this.#edit(id, wait, (document, at) => {
-      const after = withTextAt(document, { ...ask, isLive }, at)
+      const after = withTextAt(document, { ...ask, isLive }, at, compared)
       return after.ok ? withWishes(after.value, wishesOf(document, ask), at) : after
     })
+  }
+
+  /** Computes the diff in a thread. Undefined if there is no text to compare with; the edit then says why. */
+  async #compared(id: NoteId, { baseRev, body }: PutText): Promise<Compared | undefined> {
+    const { documents, offload } = this.#ports
+    const open = (await woken(this.#ports, id)) === null ? documents.find(id) : null
+    if (open === null) return undefined
+    documents.letGo(open)
+    const text = baseRev === null ? open.document.text : textAt(open.document.note, baseRev)
+    return text === null ? undefined : { text, changes: await offload.run(diff, text, body) }
   }
 
   changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {

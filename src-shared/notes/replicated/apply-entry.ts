@@ -1,6 +1,8 @@
 /** Applies committed entries to the state: commands, parts of long commands, and membership changes. */
+
 import { joined } from '../../base/bytes.ts'
 import type { DeviceId, NoteId } from '../../base/ids.ts'
+import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { applyToFiles } from '../../files/apply.ts'
 import type { FileCommand, FileResult } from '../../files/command.ts'
 import type { DeviceCommand, DeviceResult } from '../../members/command.ts'
@@ -13,7 +15,7 @@ import {
 } from '../../members/table.ts'
 import { isAwake } from '../resting.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
-import type { LogPlace } from './chain.ts'
+import { type ChainLink, chainAfter, chainStart, type LogPlace, rememberLink } from './chain.ts'
 import type { NoteCommand } from './command.ts'
 import {
   type CommandPart,
@@ -46,11 +48,17 @@ export type Applied =
   /** Nothing changed. Every member skips a `malformed` entry; a `newer` entry must stop this member from applying. */
   | EntryRefused
 
-export function applyEntry(state: NotesState, data: Uint8Array | null, at: LogPlace): Applied {
+/** `assembled`: the result of `assemble` for this entry, if the caller has computed it ahead. */
+export function applyEntry(
+  state: NotesState,
+  data: Uint8Array | null,
+  at: LogPlace,
+  assembled?: Assembled,
+): Applied {
   if (data === null || data.length === 0) return { kind: 'empty' }
   const decoded = decodeEntry(data)
   if (!decoded.ok) return decoded.error
-  if (decoded.value.kind === 'part') return applyPart(state, decoded.value.part, at)
+  if (decoded.value.kind === 'part') return applyPart(state, decoded.value.part, at, assembled)
   const { command } = decoded.value
   if (isNoteCommand(command)) {
     return meetsResting(state, command) ?? applyCommand(state, command, at)
@@ -93,11 +101,11 @@ export function applyMembers(
  * Parts are accepted only in order: duplicates and parts after a gap are ignored. The first part of another series replaces the
  * device's current series.
  */
-function applyPart(state: NotesState, part: CommandPart, at: LogPlace): Applied {
+function applyPart(state: NotesState, part: CommandPart, at: LogPlace, ahead?: Assembled): Applied {
   const { client } = part
   if (isTombstoned(state.members, client)) return { kind: 'part', client }
   const before = state.series.get(client)
-  const isSame = before?.series === part.series && before.of === part.of
+  const isSame = isOf(before, part)
   if (!isSame && part.part !== 1) return missing(part)
   const kept = isSame ? before.parts.length : 0
   if (part.part <= kept) return { kind: 'part', client }
@@ -107,15 +115,60 @@ function applyPart(state: NotesState, part: CommandPart, at: LogPlace): Applied 
     putSeries(state, client, series)
     return { kind: 'part', client }
   }
-  const bytes = joined(series.parts)
-  const command = seriesOf(bytes) === part.series ? decodeLongForm(bytes) : null
-  const resting = command?.ok ? meetsResting(state, command.value) : null
+  const assembled = ahead ?? assemble(assemblyFor(state, series, at))
+  const resting = assembled.ok ? meetsResting(state, assembled.value.command) : null
   if (resting !== null) return resting
   putSeries(state, client, null)
-  if (command === null) return { kind: 'malformed', reason: 'not one series' }
-  if (!command.ok) return command.error
-  if (command.value.client !== client) return { kind: 'malformed', reason: 'another client' }
-  return applyCommand(state, command.value, at)
+  if (!assembled.ok) return assembled.error
+  const { command, link } = assembled.value
+  if (command.client !== client) return { kind: 'malformed', reason: 'another client' }
+  rememberLink(command, link)
+  return applyCommand(state, command, at)
+}
+
+/** A complete series, and where its command will stand in the note's chain. */
+export interface Assembly extends Omit<ChainLink, 'chain'> {
+  readonly series: string
+  readonly bytes: Uint8Array
+}
+
+export type Assembled = Outcome<
+  { readonly command: NoteCommand; readonly link: ChainLink },
+  EntryRefused
+>
+
+/** The slow half of applying a long command: verifying, decoding and hashing it. Needs no state, so any thread may run it. */
+export function assemble({ series, bytes, ...place }: Assembly): Assembled {
+  if (seriesOf(bytes) !== series) return fail({ kind: 'malformed', reason: 'not one series' })
+  const decoded = decodeLongForm(bytes)
+  if (!decoded.ok) return decoded
+  const chain = chainAfter(place.previous, decoded.value, place)
+  return ok({ command: decoded.value, link: { ...place, chain } })
+}
+
+/** The input of `assemble` if this entry completes a series of several parts; otherwise null. Changes nothing. */
+export function assemblyAt(
+  state: NotesState,
+  data: Uint8Array | null,
+  at: LogPlace,
+): Assembly | null {
+  const lacksOne = ({ parts, of }: Series) => parts.length === of - 1
+  if (data === null || state.series.size === 0) return null
+  const decoded = [...state.series.values()].some(lacksOne) ? decodeEntry(data) : null
+  if (decoded?.ok !== true || decoded.value.kind !== 'part') return null
+  const { part } = decoded.value
+  const before = state.series.get(part.client)
+  const isLast = isOf(before, part) && part.part === part.of && lacksOne(before)
+  return isLast ? assemblyFor(state, withPart(before, part), at) : null
+}
+
+function assemblyFor(state: NotesState, { noteId, series, parts }: Series, at: LogPlace): Assembly {
+  const previous = state.notes.get(noteId)?.chain ?? chainStart
+  return { series, bytes: joined(parts), previous, index: at.index, term: at.term }
+}
+
+function isOf(series: Series | undefined, part: CommandPart): series is Series {
+  return series?.series === part.series && series.of === part.of
 }
 
 function missing(part: CommandPart): Applied {

@@ -7,6 +7,7 @@ import type { LongMerges } from '../../../src-main/app/writing/long-merges.ts'
 import { Writes } from '../../../src-main/app/writing/writes.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../../../src-main/outbox/outbox.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { StepBatch } from '../../../src-shared/ipc/contract.ts'
 import { decodeEntry } from '../../../src-shared/notes/replicated/command-codec.ts'
@@ -47,23 +48,36 @@ export class Desk {
   isLed = true
   /** Null: long merges are made in one turn. */
   longMerges: LongMerges | null = null
+  /** For the machine, the courier and the writes. */
+  offload = noOffload
   readonly outbox: Outbox
 
   private constructor(client: string, disk: LyingDisk, { outbox }: OutboxOpened) {
     this.disk = disk
-    this.machine = new StateMachine({
-      applied: (applied, at) => {
-        this.outbox.applied(at)
-        this.documents.applied(applied)
+    const desk = this
+    const offload: Offload = {
+      get unitsMin() {
+        return desk.offload.unitsMin
       },
-      settled: () => this.documents.settle(),
-      members: () => undefined,
-      restored: () => this.documents.restored(),
-      outdated: () => undefined,
-    })
+      run: (work, ...args) => this.offload.run(work, ...args),
+    }
+    this.machine = new StateMachine(
+      {
+        applied: (applied, at) => {
+          this.outbox.applied(at)
+          this.documents.applied(applied)
+        },
+        settled: () => this.documents.settle(),
+        members: () => undefined,
+        restored: () => this.documents.restored(),
+        outdated: () => undefined,
+      },
+      offload,
+    )
     this.outbox = outbox
     this.courier = new Courier({
       outbox,
+      offload,
       clock: this.clock,
       propose: (entry) => {
         if (!this.isLed) return fail('no leader')
@@ -74,7 +88,6 @@ export class Desk {
       failed: (error) => this.failures.push(error),
       idle: (open) => this.documents.letGo(open),
     })
-    const desk = this
     this.documents = new Documents(
       {
         client,
@@ -95,6 +108,7 @@ export class Desk {
     const { documents, clock } = this
     this.writes = new Writes({
       wake: () => null,
+      offload,
       documents,
       clock,
       refusal: () => null,

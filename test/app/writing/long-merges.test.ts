@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { threads } from '../../../src-main/app/threads/threads.ts'
 import { longMerges, type Merging } from '../../../src-main/app/writing/long-merges.ts'
+import { systemClock } from '../../../src-main/host/system-clock.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { Desk, PaperLog, turns } from '../support/desk.ts'
 import { value } from '../support/devices.ts'
@@ -90,10 +92,8 @@ test('where there can be no thread the merge is made all the same', async () => 
   const { merging } = asked[0] ?? {}
   if (merging === undefined) throw new Error('nothing is merged')
   const warned: string[] = []
-  const merged = await longMerges({
-    debug: () => undefined,
-    warn: (line) => warned.push(line),
-  })(merging)
+  const said = { debug: () => undefined, warn: (line: string) => warned.push(line) }
+  const merged = await longMerges(threads(systemClock, said))(merging)
   expect(merged.text).toBe(`Call Ann today\n${page}fresh milk\n`)
   expect(warned).toHaveLength(1) // this runner gives a thread no TypeScript
 })

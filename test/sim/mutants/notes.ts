@@ -161,8 +161,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'parts of two long commands are joined where they are as many',
     file: 'src-shared/notes/replicated/apply-entry.ts',
-    from: 'before?.series === part.series && before.of === part.of',
-    to: 'before?.of === part.of',
+    from: 'series?.series === part.series && series.of === part.of',
+    to: 'series?.of === part.of',
     tests: ['test/notes/apply-entry.test.ts'],
   },
   {

@@ -1,0 +1,34 @@
+/** The program of a worker thread. It starts from this module's URL, so the build keeps the module in a separate file. */
+import { isMainThread, parentPort, workerData } from 'node:worker_threads'
+import { writeJson } from '../../../src-shared/base/json.ts'
+import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { encodeFrames } from '../../history/frames.ts'
+import { encodeRecord } from '../../store/record-file.ts'
+
+export const program = import.meta.url
+export const purpose = 'quire: long texts'
+
+/** The functions that a thread can run. A job names one by its position. */
+export const works: readonly ((...args: never) => unknown)[] = [
+  advance,
+  assemble,
+  diff,
+  encodeCommand,
+  encodeFrames,
+  encodeRecord,
+  writeJson,
+]
+
+export interface Job {
+  readonly work: number
+  readonly args: readonly unknown[]
+}
+
+if (!isMainThread && workerData === purpose) {
+  parentPort?.on('message', ({ work, args }: Job) => {
+    parentPort?.postMessage(works[work]?.(...(args as never)))
+  })
+}

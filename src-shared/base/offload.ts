@@ -1,0 +1,18 @@
+/** Runs pure functions in another thread, so that work on a long text does not hold up other calls. */
+export interface Offload {
+  /** Work on less than this, in UTF-16 units or bytes, is cheaper than the trip to the thread. */
+  readonly unitsMin: number
+  /** Arguments and result are copied as by `structuredClone`. Rejects with what `work` throws. */
+  run<A extends readonly unknown[], R>(work: (...args: A) => R, ...args: A): Promise<R>
+}
+
+/** Does all work in the calling thread. */
+export const noOffload: Offload = {
+  unitsMin: Number.POSITIVE_INFINITY,
+  run: async (work, ...args) => work(...args),
+}
+
+/** The offload for work of this size. */
+export function offloadFor(offload: Offload, units: number): Offload {
+  return units < offload.unitsMin ? noOffload : offload
+}
