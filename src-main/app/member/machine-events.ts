@@ -6,7 +6,7 @@ import { snapshotLookMs } from '../past/past-fetcher.ts'
 import type { MachineEvents, StateMachine } from '../state/machine.ts'
 import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
-import { isDifference, outdated } from './trouble.ts'
+import { isDifference } from './trouble.ts'
 
 /** Passes applied entries on to documents, history, store, list and windows. Every handler must be quick. */
 export function machineEvents(member: Member, inside: Inside): MachineEvents {
@@ -42,7 +42,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
     },
     outdated: (version, index) => {
       log.error(`app: entry ${index} has format ${version}: an update is needed`)
-      inside.health.setTrouble(outdated)
+      inside.health.outdated()
       events.status()
     },
   }

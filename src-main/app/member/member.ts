@@ -238,7 +238,7 @@ export class Member {
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   #standStill(): void {
-    this.#health.setTrouble(forgetful)
+    this.#health.stop(forgetful)
     this.#isSilent = true
     this.courier.stop()
     this.documents.resume(this.#files.pending)
@@ -336,7 +336,7 @@ export class Member {
   halt(error: unknown): void {
     if (this.trouble?.kind === 'halted' || this.#isClosed) return
     const trouble = haltedBy(error)
-    this.#health.setTrouble(trouble)
+    this.#health.stop(trouble)
     this.#options.log.error(`app: ${trouble.message}`)
     this.#fallSilent()
     this.#options.events.status()
@@ -444,7 +444,7 @@ export class Member {
     if (!known) return
     if (bye.reason === 'removed') this.retire({ index: bye.index ?? 0, by: bye.by })
     if (bye.reason !== 'clone' && bye.reason !== 'forgetful') return
-    this.#health.setTrouble(bye.reason === 'clone' ? clone : forgetful)
+    this.#health.stop(bye.reason === 'clone' ? clone : forgetful)
     this.#leader = null
     this.#fallSilent()
     this.#options.events.status()

@@ -65,9 +65,10 @@ export const diskTroubles: Readonly<Record<'full' | 'read-only', Trouble>> = {
   },
 }
 
-/** Whether the trouble remains when the disk accepts writes again. */
-export function isLasting(trouble: Trouble | null): boolean {
-  return trouble !== null && trouble.kind !== 'full' && trouble.kind !== 'read-only'
+/** A difference on a device that is outdated as well: it cannot be repaired with a state that the app cannot read. */
+export function updateFirst({ kind, message }: Trouble): Trouble {
+  const update = 'Another device runs a newer version of Quire: update Quire on this device first.'
+  return { kind, message: `${message} ${update}` }
 }
 
 /** The group no longer accepts this identity. If the other devices are lost, this one can still recover with its copy. */
