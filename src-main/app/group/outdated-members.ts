@@ -1,13 +1,20 @@
+import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { ConditionWaiter } from '../condition-waiter.ts'
+import type { Peers } from '../member/peers.ts'
 
 /** Retry interval for a removal that failed. */
 export const disownedAgainMs = 10_000
 /** A dead link is detected within this time. */
 export const goneMs = 60_000
 
+/** Request that a member answers for as long as it runs. */
+export const aliveAsk = 'group/alive'
+const aliveMs = 5_000
+
 export interface OutdatedMembersPorts {
+  readonly peers: Peers
   readonly conditions: ConditionWaiter
   isOnline(id: DeviceId): boolean
   isMember(id: DeviceId): boolean
@@ -27,6 +34,7 @@ export class OutdatedMembers {
 
   constructor(ports: OutdatedMembersPorts) {
     this.#ports = ports
+    ports.peers.on(aliveAsk, z.null(), () => ok(null))
   }
 
   has(id: DeviceId): boolean {
@@ -38,9 +46,10 @@ export class OutdatedMembers {
   }
 
   async add(id: DeviceId): Promise<void> {
-    const { conditions, isOnline, isMember, remove, lost } = this.#ports
+    const { peers, conditions, isOnline, isMember, remove, lost } = this.#ports
     if (this.#all.has(id)) return
-    // If the member stays online, the outdated device was a clone and has already been rejected. Keep the original.
+    // If the member still answers, or stays online, the outdated device was a clone and has been rejected. Keep the original.
+    if (isOnline(id) && (await peers.ask(id, aliveAsk, null, aliveMs)).ok) return
     if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)

@@ -176,6 +176,7 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
     return ok(null)
   })
   return new OutdatedMembers({
+    peers: member.peers,
     conditions: member.conditions,
     isOnline: (id) => member.network.isOnline(id),
     isMember: (id) => member.roster.memberIds().includes(id),

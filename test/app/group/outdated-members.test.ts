@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+import { ConditionWaiter } from '../../../src-main/app/condition-waiter.ts'
+import { OutdatedMembers } from '../../../src-main/app/group/outdated-members.ts'
+import { Peers } from '../../../src-main/app/member/peers.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { HandClock } from '../../net/hand-clock.ts'
+import { turns } from '../support/desk.ts'
+
+/** A copy of member 2 is refused while the link to member 2 is open. Then that link closes. Returns who was removed. */
+async function removedAfterACopy({ answers }: { answers: boolean }): Promise<readonly string[]> {
+  const removed: string[] = []
+  let isOnline = true
+  const conditions = new ConditionWaiter(new HandClock())
+  const peers: Peers = new Peers({
+    online: () => ['2'],
+    ask: async (_to, name, body) =>
+      answers && (await peers.answer('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
+  })
+  const outdated = new OutdatedMembers({
+    peers,
+    conditions,
+    isOnline: () => isOnline,
+    isMember: (id) => !removed.includes(id),
+    remove: async (id) => ok(removed.push(id)),
+    lost: () => undefined,
+  })
+  const adding = outdated.add('2')
+  await turns()
+  isOnline = false
+  conditions.check()
+  await adding
+  return removed
+}
+
+test('an original that answers after its copy was refused may go to sleep, and stays a member', async () => {
+  expect(await removedAfterACopy({ answers: true })).toEqual([])
+})
+
+test('a member whose link was dead already is removed when that is noticed', async () => {
+  expect(await removedAfterACopy({ answers: false })).toEqual(['2'])
+})
