@@ -26,16 +26,24 @@ export function wantedBy(argv: readonly string[]): StartRequest {
     note: argv.map(noteInLink).find((id) => id !== null) ?? null,
     isQuickNote: argv.includes(quickNoteFlag),
     isBackground: argv.includes(backgroundFlag),
-    isAdding: argv.includes(addVerb),
+    isAdding: positionalsOf(argv).some(({ value }) => value === addVerb),
   }
 }
 
 /** The text of `quire add TEXT…`. Empty: read it from standard input. Null: the command is not `add`. */
 export function textToAdd(args: readonly string[]): string | null {
-  const [verb, ...words] = args.filter(
-    (arg, at) => at > args.indexOf(addVerb) || !arg.startsWith('-'),
-  )
-  return verb === addVerb ? words.join(' ') : null
+  const [verb] = positionalsOf(args)
+  return verb?.value === addVerb ? args.slice(verb.index + 1).join(' ') : null
+}
+
+/** The arguments that are neither an option nor an option's value. */
+function positionalsOf(args: readonly string[]) {
+  return tokensOf(args).filter((token) => token.kind === 'positional')
+}
+
+function tokensOf(args: readonly string[]) {
+  const options = { options: serveFlags, strict: false, allowPositionals: true } as const
+  return parseArgs({ args: [...args], ...options, tokens: true }).tokens
 }
 
 /** Parses the options of `npm run serve` from a command line that also has Chromium's. `dataDir` is the default. */
@@ -48,14 +56,7 @@ export function deviceOptions(
 
 /** The serve options on the command line, with `--data-dir` made absolute. */
 export function givenOptions(args: readonly string[], from: string): readonly string[] {
-  const { tokens } = parseArgs({
-    args: [...args],
-    options: serveFlags,
-    strict: false,
-    allowPositionals: true,
-    tokens: true,
-  })
-  return tokens.flatMap((token) => {
+  return tokensOf(args).flatMap((token) => {
     if (token.kind !== 'option' || !Object.hasOwn(serveFlags, token.name)) return []
     const { name, value } = token
     if (value === undefined) return [`--${name}`]

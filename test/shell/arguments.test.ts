@@ -38,6 +38,9 @@ test('quire add takes its words, or asks for standard input', () => {
   expect(textToAdd(['add'])).toBe('')
   expect(textToAdd([])).toBe(null)
   expect(textToAdd(['--name', 'x'])).toBe(null)
+  expect(textToAdd(['--name', 'add'])).toBe(null)
+  expect(wantedBy(['quire', '--name', 'add']).isAdding).toBe(false)
+  expect(textToAdd(['--data-dir', 'notes', 'add', 'milk'])).toBe('milk')
 })
 
 test('the options of a device are those of the headless one, beside Chromium’s', () => {
