@@ -127,8 +127,7 @@ export class History {
   gone(id: NoteId): void {
     this.#known.delete(id)
     this.#behind.delete(id)
-    for (const { step } of this.#waiting.get(id)?.steps ?? []) this.#waitingUnits -= unitsOf(step)
-    this.#waiting.delete(id)
+    this.#dropWaiting(id)
     this.#kept.delete(id)
     this.#forgetting.delete(id)
     this.#purged.add(id)
@@ -278,7 +277,12 @@ export class History {
     if (waiting === undefined) return
     const { steps, note } = waiting
     const count = steps.length
-    const state = await this.#files.state(id)
+    const state = await this.#files.state(id).catch((error: unknown) => {
+      if (error instanceof NewerHistory) return null
+      throw error
+    })
+    // A newer app will find the gap, and fetch these steps from another device.
+    if (state === null) return this.#dropWaiting(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
     const units = frames.reduce((sum, frame) => sum + unitsOf(frame), 0)
     const bytes = await offloadFor(this.#options.offload ?? noOffload, units).run(
@@ -312,6 +316,11 @@ export class History {
     await this.#files.sync()
     await this.#mark()
     this.#syncedAt = clock.now()
+  }
+
+  #dropWaiting(id: NoteId): void {
+    for (const { step } of this.#waiting.get(id)?.steps ?? []) this.#waitingUnits -= unitsOf(step)
+    this.#waiting.delete(id)
   }
 
   /** Bounds memory while the disk accepts no writes. The dropped steps become a gap that other devices can fill. */

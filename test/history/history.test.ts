@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { encodeHeader, headerBytes } from '../../src-main/history/frames.ts'
 import {
   fetchedBytesMax,
   flushMs,
@@ -11,7 +12,7 @@ import { checkpointChanges } from '../../src-main/history/waiting-steps.ts'
 import { bodyBytesMax, recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../sim/editing/dice.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
-import { Author, noteId, openHistory, readHistory } from './support.ts'
+import { Author, completeName, noteId, openHistory, readHistory } from './support.ts'
 
 /** The texts of all revisions as the history gives them. */
 async function textsOf(history: History, author: Author): Promise<(string | null)[]> {
@@ -311,4 +312,17 @@ test('what waited of a note that was deleted for ever takes no room from other v
   await history.flush()
   expect(await history.lacking(1)).toEqual([])
   expect(await textsOf(history, author)).toEqual(['', 'one'])
+})
+
+test('a file of a newer version stays as it is, and does not end the writing of history', async () => {
+  const disk = new LyingDisk()
+  const author = new Author().begin('one')
+  const [name, newer] = [completeName('history', noteId), encodeHeader().with(headerBytes - 1, 2)]
+  await disk.makeDir('history')
+  await disk.write(name, 0, newer)
+  const { history, failures } = openHistory(disk, [author.note])
+  author.edit(3, 3, ' two', history)
+  await history.flush()
+  expect(failures).toEqual([])
+  expect([...(await disk.read(name, 0, 100))]).toEqual([...newer])
 })
