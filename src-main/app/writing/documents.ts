@@ -174,7 +174,10 @@ export class Documents {
     const open = this.find(ask.id)
     if (open === null) return fail({ kind: 'no-note' })
     const pushed = push(open.document, ask.version, ask.steps, this.#ports.clock.wall())
-    if (!pushed.ok) return pushed
+    if (!pushed.ok) {
+      this.letGo(open)
+      return pushed
+    }
     open.windows.add(window)
     this.#take(open, pushed.value)
     this.#gather(open)

@@ -304,3 +304,9 @@ test('who waits is told when it is applied, or that it took too long', async () 
   desk.clock.advance(100)
   expect(value(await late)).toMatchObject({ state: 'saved', rev: 0 })
 })
+
+test('a push that is refused does not keep its note open', async () => {
+  const { desk, id } = await deskWithNote('shared')
+  expect(desk.documents.push({ id, version: 0, steps: [] }, 'w').ok).toBe(false)
+  expect(desk.documents.get(id)).toBeUndefined()
+})
