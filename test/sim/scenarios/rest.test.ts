@@ -66,6 +66,13 @@ test('and within eight seconds when nobody does', async () => {
   await endWell(world)
 })
 
+test('also when its links stay open, and only its heartbeats are missing', async () => {
+  const { world, leader } = await atRest()
+  world.network.censor = (message) => (message.from === BigInt(leader.id) ? null : message)
+  expect(await world.until(() => resting(world).length < 3, 6_100)).toBe(true)
+  await endWell(world)
+})
+
 test('a read that nobody confirms gives up in its ordinary time', async () => {
   const { world, leader, follower } = await atRest()
   world.pause(leader, 30_000)
