@@ -128,5 +128,4 @@ test.each([
       await journal.close()
     }
   },
-  60_000,
 )

@@ -66,7 +66,6 @@ test.each([64, 512, 4096])(
     }
     expect(cuts).toBeGreaterThan(100)
   },
-  60_000,
 )
 
 /** The batch meets so many short writes, one after the other. */

@@ -61,20 +61,20 @@ function discoveryTests(): void {
       bert: '10.77.0.2:4711',
       cleo: '10.77.0.3:4711',
     })
-  }, 30_000)
+  })
 
   test('[44] a device that was killed is forgotten by all', async () => {
     nodes.get('cleo')?.process.kill('SIGKILL')
     await become('bert', { anna: '10.77.0.1:4711' })
     await become('anna', { bert: '10.77.0.2:4711', dora: '127.0.0.1:4711' })
-  }, 30_000)
+  })
 
   test('[45] a device that got another address is found there', async () => {
     lan.ip(2, 'addr', 'add', '10.77.0.52/24', 'dev', 'eth0')
     lan.ip(2, 'addr', 'del', '10.77.0.2/24', 'dev', 'eth0')
     lan.ip(2, 'addr', 'replace', '10.77.0.52/24', 'dev', 'eth0')
     await become('anna', { bert: '10.77.0.52:4711', dora: '127.0.0.1:4711' })
-  }, 30_000)
+  })
 
   test('[46] after its cable was pulled and put back a device finds and is found again', async () => {
     lan.ip(1, 'link', 'set', 'eth0', 'down')
@@ -82,10 +82,10 @@ function discoveryTests(): void {
     lan.ip(1, 'link', 'set', 'eth0', 'up')
     await become('bert', { anna: '10.77.0.1:4711' })
     await become('anna', { bert: '10.77.0.52:4711', dora: '127.0.0.1:4711' })
-  }, 30_000)
+  })
 
   test('a device that leaves in order is gone at once', async () => {
     nodes.get('anna')?.process.kill('SIGTERM')
     await become('bert', {})
-  }, 30_000)
+  })
 }

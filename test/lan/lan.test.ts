@@ -23,7 +23,7 @@ function lanTests(): void {
 
   beforeAll(async () => {
     scene = await makeScene(['anna', 'bert', 'cleo'])
-  }, 30_000)
+  })
 
   afterAll(async () => {
     await scene?.close()
@@ -35,7 +35,7 @@ function lanTests(): void {
     for (const newcomer of newcomers) await pairByRef(first, newcomer)
     await until('all links', () => areLinked(scene.machines))
     await scene.ledger.begin(first)
-  }, 30_000)
+  })
 
   test.each(chosen)(
     '%s: all is as before within ten seconds, and nothing is lost',
@@ -49,6 +49,5 @@ function lanTests(): void {
       expect(ledger.acknowledged).toBeGreaterThan(before)
       for (const machine of machines) expect(await ledger.missing(machine)).toEqual([])
     },
-    60_000,
   )
 }

@@ -40,5 +40,4 @@ test.each([
     expect(existsSync(join(notes, 'lock'))).toBe(false)
     rmSync(folder, { recursive: true })
   },
-  120_000,
 )

@@ -75,23 +75,19 @@ const isHeard = (device: HeadlessDevice) =>
   isInvited(device) && /"isHeard":true/.test(readFileSync(invitationOf(device), 'utf8'))
 
 async function areOne(all: readonly HeadlessDevice[], voters: number): Promise<void> {
-  await until(
-    'one group',
-    async () => {
-      const statuses = await Promise.all(all.map(statusOf))
-      const groups = new Set(statuses.map(({ cluster }) => cluster.id))
-      return (
-        groups.size === 1 &&
-        statuses.every(
-          (status) =>
-            status.cluster.leaderId !== null &&
-            status.outbox.pending === 0 &&
-            presentIn(status).filter(({ role }) => role === 'voter').length === voters,
-        )
+  await until('one group', async () => {
+    const statuses = await Promise.all(all.map(statusOf))
+    const groups = new Set(statuses.map(({ cluster }) => cluster.id))
+    return (
+      groups.size === 1 &&
+      statuses.every(
+        (status) =>
+          status.cluster.leaderId !== null &&
+          status.outbox.pending === 0 &&
+          presentIn(status).filter(({ role }) => role === 'voter').length === voters,
       )
-    },
-    60_000,
-  )
+    )
+  })
 }
 
 for (const [step, isThere] of [
@@ -118,7 +114,7 @@ for (const [step, isThere] of [
       [member, newcomer],
       ['brought along', 'written meanwhile', 'written when it was back'],
     )
-  }, 90_000)
+  })
 }
 
 test('two devices that type each other’s code end in one group, or are both refused and can try again', async () => {
@@ -187,5 +183,5 @@ for (const victim of ['the device that adds it', 'the leader'] as const) {
     } finally {
       await close()
     }
-  }, 120_000)
+  })
 }

@@ -57,7 +57,6 @@ test.runIf(hasContainers)(
     const next = await at('volume').start()
     expect((await next.call<{ notes: unknown[] }>('GET', '/v1/notes')).body.notes).toHaveLength(1)
   },
-  60_000,
 )
 
 test.runIf(hasContainers)(
@@ -69,7 +68,6 @@ test.runIf(hasContainers)(
     // Nor does one that could take a lock get in beside it.
     await expect(at('share', container).start()).rejects.toThrow(/in use/)
   },
-  90_000,
 )
 
 test.runIf(hasContainers)(
@@ -102,5 +100,4 @@ test.runIf(hasContainers)(
     const titles = body.notes.map(({ title }) => title).sort()
     expect(titles).toEqual(['and again', 'from the first', 'from the second'])
   },
-  120_000,
 )

@@ -52,7 +52,7 @@ if (runtime === null) {
       ])
       expect(seen.node).toBe(false)
     })
-  }, 60_000)
+  })
 
   test('the page cannot leave, and opens no other window', async () => {
     await withApp(async (app) => {
@@ -64,5 +64,5 @@ if (runtime === null) {
       expect(page.url()).toBe('quire://window/')
       expect(app.windows()).toHaveLength(1)
     })
-  }, 60_000)
+  })
 }
