@@ -1,6 +1,10 @@
-import { expect, test } from 'vitest'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { longMerge } from '../bench/editing/long-merge.ts'
 import { longNote } from '../bench/editing/long-note.ts'
+import { here, type Place, startGroup } from '../support/headless-device.ts'
 
 test('a long note that both changed in every line is merged in a thread of its own', {
   timeout: 600_000,
@@ -15,4 +19,19 @@ test('a long note is compared, encoded, applied and stored in a thread', async (
   const works = ['diff', 'writeJson', 'encodeCommand', 'assemble', 'encodeFrames', 'encodeRecord']
   for (const work of works) expect(logs).toMatch(new RegExp(`${work}\\S* ran in a thread`))
   expect(logs).not.toContain('holds up all other calls')
+})
+
+test('a long note is saved also after an update has replaced the files of the program', async () => {
+  const copy = mkdtempSync(join(tmpdir(), 'quire-program-'))
+  onTestFinished(() => rmSync(copy, { recursive: true, force: true }))
+  const spawn: Place['spawn'] = (program, args) => {
+    cpSync(dirname(program), copy, { recursive: true })
+    cpSync(join(dirname(program), '../package.json'), join(copy, 'package.json'))
+    return here.spawn(join(copy, 'serve.js'), args)
+  }
+  const { device, close } = await startGroup(['Laptop'], { ...here, spawn })
+  onTestFinished(close)
+  rmSync(join(copy, 'chunks'), { recursive: true })
+  const made = await device(0).call('POST', '/v1/notes?wait=60000', { body: 'x'.repeat(700_000) })
+  expect(made.status).toBe(201)
 })

@@ -1,12 +1,11 @@
 import { Worker } from 'node:worker_threads'
-import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Job } from './worker.ts'
 
-/** Applying this much takes about 30 ms on a slow machine. */
+/** Work on a shorter text is not noticed by other calls. */
 export const offloadUnitsMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
@@ -43,10 +42,11 @@ class Thread {
 
   async #do<A extends readonly unknown[], R>(work: (...args: A) => R, args: A): Promise<R> {
     this.#stopLingering()
-    const { program, purpose, works } = await import('./worker.ts')
-    const job = { work: works.indexOf(work), args }
-    assert(job.work >= 0, 'a thread knows the function that it is to run')
     try {
+      // This fails if an update has replaced the program's files since the start.
+      const { program, purpose, works } = await import('./worker.ts')
+      const job = { work: works.indexOf(work), args }
+      if (job.work < 0) throw new Error(`worker.ts does not list ${work.name}`)
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
       await this.#pause()
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
