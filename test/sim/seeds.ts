@@ -3,7 +3,7 @@ import { add, noTotals, type Totals } from './group.ts'
 import { runSeed } from './run.ts'
 
 /** By the real clock: how long seeds are run, one after the other; a busy machine runs fewer. */
-export const secondsMax = 15
+const secondsMax = 15
 /** And so many at least. */
 const seedsMin = 8
 

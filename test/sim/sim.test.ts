@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest'
 import { runSeed } from './run.ts'
-import { runSeeds, secondsMax } from './seeds.ts'
+import { runSeeds } from './seeds.ts'
 
 // The other half is in more-seeds.test.ts, so that two can run at once.
-test('seeds 1 to 150: nobody breaks a rule, nothing acknowledged is lost', {
-  timeout: 10_000 * secondsMax,
-}, async () => {
+test('seeds 1 to 150: nobody breaks a rule, nothing acknowledged is lost', async () => {
   const totals = await runSeeds(1, 150)
   expect(totals.seeds).toBeGreaterThan(3)
   expect(totals.crashRestarts).toBeGreaterThan(10)
