@@ -44,6 +44,9 @@ export const transferMs = 3_000
 /** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
 export const transferTries = 3
 export const transferTryMs = 1_200
+/** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
+const looksMax = 4
+export const lookMs = 400
 /** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
 export const membersMax = 31
 
@@ -162,8 +165,7 @@ export class GroupChanges {
       const members = this.#ports.members()
       if (members.length === 1) return fail(refusal('not-now', 'This is the only device.'))
       if (id === selfId) return this.#handOver()
-      const roles = this.#ports.roles()
-      const next = roles === null ? null : stepsIn(roles, id, successor)
+      const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
       if (successor !== null && next === null && !this.#votes(successor)) {
         return fail(refusal('not-now', this.#whyNotStepIn(successor)))
       }
@@ -176,11 +178,29 @@ export class GroupChanges {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
       if (!confirmed.ok || this.#votes(id)) return confirmed
-      const roles = this.#ports.roles()
-      const change = roles === null ? null : changeToVote(roles, id)
+      const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
       if (change !== null) return this.#changeRole(change, by)
       return fail(refusal('not-now', this.#whyNotStepIn(id)))
     })
+  }
+
+  /**
+   * What `choose` finds. Raft forgets at every quorum check who is active, until each member has answered again. So a learner
+   * that the user chose, and that is online, is not refused at the first look.
+   */
+  async #whenReady<T>(
+    chosen: DeviceId | null,
+    choose: (roles: GroupRoles) => T | null,
+  ): Promise<T | null> {
+    const { roles, members, conditions } = this.#ports
+    for (let looks = 0; ; looks++) {
+      const now = roles()
+      const found = now === null ? null : choose(now)
+      const learner = members().find(({ id, role }) => id === chosen && role === 'learner')
+      if (now === null || found !== null || learner?.online !== true || looks === looksMax)
+        return found
+      await conditions.until(() => false, lookMs)
+    }
   }
 
   #whyNotRemove(id: DeviceId): string | null {

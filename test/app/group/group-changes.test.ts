@@ -3,6 +3,7 @@ import { ConditionWaiter } from '../../../src-main/app/condition-waiter.ts'
 import {
   changeMs,
   GroupChanges,
+  lookMs,
   membersMax,
   transferTryMs,
 } from '../../../src-main/app/group/group-changes.ts'
@@ -303,4 +304,20 @@ test('asks of the wrong shape change nothing', async () => {
     expect([name, await leader.peers.answer('2', name, body)]).toMatchObject([name, { ok: false }])
   }
   expect(leader.proposed).toEqual([])
+})
+
+test('a chosen successor is not refused in the moment after a quorum check', async () => {
+  const leader = new Leader()
+  leader.members.push(member('4', { role: 'learner' }))
+  const voters = ['1', '2', '3'].map((id) => ({ ...view, id }))
+  const withLearner = (active: boolean): GroupRoles => ({
+    ...steady,
+    members: [...voters, { ...view, id: '4', role: 'learner', active }],
+  })
+  leader.roles = withLearner(false)
+  const removing = leader.peers.answer('1', 'group/remove', { id: '2', successor: '4' })
+  await turns()
+  leader.roles = withLearner(true)
+  leader.clock.advance(lookMs)
+  expect(await removing).toEqual(ok(null))
 })
