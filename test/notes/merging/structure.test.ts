@@ -82,6 +82,7 @@ function paragraphsOf(text: string): readonly string[] {
 /**
  * Leaves out what the rules join: conflicts in neighbouring parts (rule 4), and two lists with nothing between them. Also leaves
  * out several new headings and new lines under a heading in two versions: it is open which heading a line belongs to.
+ * Likewise first lines that both sides add behind new parts of their own: each stays with what may introduce it.
  */
 function areApart(parts: readonly Part[]): boolean {
   const isNew = ({ lines }: Part) => lines.every((fate) => fates[fate].base === null)
@@ -93,6 +94,14 @@ function areApart(parts: readonly Part[]): boolean {
     const end = later.findIndex((each) => !isNew(each))
     const near = end < 0 ? later : later.slice(0, end + 1)
     if (part.form === 'list' && near.some(({ form }) => form === 'list')) return false
+    const fresh = parts.slice(0, at).reverse()
+    const leading = fresh.slice(
+      0,
+      [...fresh, part].findIndex((each) => !isNew(each)),
+    )
+    const isIntroduced = (fate: Fate) =>
+      part.lines.includes(fate) && leading.some(({ lines }) => lines[0] === fate)
+    if (!isNew(part) && isIntroduced('addedHere') && isIntroduced('addedThere')) return false
     const [next] = later
     const isFollowedByNew = next !== undefined && fates[next.lines[0] as Fate].base === null
     if (part.form === 'heading' && part.lines[0] === 'clashing' && isFollowedByNew) return false
