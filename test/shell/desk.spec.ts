@@ -97,7 +97,9 @@ test('a link opens its note in the Quire that runs, a window shows a note of its
   }, bounds)
   await shell.quit()
   const again = machine.start()
-  await again.until('both windows', ({ stand }) => stand.pages[1]?.url().includes('#note='))
+  await again.until('both windows', ({ stand }) =>
+    [0, 1].every((at) => stand.pages[at]?.url().includes('#note=')),
+  )
   const windows = await again.run(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows().map((window) => ({
       url: window.webContents.page?.url(),
