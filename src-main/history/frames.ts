@@ -62,7 +62,7 @@ export function versionIn(bytes: Uint8Array): number | null {
   return bytes[magic.length] as number
 }
 
-export function encodeFrame(frame: HistoryFrame): Uint8Array {
+function encodeFrame(frame: HistoryFrame): Uint8Array {
   const payload = writeJson(fieldsOf(frame))
   const bytes = new Uint8Array(frameHeaderBytes + payload.length)
   const view = new DataView(bytes.buffer)

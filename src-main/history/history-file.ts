@@ -3,7 +3,7 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
 import {
-  encodeFrame,
+  encodeFrames,
   encodeHeader,
   formatVersion,
   type HistoryFrame,
@@ -107,5 +107,5 @@ async function* framesOf(
 }
 
 export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {
-  return joined([encodeHeader(), ...frames.map(encodeFrame)])
+  return joined([encodeHeader(), encodeFrames(frames)])
 }

@@ -1,6 +1,6 @@
 /** Runs pure functions in another thread, so that work on a long text does not hold up other calls. */
 export interface Offload {
-  /** Work on less than this, in UTF-16 units or bytes, is cheaper than the trip to the thread. */
+  /** Work on less than this, in UTF-16 units or bytes, stays in the calling thread. */
   readonly unitsMin: number
   /** Arguments and result are copied as by `structuredClone`. Rejects with what `work` throws. */
   run<A extends readonly unknown[], R>(work: (...args: A) => R, ...args: A): Promise<R>

@@ -31,7 +31,7 @@ export function fitsInBytes(text: string, bytesMax: number): boolean {
   return utf8Length(text) <= bytesMax
 }
 
-/** Node counts ten times as fast as an encoder, and without a copy. Browsers have only the encoder. */
+/** Node counts without making a copy. Browsers have only the encoder. */
 const { Buffer: native } = globalThis as { Buffer?: { byteLength(text: string): number } }
 
 /** UTF-8 bytes of a well-formed text. */
