@@ -5,10 +5,12 @@ import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import {
   addChanges,
   composedWeightMax,
+  mapOver,
   splitSectionsMax,
+  textAfter,
 } from '../../src-shared/notes/editing/queue.ts'
 import type { MergedFrom } from '../../src-shared/notes/replicated/command.ts'
-import type { Changes, Section } from '../../src-shared/notes/replicated/splice.ts'
+import { type Changes, type Section, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { at, create, Log, noteId, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -95,4 +97,19 @@ test('an edit of too many sections leaves in pieces, and what is said of its mer
   const { commands } = addChanges(waiting(places + 1), said, scattered(places), merged)
   const receipts = commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
   expect(receipts).toEqual([undefined, merged])
+})
+
+test('seed 804150226: a line put between lines that another device replaces stays a line', () => {
+  const text = 'top\none\ntwo\n'
+  const replaced: Changes = [4, [7, 'both'], 1]
+  const inserted: Changes = [8, [0, 'new', ''], 4]
+  for (const [own, foreign] of [
+    [replaced, inserted],
+    [inserted, replaced],
+  ] as const) {
+    const command = { kind: 'note.change', ...said, base: 1, changes: own } as const
+    const mapped = mapOver([command], foreign, text)
+    expect(textAfter(splice(text, foreign), mapped.commands)).toBe('top\nnew\nboth\n')
+    expect(splice(splice(text, own), mapped.foreign)).toBe('top\nnew\nboth\n')
+  }
 })

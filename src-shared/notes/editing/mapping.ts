@@ -21,9 +21,26 @@ export interface Mapped {
  */
 export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
   const equal = equalReplacements(text, own, foreign)
-  const [mine, theirs] =
-    equal.size === 0 ? [own, foreign] : [without(text, own, equal), without(text, foreign, equal)]
+  const prepared = (changes: Changes) =>
+    byLines(text, equal.size === 0 ? changes : without(text, changes, equal))
+  const [mine, theirs] = [prepared(own), prepared(foreign)]
   return { own: map(mine, theirs, true), foreign: map(theirs, mine) }
+}
+
+/**
+ * Splits each replacement of several lines by an unfinished line: the first lines are deleted, and the last is replaced. A line
+ * that the other side inserts between them then stays above the new text, instead of being joined to its end.
+ */
+function byLines(text: string, changes: Changes): Changes {
+  let to = 0
+  return changes.flatMap((section): Section[] => {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    if (typeof section === 'number' || (from > 0 && text[from - 1] !== '\n')) return [section]
+    const [length, ...lines] = section
+    const above = length < 2 ? 0 : text.slice(from, to - 1).lastIndexOf('\n') + 1
+    return above > 0 && lines.at(-1) ? [[above], [length - above, ...lines]] : [section]
+  })
 }
 
 /** The keys (see `replacementAt`) of the replacements that both change sets make. */
