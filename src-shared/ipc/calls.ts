@@ -41,6 +41,7 @@ import type {
   Unsent,
   WindowId,
 } from './contract.ts'
+import { searchLimitMax } from './contract.ts'
 import {
   authorLengthMax,
   changesShape,
@@ -56,7 +57,6 @@ import {
   placesShape,
   queryLengthMax,
   reviewShape,
-  searchLimitMax,
   someFields,
   sourceShape,
   stepsPerPushMax,
@@ -211,6 +211,8 @@ export const calls = {
       query: z.string().max(queryLengthMax),
       within: scope,
       limit: z.int().min(1).max(searchLimitMax),
+      /** Also count the matches beyond `limit`, which takes longer. */
+      isCounted: z.boolean().optional(),
     }),
   ).answers<SearchAnswer>(),
   'files/import': call(

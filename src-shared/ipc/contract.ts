@@ -164,6 +164,9 @@ export interface SearchHit {
   readonly excerpt: string
 }
 
+/** More than a device has notes, so that a window can ask for every hit. */
+export const searchLimitMax = 1_000_000
+
 export interface SearchAnswer {
   /** Title matches first. */
   readonly hits: readonly SearchHit[]
@@ -171,7 +174,7 @@ export interface SearchAnswer {
   readonly total: number
   /** Matches outside the scope. The trash is searched only when it is the scope. */
   readonly elsewhere: number
-  /** False: the search ran out of time, and there may be more matches. */
+  /** False: the search stopped at its limit or ran out of time, so the counts are lower bounds. */
   readonly isComplete: boolean
 }
 

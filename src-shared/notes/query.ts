@@ -128,6 +128,12 @@ export function plainLetters(unit: string): string {
     .replace(/./gu, (letter) => forms.find(([, all]) => all.includes(letter))?.[0] ?? letter)
 }
 
+/** The accents and special letters in a UTF-16 unit. If a search word has one, so has every text that it finds. */
+export function strictLetters(unit: string): string {
+  const parts = unit.toLowerCase().normalize('NFD')
+  return parts.match(/[\u0300-\u033f]|[đðħıłøßæœ]/g)?.join('') ?? ''
+}
+
 function patternOfUnit(unit: string): string {
   const one = joined[unit.toLowerCase()]
   return one === undefined

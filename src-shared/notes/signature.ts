@@ -1,44 +1,93 @@
 /**
- * A Bloom filter with one hash function over a text's runs of one, two and three letters (n-grams). If a bit of a search word is
- * missing, the text cannot contain the word and need not be read.
+ * A Bloom filter over a text's runs of one, two and three letters (n-grams). If a bit of a search word is missing, the text cannot
+ * contain the word and need not be read.
+ *
+ * The filters are bit-sliced (Zobel, Moffat and Ramamohanarao 1998, "Inverted files versus signature files"): 32 of equal size
+ * share one array, each using one bit of every word. So one read from memory tests 32 texts.
  */
-import { plainLetters } from './query.ts'
+import { plainLetters, strictLetters } from './query.ts'
 
-/** Its length is a power of two. */
-export type Signature = Int32Array
+/** Hashes that a text must have. */
+export type Runs = readonly number[]
+
+export interface Signature {
+  readonly block: Block
+  /** The bit that belongs to this text. */
+  readonly bit: number
+}
 
 /** Minimum bits per UTF-16 unit of text. For prose, about a fifth of the bits are set. */
 const bitsPerUnit = 2
+/** Accents are few and decide much, so each sets this many bits. */
+const bitsPerAccent = 4
 
-export function signatureOf(texts: readonly string[]): Signature {
-  const units = texts.reduce((sum, { length }) => sum + length, 0)
-  const signature = new Int32Array(2 ** Math.ceil(Math.log2(1 + (units * bitsPerUnit) / 32)))
-  const set = (hash: number): void => {
-    const at = (hash >>> 5) & (signature.length - 1)
-    signature[at] = (signature[at] as number) | (1 << hash)
+class Block {
+  /** Its length is a power of two. */
+  readonly words: Int32Array
+  used = 0
+  /** The last question, and the bits of the texts that pass it. */
+  #runs: Runs | null = null
+  #passing = 0
+
+  constructor(length: number) {
+    this.words = new Int32Array(length)
   }
-  for (const text of texts) forEachRun(text, set)
-  return signature
+
+  add(texts: readonly string[]): Signature {
+    const { words } = this
+    const bit = 1 << this.used++
+    const set = (hash: number): void => {
+      const at = hash & (words.length - 1)
+      words[at] = (words[at] as number) | bit
+    }
+    for (const text of texts) forEachRun(text, set)
+    this.#runs = null
+    return { block: this, bit }
+  }
+
+  passing(runs: Runs): number {
+    if (runs === this.#runs) return this.#passing
+    let bits = -1
+    for (let at = 0; at < runs.length && bits !== 0; at++) {
+      bits &= this.words[(runs[at] as number) & (this.words.length - 1)] as number
+    }
+    this.#runs = runs
+    this.#passing = bits
+    return bits
+  }
 }
 
-/** The n-gram hashes that a text must have to contain all these words. The rarer, longer runs come first. */
-export function runsOf(words: readonly string[]): readonly number[] {
+/** Makes signatures. A block is freed when none of its signatures is in use. */
+export class Signer {
+  /** The blocks that are being filled, by length. */
+  readonly #open = new Map<number, Block>()
+
+  sign(texts: readonly string[]): Signature {
+    const units = texts.reduce((sum, { length }) => sum + length, 0)
+    const length = 2 ** Math.ceil(Math.log2(128 + units * bitsPerUnit))
+    const open = this.#open.get(length)
+    const block = open === undefined || open.used === 32 ? new Block(length) : open
+    this.#open.set(length, block)
+    return block.add(texts)
+  }
+}
+
+/** The runs of all these words. The rarer, longer ones come first. */
+export function runsOf(words: readonly string[]): Runs {
   const hashes = new Set<number>()
   for (const word of words) forEachRun(word.normalize('NFC'), (hash) => hashes.add(hash))
   return [...hashes].reverse()
 }
 
-/** False positives are possible; false negatives are not. */
-export function mayHold(signature: Signature, runs: readonly number[]): boolean {
-  for (const hash of runs) {
-    const bits = signature[(hash >>> 5) & (signature.length - 1)] as number
-    if ((bits & (1 << hash)) === 0) return false
-  }
-  return true
+/** False positives are possible; false negatives are not. Without a signature, anything is possible. */
+export function mayHold(signature: Signature | null, runs: Runs): boolean {
+  return signature === null || (signature.block.passing(runs) & signature.bit) !== 0
 }
 
 /** Cache of `plainLetters`, by UTF-16 unit. */
 const plain: (string | undefined)[] = new Array(0x10000)
+/** Cache of `strictLetters`. */
+const strict = new Map<number, string>()
 
 function forEachRun(text: string, take: (hash: number) => void): void {
   // Hashes of the one- and two-letter runs that end at the previous letter; 0: none.
@@ -46,6 +95,7 @@ function forEachRun(text: string, take: (hash: number) => void): void {
   let two = 0
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at)
+    if (unit > 0x7f) forEachAccent(unit, take)
     plain[unit] ??= plainLetters(text.charAt(at))
     const letters = plain[unit]
     for (let place = 0; place < letters.length; place++) {
@@ -56,6 +106,17 @@ function forEachRun(text: string, take: (hash: number) => void): void {
       take(one)
       if (two !== 0) take(two)
       if (three !== 0) take(three)
+    }
+  }
+}
+
+function forEachAccent(unit: number, take: (hash: number) => void): void {
+  const accents = strict.get(unit) ?? strictLetters(String.fromCharCode(unit))
+  strict.set(unit, accents)
+  for (let place = 0; place < accents.length; place++) {
+    for (let hash = 0, bits = 0; bits < bitsPerAccent; bits++) {
+      hash = mixed(hash, accents.charCodeAt(place))
+      take(hash)
     }
   }
 }

@@ -111,8 +111,10 @@ function firstLine(text: string, start: number): { readonly words: string; reado
   return { words: '', end: text.length }
 }
 
-function onOneLine(text: string): string {
-  return text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
+/** Turns each run of white space and control characters into one space. */
+export function onOneLine(text: string): string {
+  // Single spaces are not matched: replacing each by itself would take most of the time.
+  return text.replace(/[\s\p{Cc}]{2,}|[^\S ]|\p{Cc}/gu, ' ').trim()
 }
 
 /** At most `lengthMax` units, never half a surrogate pair. */

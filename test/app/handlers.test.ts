@@ -2,12 +2,12 @@ import { afterEach, expect, test } from 'vitest'
 import type { Handlers } from '../../src-main/app/api/handlers.ts'
 import { handlers, MalformedAsk } from '../../src-main/app/api/handlers.ts'
 import { type CallName, calls as table } from '../../src-shared/ipc/calls.ts'
+import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
   codeUnitsMax,
   notesPerAskMax,
   queryLengthMax,
-  searchLimitMax,
   stepsPerPushMax,
   titleUnitsMax,
 } from '../../src-shared/ipc/shapes.ts'

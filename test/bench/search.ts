@@ -1,4 +1,4 @@
-/** A search in ten thousand notes after every letter, asked as a window asks: from the question to the answer. */
+/** A search in ten thousand notes after every letter, asked as a window asks: until the page of hits, and until their count. */
 import { on, once } from 'node:events'
 import { WebSocket } from 'ws'
 import {
@@ -7,6 +7,7 @@ import {
   windowProtocol,
 } from '../../src-main/serve/window-socket.ts'
 import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
+import type { SearchAnswer } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { figuresOf } from './editing/figures.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
@@ -42,20 +43,27 @@ async function typed(device: HeadlessDevice) {
   const { api, token } = device.apiFile()
   const socket = new WebSocket(api + windowPath, [windowProtocol, tokenProtocolPrefix + token])
   await once(socket, 'open')
-  const times: number[] = []
+  let asked = 0
+  const timed = async (ask: object, times: number[]): Promise<SearchAnswer> => {
+    const begun = performance.now()
+    socket.send(JSON.stringify({ id: ++asked, call: 'notes/search', ask }))
+    for await (const [data] of on(socket, 'message')) {
+      const { id, problem, answer } = JSON.parse(String(data))
+      if (problem !== undefined) throw new Error(problem.message)
+      if (id !== asked) continue
+      times.push(performance.now() - begun)
+      return answer
+    }
+    throw new Error('the device has gone')
+  }
+  const [pages, counts]: [number[], number[]] = [[], [0]]
   for (const query of queries) {
     for (let letters = 1; letters <= query.length; letters++) {
       const ask = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }
-      const begun = performance.now()
-      socket.send(JSON.stringify({ id: times.length, call: 'notes/search', ask }))
-      for await (const [data] of on(socket, 'message')) {
-        const { id, problem } = JSON.parse(String(data))
-        if (problem !== undefined) throw new Error(problem.message)
-        if (id === times.length) break
-      }
-      times.push(performance.now() - begun)
+      const { isComplete } = await timed(ask, pages)
+      if (!isComplete) await timed({ ...ask, isCounted: true }, counts)
     }
   }
   socket.close()
-  return { ...figuresOf(times) }
+  return { ...figuresOf(pages), countP99Ms: figuresOf(counts).p99Ms }
 }

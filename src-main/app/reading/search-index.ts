@@ -3,7 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { copyString } from '../../../src-shared/notes/resting.ts'
-import { type Signature, signatureOf } from '../../../src-shared/notes/signature.ts'
+import { type Signature, Signer } from '../../../src-shared/notes/signature.ts'
 import { type SearchCandidate, searchSliceMs } from './search.ts'
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
@@ -29,6 +29,7 @@ export class SearchIndex {
   #rows: readonly Row[] | null = null
   readonly #changed = new Set<NoteId>()
   #unsigned: Row[] = []
+  readonly #signer = new Signer()
   #stopSigning: () => void = () => undefined
 
   constructor(ports: SearchIndexPorts) {
@@ -66,7 +67,7 @@ export class SearchIndex {
     this.#stopSigning()
     this.#stopSigning = clock.after(0, () => {
       const end = clock.now() + searchSliceMs
-      do this.#unsigned.pop()?.sign()
+      do this.#unsigned.pop()?.sign(this.#signer)
       while (this.#unsigned.length > 0 && clock.now() < end)
       if (this.#unsigned.length > 0) this.#signSoon()
     })
@@ -84,6 +85,7 @@ class Row implements SearchCandidate {
   readonly reviews: number
   readonly updatedAt: string
   signature: Signature | null = null
+  titleSignature: Signature | null = null
   readonly #textOf: SearchIndexPorts['text']
 
   constructor(note: NoteSummary, textOf: SearchIndexPorts['text']) {
@@ -102,9 +104,10 @@ class Row implements SearchCandidate {
     return this.#textOf(this.id) ?? ''
   }
 
-  sign(): void {
+  sign(signer: Signer): void {
     const text = this.#textOf(this.id)
     if (text === null || text.length > signedUnitsMax) return
-    this.signature = signatureOf([text, this.title, this.notebook ?? '', ...this.tags])
+    this.signature = signer.sign([text, this.title, this.notebook ?? '', ...this.tags])
+    this.titleSignature = signer.sign([this.title])
   }
 }

@@ -2,6 +2,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { SearchAnswer, SearchHit } from '../../../src-shared/ipc/contract.ts'
 import {
+  type Condition,
   isFound,
   readQuery,
   type Searchable,
@@ -10,13 +11,20 @@ import {
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import { mayHold, runsOf, type Signature } from '../../../src-shared/notes/signature.ts'
-import { plainWords, preview, startBehindTitle } from '../../../src-shared/notes/title.ts'
+import {
+  onOneLine,
+  plainWords,
+  preview,
+  startBehindTitle,
+} from '../../../src-shared/notes/title.ts'
 
 export interface SearchCandidate extends Searchable {
   readonly id: NoteId
   readonly trashed: boolean
   /** Covers all searchable fields; null: the note must be searched in full. */
   readonly signature: Signature | null
+  /** Covers the title alone. */
+  readonly titleSignature: Signature | null
 }
 
 /** A search yields after each slice, and returns partial results when the budget is spent; in ms. */
@@ -32,23 +40,28 @@ const nearby = 600
 
 export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
+export interface SearchAsk {
+  readonly query: string
+  readonly limit: number
+  /** Default: all notes outside the trash. */
+  readonly within?: Scope
+  /** Go on after `limit` hits, to count the rest. For a common word that takes ten times as long. */
+  readonly isCounted?: boolean | undefined
+}
+
 /**
  * Finds the notes that meet all conditions of the query: title matches first, otherwise in the order given. Works in time
  * slices, so that it does not block typing.
  */
 export async function search(
-  notes: Iterable<SearchCandidate>,
-  ask: { readonly query: string; readonly limit: number; readonly within?: Scope },
+  notes: readonly SearchCandidate[],
+  { query, limit, within = { kind: 'all' }, isCounted = false }: SearchAsk,
   clock: Clock,
 ): Promise<SearchAnswer> {
-  const conditions = readQuery(ask.query)
+  const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
   const words = wantedWords(conditions)
-  const { limit, within = { kind: 'all' } } = ask
-  const runs = runsOf(
-    conditions.flatMap((each) => ('words' in each && each.isWanted ? each.words : [])),
-  )
-  const [named, others]: [SearchCandidate[], SearchCandidate[]] = [[], []]
+  const found: SearchCandidate[] = []
   let [elsewhere, isComplete] = [0, true]
   const started = clock.now()
   let sliceStarted = started
@@ -57,14 +70,12 @@ export async function search(
     sliceStarted = clock.now()
   }
   let read = 0
-  for (const note of notes) {
-    if (note.trashed && within.kind !== 'trash') continue
-    if (note.signature !== null && !mayHold(note.signature, runs)) continue
+  for (const note of worthReading(notes, conditions, within)) {
+    isComplete = isCounted || found.length < limit
+    if (!isComplete) break
     if (isFound(note, conditions)) {
-      if (!isInScope(note, within)) elsewhere++
-      else if (named.length < limit && words.every((word) => word.test(note.title)))
-        named.push(note)
-      else others.push(note)
+      if (isInScope(note, within)) found.push(note)
+      else elsewhere++
     }
     if (note.signature !== null && ++read % notesPerLook !== 0) continue
     const now = clock.now()
@@ -73,11 +84,30 @@ export async function search(
     if (now - sliceStarted >= searchSliceMs) await pause()
   }
   const hits: SearchHit[] = []
-  for (const note of named.concat(others).slice(0, limit)) {
+  for (const note of found.slice(0, limit)) {
     hits.push(hit(note, words))
     if (clock.now() - sliceStarted >= searchSliceMs) await pause()
   }
-  return { hits, total: named.length + others.length, elsewhere, isComplete }
+  return { hits, total: found.length, elsewhere, isComplete }
+}
+
+/** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
+function* worthReading(
+  notes: readonly SearchCandidate[],
+  conditions: readonly Condition[],
+  within: Scope,
+): Iterable<SearchCandidate> {
+  const words = wantedWords(conditions)
+  const runs = runsOf(
+    conditions.flatMap((each) => ('words' in each && each.isWanted ? each.words : [])),
+  )
+  const isSearched = ({ trashed }: SearchCandidate) => !trashed || within.kind === 'trash'
+  const isNamed = ({ title, titleSignature }: SearchCandidate) =>
+    mayHold(titleSignature, runs) && words.every((word) => word.test(title))
+  for (const note of notes) if (isNamed(note) && isSearched(note)) yield note
+  for (const note of notes) {
+    if (mayHold(note.signature, runs) && !isNamed(note) && isSearched(note)) yield note
+  }
 }
 
 /** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
@@ -110,15 +140,24 @@ function firstMatch(text: string, words: readonly RegExp[]): number | null {
 
 /** Shows plain text, unless the match is in markup or in a link's URL. */
 function excerptAround(text: string, at: number, words: readonly RegExp[]): string {
-  const start = wordStart(text, Math.max(0, at - nearby), at)
-  const near = text.slice(start, whole(text, at + nearby))
-  for (const line of [plainWords(near), near.trim().replace(/\s+/gu, ' ')]) {
+  const [start, end] = linesAround(text, at)
+  const near = text.slice(start, end)
+  for (const shown of [plainWords, onOneLine]) {
+    const line = shown(near)
     const match = firstMatch(line, words)
     if (match === null) continue
     const from = wordStart(line, Math.max(0, match - excerptBefore), match)
     return `${start + from > 0 ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
   }
   return ''
+}
+
+/** The whole lines that an excerpt may show, as far as they are `nearby`. Markup is recognised by the line. */
+function linesAround(text: string, at: number): readonly [number, number] {
+  const [from, to] = [wordStart(text, Math.max(0, at - nearby), at), whole(text, at + nearby)]
+  const before = text.slice(from, Math.max(from, at - excerptBefore)).lastIndexOf('\n')
+  const after = text.slice(at + excerptMax, to).indexOf('\n')
+  return [from + before + 1, after < 0 ? to : at + excerptMax + after]
 }
 
 /** Start of the first word at or after `from`. Falls back to `from` if none starts before `at`, as in text without spaces. */

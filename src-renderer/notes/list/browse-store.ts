@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
+import { type SearchAnswer, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { isAsked } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
 import { tryToStore } from '../../ui/storage.ts'
@@ -25,7 +25,9 @@ export interface BrowseStore extends Readable<BrowseState> {
   readonly avoided: NoteId | null
   show(filter: Filter): void
   search(query: string): void
-  /** Runs the current query now, without the debounce delay. */
+  /** Lets the device load its texts and build its index while the user is about to type. */
+  prepare(): void
+  /** Resolves when the current query is answered. */
   answer(): Promise<void>
   /** Loads the next page of hits. */
   more(): void
@@ -40,7 +42,8 @@ export interface BrowseStore extends Readable<BrowseState> {
 
 /** Page size of a search: more than one screen, but limited because the device builds an excerpt for each hit. */
 export const searchHits = 50
-const searchDelayMs = 90
+/** The hits beyond the page are counted when typing pauses this long, in ms. */
+const countDelayMs = 90
 /** Delay before an active search is repeated after other notes changed. */
 const renewMs = 1_000
 const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
@@ -59,21 +62,58 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     draft: 0,
   })
   let timer: ReturnType<typeof setTimeout> | undefined
+  let asking: Promise<void> | null = null
+  let isDue = false
 
-  const ask = async (limit: number): Promise<void> => {
+  const ask = async (limit: number, isCounted: boolean): Promise<void> => {
     const { query, filter: within } = store.get()
-    const found = await bridge.call('notes/search', { query: query.trim(), within, limit })
+    const got = await bridge.call('notes/search', {
+      query: query.trim(),
+      within,
+      limit,
+      isCounted,
+    })
     const now = store.get()
-    if (now.query === query && now.filter === within) store.merge({ found, answered: query.trim() })
+    if (now.query !== query || now.filter !== within) return
+    const isCountDue = !isCounted && !got.isComplete
+    // The last count stays until the new one arrives, so that the number does not jump twice.
+    const total = Math.max(got.total, now.found.total)
+    const found = isCountDue ? { ...now.found, hits: got.hits, total } : got
+    store.merge({ found, answered: query.trim() })
+    if (isCountDue) soon(limit, countDelayMs)
   }
-  const soon = (limit: number, delayMs: number): void => {
+  const stopTimer = (): void => {
     clearTimeout(timer)
     timer = undefined
-    if (!isAsked(store.get().query)) return store.merge({ found: nothing, answered: '' })
+  }
+  const soon = (limit: number, delayMs: number): void => {
+    stopTimer()
     timer = setTimeout(() => {
       timer = undefined
-      void ask(limit).catch(unlessLost)
+      void ask(limit, true).catch(unlessLost)
     }, delayMs)
+  }
+  // One question at a time: of the letters typed meanwhile, only the last is searched for.
+  const askWhileDue = async (): Promise<void> => {
+    try {
+      while (isDue) {
+        isDue = false
+        await ask(searchHits, false).catch(unlessLost)
+      }
+    } finally {
+      asking = null
+    }
+  }
+  const asked = (): void => {
+    stopTimer()
+    isDue = isAsked(store.get().query)
+    if (isDue) asking ??= askWhileDue()
+    else store.merge({ found: nothing, answered: '' })
+  }
+  const answer = async (): Promise<void> => {
+    const { query, answered } = store.get()
+    if (asking === null && answered !== query.trim()) asked()
+    await asking
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
   bridge.hear('notes', ({ changed, gone }) => {
@@ -94,26 +134,25 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     subscribe: store.subscribe,
     show: (filter) => {
       store.merge({ filter, found: nothing, answered: '' })
-      soon(searchHits, 0)
+      asked()
     },
     search: (query) => {
       store.merge({ query })
-      soon(searchHits, searchDelayMs)
+      asked()
     },
-    answer: async () => {
-      const { query, answered } = store.get()
-      if (!isAsked(query) || answered === query.trim()) return
-      clearTimeout(timer)
-      timer = undefined
-      await ask(searchHits).catch(unlessLost)
+    prepare: () => {
+      if (!isAsked(store.get().query)) void ask(1, false).catch(unlessLost)
     },
+    answer,
     more: () => {
       const { hits, total } = store.get().found
       if (hits.length < total && hits.length % searchHits === 0) soon(hits.length + searchHits, 0)
     },
     whole: async () => {
-      const { hits, total } = store.get().found
-      if (hits.length < total) await ask(total).catch(unlessLost)
+      await answer()
+      if (store.get().found.hits.length < searchHits) return
+      stopTimer()
+      await ask(searchLimitMax, true).catch(unlessLost)
     },
     open: (id) => {
       remember(id)

@@ -85,6 +85,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
         spellCheck={false}
         onChange={(event) => notes.browse.search(event.target.value)}
         onKeyDown={keys}
+        onFocus={notes.browse.prepare}
       />
       {query === '' ? null : (
         <IconButton label="Clear the search" onClick={() => notes.browse.search('')}>

@@ -42,6 +42,7 @@ const note = (
     reviews: 0,
     trashed: false,
     signature: null,
+    titleSignature: null,
   }
   return { id, title, text, ...facts, ...part }
 }
@@ -210,7 +211,24 @@ test('what lies elsewhere is counted, and so is what is beyond the limit', async
   const notes = Array.from({ length: 30 }, (_, n) =>
     note(String(n), '', 'same', { pinned: n < 20 }),
   )
-  const found = await searchIn(notes, { query: 'same', limit: 7, within: { kind: 'pinned' } }, free)
+  const ask = { query: 'same', limit: 7, within: { kind: 'pinned' }, isCounted: true } as const
+  const found = await searchIn(notes, ask, free)
   expect(found).toMatchObject({ total: 20, elsewhere: 10, isComplete: true })
   expect(found.hits).toHaveLength(7)
+})
+
+test('without counting, the page is the same, and no text behind it is read', async () => {
+  const read = new Set<number>()
+  const notes = Array.from({ length: 30 }, (_, n) => ({
+    ...note(String(n), n === 29 ? 'Same' : '', ''),
+    get text() {
+      read.add(n)
+      return 'the same'
+    },
+  }))
+  const page = await searchIn(notes, { query: 'same', limit: 3 }, free)
+  expect([ids(page.hits), page.isComplete]).toEqual([['29', '0', '1'], false])
+  expect([...read]).toEqual([0, 1, 29])
+  const counted = await searchIn(notes, { query: 'same', limit: 3, isCounted: true }, free)
+  expect(counted).toEqual({ hits: page.hits, total: 30, elsewhere: 0, isComplete: true })
 })

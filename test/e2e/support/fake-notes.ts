@@ -172,6 +172,7 @@ export class FakeNotes {
         title,
         text: note.text.toString(),
         signature: null,
+        titleSignature: null,
       }
     })
     return search(candidates, ask, systemClock)
