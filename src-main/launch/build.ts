@@ -7,6 +7,7 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { loadCached, writeCaches } from './cached-code.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const dist = join(root, 'dist')
@@ -15,9 +16,9 @@ const waitMsMax = 180_000
 const modulesFile = 'modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
-/** A fingerprint of everything that a build reads: names, sizes and times. */
+/** A fingerprint of everything that a build reads: names, sizes and times, and the Node that compiles it. */
 function fingerprint(): string {
-  const hash = createHash('sha256')
+  const hash = createHash('sha256').update(process.version)
   const add = (path: string): void => {
     const stat = statSync(path)
     if (stat.isDirectory()) for (const name of readdirSync(path).sort()) add(join(path, name))
@@ -81,12 +82,10 @@ async function build(into: string): Promise<void> {
     build: { outDir: join(into, 'renderer'), emptyOutDir: true, license },
   })
   const launch = (name: string) => join(root, 'src-main/launch', `${name}.ts`)
+  const ssr = { noExternal: true as const, external: ['electron', 'bufferutil', 'utf-8-validate'] }
   await vite({
     ...common,
-    ssr: {
-      noExternal: true,
-      external: ['electron', 'bufferutil', 'utf-8-validate'],
-    },
+    ssr,
     build: {
       ssr: true,
       target: 'node20',
@@ -104,9 +103,36 @@ async function build(into: string): Promise<void> {
       },
     },
   })
+  const headless = join(into, 'headless')
   await vite({
     ...common,
-    ssr: { noExternal: true, external: ['electron'] },
+    ssr,
+    build: {
+      ssr: true,
+      target: 'node20',
+      outDir: headless,
+      sourcemap: true,
+      license,
+      rolldownOptions: {
+        // As an entry of its own, a thread loads only the code that it shares with the main program.
+        input: {
+          main: join(root, 'src-main/serve/main.ts'),
+          worker: join(root, 'src-main/app/threads/worker.ts'),
+        },
+        output: {
+          format: 'cjs',
+          comments: false,
+          entryFileNames: '[name].cjs',
+          chunkFileNames: '[name]-[hash].cjs',
+        },
+      },
+    },
+  })
+  loadCached(join(headless, 'main.cjs'))
+  writeCaches()
+  await vite({
+    ...common,
+    ssr,
     build: {
       ssr: true,
       target: 'node20',
@@ -129,7 +155,7 @@ interface BuiltIn {
 
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicences(into: string): Promise<void> {
-  const lists = [join(into, modulesFile), join(into, 'renderer', modulesFile)]
+  const lists = ['', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
   for (const { name, version, text } of modules) {

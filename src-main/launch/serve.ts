@@ -1,5 +1,8 @@
 import { join } from 'node:path'
-import { serveMain } from '../serve/main.ts'
+import type * as Main from '../serve/main.ts'
+import { loadCached } from './cached-code.ts'
+
+const { serveMain } = loadCached(join(import.meta.dirname, 'headless/main.cjs')) as typeof Main
 
 await serveMain({
   args: process.argv.slice(2),

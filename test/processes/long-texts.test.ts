@@ -31,7 +31,7 @@ test('a long note is saved also after an update has replaced the files of the pr
   }
   const { device, close } = await startGroup(['Laptop'], { ...here, spawn })
   onTestFinished(close)
-  rmSync(join(copy, 'chunks'), { recursive: true })
+  rmSync(join(copy, 'headless'), { recursive: true })
   const made = await device(0).call('POST', '/v1/notes?wait=60000', { body: 'x'.repeat(700_000) })
   expect(made.status).toBe(201)
 })
