@@ -11,7 +11,8 @@ import { assetName } from './navigation.ts'
 
 /** Gives the custom schemes the privileges of web schemes. Must be called before the app is ready. */
 export function registerScheme(): void {
-  const privileges = { standard: true, secure: true, supportFetchAPI: true }
+  // Without `codeCache`, Chromium compiles the window's scripts anew at every start.
+  const privileges = { standard: true, secure: true, supportFetchAPI: true, codeCache: true }
   const filePrivileges = { standard: true, secure: true, stream: true, corsEnabled: true }
   protocol.registerSchemesAsPrivileged([
     { scheme: windowScheme, privileges },
