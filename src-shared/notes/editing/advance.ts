@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts'
 import type { DeviceId } from '../../base/ids.ts'
 import type { CreateNote, MergedFrom, NoteCommand } from '../replicated/command.ts'
 import type { AppliedChange, Note } from '../replicated/note.ts'
-import { areEqual, type Changes, isIdle, splice } from '../replicated/splice.ts'
+import { areEqual, type Changes, isIdle, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
 import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
@@ -38,9 +38,12 @@ export function advance(
   settleRest(walk)
   const moved = arrived(document, walk)
   if (moved.pending === pending) return moved
-  // The outbox replays these changes instead of storing the text, so they must give exactly that text.
-  const isKnown = path !== null && !isCreated && walk.text === note.body
   const changes = path?.map((change) => change.changes) ?? []
+  // The outbox replays these changes instead of storing the text, so they must give exactly that text.
+  // If they replace much of a long text, they save little, and the comparison would hold up other calls.
+  const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
+  const isWorthIt = weight <= Math.max(longTextLength, note.body.length / 2)
+  const isKnown = path !== null && !isCreated && isWorthIt && walk.text === note.body
   return { ...moved, baseChange: isKnown ? { from: pending.baseText, changes } : null }
 }
 
