@@ -1,10 +1,10 @@
 /**
- * A text that is unused for long is evicted from memory ("rests"), while the note's metadata stays. The owner of the state must
- * be able to load the same text again. Eviction changes neither the replicated state nor its digest.
+ * A text that is unused for long is evicted from memory ("rests") with its recent changes, while the note's metadata stays. The
+ * owner of the state must be able to load both again. Eviction changes neither the replicated state nor its digest.
  */
 import { assert } from '../base/assert.ts'
 import { fromUtf8, toUtf8 } from '../base/utf8.ts'
-import type { Note, NoteWith } from './replicated/note.ts'
+import type { Note } from './replicated/note.ts'
 import { type Head, headOf } from './title.ts'
 
 /** The part of an evicted text that the list and the digest need. */
@@ -14,7 +14,13 @@ export interface RestingText {
   readonly head: Head
 }
 
-export type RestingNote = NoteWith<RestingText>
+/** The fields of a note that leave memory. */
+export type Evicted = Pick<Note, 'body' | 'recent'>
+
+export interface RestingNote extends Omit<Note, keyof Evicted> {
+  readonly body: RestingText
+  readonly recent: { readonly length: number }
+}
 
 export type HeldNote = Note | RestingNote
 
@@ -31,7 +37,15 @@ export function awake(note: HeldNote): Note {
 export function rested(note: Note): RestingNote {
   const { title, preview } = headOf(note)
   const head = { title: copyString(title), preview: copyString(preview) }
-  return { ...note, body: { length: note.body.length, head } }
+  const { body, recent } = note
+  return { ...note, body: { length: body.length, head }, recent: { length: recent.length } }
+}
+
+/** The note with the evicted fields of a stored copy; null if the copy is of another version. */
+export function woken(note: RestingNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
+  const { body, recent, chain } = copy
+  const isSame = chain === note.chain && recent.length === note.recent.length
+  return isSame ? { ...note, body, recent } : null
 }
 
 /** Copies a string, because a slice keeps its whole source string in memory. */

@@ -4,7 +4,7 @@ import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import { exchangeNote, freeze, recount } from '../../src-shared/notes/replicated/state.ts'
-import { awake, rested } from '../../src-shared/notes/resting.ts'
+import { awake, rested, woken } from '../../src-shared/notes/resting.ts'
 import { change, create, Log, noteId } from './commands.ts'
 
 function resting(): Log {
@@ -32,7 +32,8 @@ test('[W1] an entry that meets a text that rests changes nothing until the text 
     expect(taken(log, command)).toEqual({ kind: 'resting', noteId })
     expect(log.state.notes.get(noteId)?.body).toBe(body)
     const held = log.state.notes.get(noteId)
-    if (held !== undefined) exchangeNote(log.state, { ...held, body: '# Title\nand words' })
+    if (held !== undefined)
+      exchangeNote(log.state, { ...held, body: '# Title\nand words', recent: [] })
     expect(taken(log, command)).toMatchObject({ kind: 'note', result: { kind: 'applied' } })
     expect(log.note.body).toBe(`# Title\nand words${inserted}`)
   }
@@ -53,12 +54,27 @@ test('[W2] the digest is the same while a text rests, and counted anew it is too
   expect(step.value).toBe(true)
   const held = log.state.notes.get(noteId)
   if (held === undefined) throw new Error('no note')
-  expect(() => exchangeNote(log.state, { ...held, body: 'another' })).toThrow('as it was')
-  exchangeNote(log.state, { ...held, body: '# Title\nand words' })
+  expect(() => exchangeNote(log.state, { ...held, body: 'another', recent: [] })).toThrow(
+    'as it was',
+  )
+  exchangeNote(log.state, { ...held, body: '# Title\nand words', recent: [] })
   log.apply(change({ changes: [17, [0, '!']] }))
   const other = new Log()
   other.apply(create({ body: '# Title\nand words' }))
   expect(digestHex(other.state.digest)).toBe(before)
   other.apply(change({ changes: [17, [0, '!']] }))
   expect(digestHex(log.state.digest)).toBe(digestHex(other.state.digest))
+})
+
+test('recent changes leave memory with the text, and come back only from a copy of that version', () => {
+  const log = new Log()
+  log.apply(create({ body: 'a' }))
+  const older = log.note
+  log.apply(change({ changes: [1, [0, 'b']] }))
+  const { note } = log
+  const asleep = rested(note)
+  expect(asleep.recent).toEqual({ length: 1 })
+  expect(woken(asleep, note)).toEqual(note)
+  expect(woken(asleep, { ...older, recent: note.recent })).toBeNull()
+  expect(woken(asleep, { ...note, recent: [] })).toBeNull()
 })

@@ -13,10 +13,10 @@ import {
   encodeNote,
   encodeState,
   finishReading,
+  noteIn,
   readRecord,
   snapshotReader,
   snapshotVersion,
-  textIn,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import {
   awakeNote,
@@ -224,12 +224,13 @@ test('an own snapshot is believed at first, and counted again: what is not as it
   expect(read(bytesOf(state))).toMatchObject({ ok: false, error: { reason: 'the digest differs' } })
 })
 
-test('the text in a record is given for its own chain only, whatever its title pretends', () => {
+test('a single record gives its note back, and a cut one gives none', () => {
   const log = new Log()
-  log.apply(create({ title: '"chain":"abc"', body: 'hello' }))
+  log.apply(create({ body: 'hello' }))
+  log.apply(change({ changes: [5, [0, '!']] }))
   const { bytes } = encodeNote(log.note)
-  expect(textIn(bytes, log.note.chain)).toBe('hello')
-  expect(textIn(bytes, 'abc')).toBeNull()
+  expect(noteIn(bytes)).toEqual(log.note)
+  expect(noteIn(bytes.subarray(0, 40))).toBeNull()
 })
 
 test('ten thousand files are few records, and a later snapshot has only those in which one changed', () => {

@@ -173,6 +173,7 @@ export class StateMachine implements Machine {
       finish: (metadata) => {
         const finished = refused === null ? finishReading(reading) : fail(refused)
         if (!finished.ok) throw new SnapshotUnreadable(finished.error)
+        reading.seen.clear() // the journal keeps `take`, and with it a key for each note
         this.#begin(finished.value, metadata)
       },
     }

@@ -1,13 +1,14 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { noteKey, textIn } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { noteIn, noteKey } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import {
   type HeldNote,
   isAwake,
   type RestingNote,
   rested,
+  woken,
 } from '../../../src-shared/notes/resting.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import type { Journal, Log } from '../../replica/ports.ts'
@@ -171,8 +172,8 @@ export class RestingTexts implements TextLoader {
   async #read(note: RestingNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
-    if (stored?.note.chain === note.chain) return { ...note, body: stored.note.body }
-    let found: Note | null = null
+    let found = stored === null ? null : woken(note, stored.note)
+    if (found !== null) return found
     await this.#inSnapshot([note], (_note, whole) => {
       found = whole
     })
@@ -193,8 +194,10 @@ export class RestingTexts implements TextLoader {
       try {
         for await (const { key, bytes } of reader.records()) {
           const note = wanted.get(key)
-          const body = note === undefined || bytes === null ? null : textIn(bytes, note.chain)
-          if (note !== undefined && body !== null) take(note, { ...note, body })
+          if (note === undefined || bytes === null) continue
+          const copy = noteIn(bytes)
+          const found = copy === null ? null : woken(note, copy)
+          if (found !== null) take(note, found)
         }
       } finally {
         await reader.close()

@@ -64,7 +64,7 @@ export type Receipt = TextReceipt | TitleReceipt
  * A note as every member holds it after applying the same log. Immutable: apply returns a new one, which is what makes
  * a snapshot free of locks. Times are the proposers' wall clocks, shown and never compared.
  */
-export interface NoteWith<Text> {
+export interface Note {
   readonly id: NoteId
   /** Counts the changes of the text: 1 after the creation. Metadata does not raise it. */
   readonly rev: number
@@ -72,7 +72,7 @@ export interface NoteWith<Text> {
   readonly index: number
   /** Null: the title shown is derived from the text. */
   readonly title: string | null
-  readonly body: Text
+  readonly body: string
   /** Sorted by code unit, without repeats. */
   readonly tags: readonly string[]
   readonly fields: FieldMap
@@ -92,9 +92,6 @@ export interface NoteWith<Text> {
   /** SHA-256 (hex) chained over every command that changed this note, so that history fetched from anyone can be verified. */
   readonly chain: string
 }
-
-/** A note whose text is in memory. */
-export type Note = NoteWith<string>
 
 /** The start of the history after a `note.forget`. */
 export interface Kept {

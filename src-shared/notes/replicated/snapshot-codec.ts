@@ -181,14 +181,11 @@ export function finishReading(reading: SnapshotReading): Outcome<NotesState, Sna
   return ok(state)
 }
 
-/**
- * The text of a note record, or null if its chain hash differs. The header is searched, because parsing would take most of the
- * time. That is safe: quotation marks inside JSON strings are escaped.
- */
-export function textIn(record: Uint8Array, chain: string): string | null {
+/** The note of a note record; null if it is malformed. */
+export function noteIn(record: Uint8Array): Note | null {
   const end = 6 + new DataView(record.buffer, record.byteOffset).getUint32(2)
-  const header = fromUtf8(record.subarray(6, end))
-  return header?.includes(`"chain":"${chain}"`) ? fromUtf8(record.subarray(end)) : null
+  const [header, body] = [readJson(record.subarray(6, end)), fromUtf8(record.subarray(end))]
+  return isFields(header) && body !== null ? readNote(header, body) : null
 }
 
 /** A hash over everything, texts included; costs as much as writing a snapshot. */

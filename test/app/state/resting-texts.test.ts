@@ -158,7 +158,7 @@ test('[W2] whatever rests, restarts and breaks, texts and digests are those of a
           await bench.run({ ...setting('pinned', true, { seq }), ...said(number) })
         if (kind === 'purge') await bench.run({ kind: 'note.purge', seq, ...said(number) })
         if (kind === 'settle') await bench.settle()
-        if (kind === 'read') expect((await bench.texts.note(id))?.body).toBe(note?.body)
+        if (kind === 'read') expect(await bench.texts.note(id)).toEqual(note)
         if (kind === 'all') await bench.texts.wakeAll()
         if (kind === 'all') expect(bench.resting()).toEqual([])
         if (kind === 'restart') await bench.restart()
