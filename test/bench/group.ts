@@ -7,7 +7,7 @@ import { here } from '../support/headless-device.ts'
 import { figuresOf } from './editing/figures.ts'
 import { type Contender, etcd, floor, hasEtcd, quire } from './speed/contenders.ts'
 import { builds, forEachOf, inTurns, type Named, timesOf } from './speed/turns.ts'
-import { meter } from './speed/usage.ts'
+import { meter, quiet } from './speed/usage.ts'
 
 interface Load {
   readonly writers: number
@@ -16,6 +16,8 @@ interface Load {
 }
 
 const turnMs = 2_000
+/** Before the first turn, so that V8 has optimised what is measured. */
+const warmUpEdits = 10_000
 const oneWriter: Load = { writers: 1, pauseMs: 0 }
 const loads: readonly Load[] = [
   { writers: 128, pauseMs: 0 },
@@ -31,6 +33,7 @@ export async function benchGroup(print: (line: object) => void): Promise<void> {
     floor: await floor(),
   }
   try {
+    await forEachOf(contenders, warmUp)
     for (const load of loads) {
       const medians = await measured(contenders, load)
       const perSecondOfEtcd = timesOf('etcd', 'perSecond', medians)
@@ -50,7 +53,7 @@ async function growth(): Promise<object> {
   }
   try {
     for (let n = 0; n < 100; n++) await writersOf(groups.manyNotes, 100)
-    await wait(15_000) // until their files are written
+    await forEachOf(groups, warmUp)
     return await measured(groups, oneWriter)
   } finally {
     await forEachOf(groups, ({ close }) => close())
@@ -61,10 +64,18 @@ function writersOf({ writer }: Contender, length: number) {
   return Promise.all(Array.from({ length }, writer))
 }
 
+async function warmUp(contender: Contender): Promise<void> {
+  const writers = await writersOf(contender, 100)
+  for (let n = 0; n < warmUpEdits; n += writers.length) {
+    await Promise.all(writers.map((write) => write()))
+  }
+  await quiet(contender.pids)
+}
+
 async function measured(contenders: Named<Contender>, load: Load) {
   const turns = await forEachOf(contenders, async (contender) => {
     const writers = await writersOf(contender, load.writers)
-    await turn(contender, writers, load) // The compiler warms up.
+    await quiet(contender.pids)
     return () => turn(contender, writers, load)
   })
   return inTurns(turns, (take) => take())
@@ -87,6 +98,7 @@ async function turn(
   }
   await Promise.all(writers.map(writeOn))
   const { seconds, cpuMs, othersPercent } = used()
+  await quiet(pids) // or the next contender would pay for it
   const { p50Ms, p99Ms, count } = figuresOf(times)
   return { perSecond: count / seconds, p50Ms, p99Ms, cpuMsPerEdit: cpuMs / count, othersPercent }
 }

@@ -1,13 +1,35 @@
 /** A zip of ten thousand notes: until every device has applied them, and from then until all their files are written. */
+import { hash } from 'node:crypto'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { type Place, type StatusBody, startGroup, until } from '../support/headless-device.ts'
 import { builds, inTurns } from './speed/turns.ts'
 import { meter } from './speed/usage.ts'
-import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
+import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
 export async function benchImport(print: (line: object) => void): Promise<void> {
-  const zip = await vaultZip()
+  const files = vaultFiles()
+  const zip = await vaultZip(files)
   const into = (...names: string[]) => inTurns(builds(), (place) => imported(zip, names, place))
-  print({ oneDevice: await into('Laptop'), threeDevices: await into('Laptop', 'Desktop', 'NAS') })
+  print({
+    oneDevice: await into('Laptop'),
+    threeDevices: await into('Laptop', 'Desktop', 'NAS'),
+    ...(await inTurns({ floor: files.map((file) => deflateRawSync(file)) }, floor)),
+  })
+}
+
+/** The least that an import needs: unpack and hash each file, then write and sync all as one. */
+async function floor(packed: readonly Buffer[]) {
+  const dir = mkdtempSync(join(tmpdir(), 'quire-bench-'))
+  const began = performance.now()
+  const files = packed.map((each) => inflateRawSync(each))
+  for (const file of files) hash('sha256', file)
+  writeFileSync(join(dir, 'all'), Buffer.concat(files), { flush: true })
+  const seconds = (performance.now() - began) / 1_000
+  rmSync(dir, { recursive: true })
+  return { seconds }
 }
 
 async function imported(zip: Buffer, names: readonly string[], place: Place) {

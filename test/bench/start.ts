@@ -1,4 +1,6 @@
 /** From the start of the process until the list is drawn in a page of a browser that runs already. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,7 +15,10 @@ const sizes = { '10,000 notes': 10_000, '50,000 notes': 50_000 }
 export async function benchStart(print: (line: object) => void): Promise<void> {
   const browser = await chromium.launch({ executablePath: findChromium() })
   try {
-    print(await forEachOf(sizes, (notes) => startsWith(notes, browser)))
+    print({
+      ...(await forEachOf(sizes, (notes) => startsWith(notes, browser))),
+      ...(await inTurns({ floor }, (begin) => timed(begin, browser))),
+    })
   } finally {
     await browser.close()
   }
@@ -33,15 +38,40 @@ async function startsWith(notes: number, browser: Browser): Promise<object> {
   }
 }
 
-async function start(device: HeadlessDevice, browser: Browser, end: NodeJS.Signals) {
+function start(device: HeadlessDevice, browser: Browser, end: NodeJS.Signals) {
+  const begin = async () => {
+    await device.start()
+    return { url: device.ready.open, end: () => device.end(end) }
+  }
+  return timed(begin, browser)
+}
+
+interface Started {
+  readonly url: string
+  end(): unknown
+}
+
+/** The least that a start needs: Node serves a page with one row. */
+async function floor(): Promise<Started> {
+  const program = `require('node:http')
+    .createServer((_, answer) => answer.end('<!doctype html><p class="note-row">A note'))
+    .listen(0, '127.0.0.1', function () { console.log(String(this.address().port)) })`
+  const child = spawn(process.execPath, ['--eval', program], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  const [port] = await once(child.stdout, 'data')
+  return { url: `http://127.0.0.1:${Number(String(port))}/`, end: () => child.kill() }
+}
+
+async function timed(begin: () => Promise<Started>, browser: Browser) {
   const page = await browser.newPage()
   await page.waitForTimeout(1_000) // A new page keeps the browser busy for a while.
   const began = Date.now()
+  const { url, end } = await begin()
   try {
-    await device.start()
     const deviceMs = Date.now() - began
     // A device that reads a long log meanwhile may take long to hand out its page.
-    await page.goto(device.ready.open, { timeout: 0, waitUntil: 'commit' })
+    await page.goto(url, { timeout: 0, waitUntil: 'commit' })
     // Looked for in every frame: a locator looks ever more seldom, at last twice a second.
     const drawn = await page.waitForFunction(
       () => document.querySelector('.note-row') && Date.now(),
@@ -51,6 +81,6 @@ async function start(device: HeadlessDevice, browser: Browser, end: NodeJS.Signa
     return { deviceMs, listMs: Number(await drawn.jsonValue()) - began }
   } finally {
     await page.close()
-    await device.end(end)
+    await end()
   }
 }

@@ -1,5 +1,6 @@
 /** What processes cost, as Linux tells it in /proc. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as wait } from 'node:timers/promises'
 
 /** Begins to count; the function that it returns gives the figures since then, for all these processes together. */
 export function meter(pids: readonly number[]) {
@@ -22,6 +23,16 @@ export function meter(pids: readonly number[]) {
       /** Of the whole machine, what neither they nor the bench used. */
       othersPercent: (100 * othersMs) / since('allMs'),
     }
+  }
+}
+
+/** Resolves when the processes have done what they put off: a device writes its files a second after the last edit. */
+export async function quiet(pids: readonly number[]): Promise<void> {
+  await wait(1_000)
+  for (let isBusy = true; isBusy; ) {
+    const before = cpuMsOf(pids)
+    await wait(250)
+    isBusy = cpuMsOf(pids) - before > 25
   }
 }
 

@@ -8,18 +8,21 @@ import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 export const vaultNotes = 10_000
 const noteUnits = 2_300
 
-export function vaultZip(): Promise<Buffer> {
+export function vaultFiles(): readonly Buffer[] {
   const root = resolve(import.meta.dirname, '../../../node_modules')
   const text = readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => readFileSync(join(root, name), 'utf8'))
     .join('\n')
-  const zip = new ZipFile()
-  for (let n = 0; n < vaultNotes; n++) {
+  return Array.from({ length: vaultNotes }, (_, n) => {
     const from = (n * noteUnits) % (text.length - noteUnits)
-    const body = `# Note ${n}\n\n${text.slice(from, from + noteUnits)}`
-    zip.addBuffer(Buffer.from(body), `Folder ${n % 40}/Note ${n}.md`)
-  }
+    return Buffer.from(`# Note ${n}\n\n${text.slice(from, from + noteUnits)}`)
+  })
+}
+
+export function vaultZip(files = vaultFiles()): Promise<Buffer> {
+  const zip = new ZipFile()
+  for (const [n, file] of files.entries()) zip.addBuffer(file, `Folder ${n % 40}/Note ${n}.md`)
   zip.end()
   return buffer(zip.outputStream)
 }
