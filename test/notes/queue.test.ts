@@ -1,6 +1,8 @@
 /** The commands that wait on a device: what joins, what does not, and what a purge may take away. */
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
+import { mapBoth } from '../../src-shared/notes/editing/mapping.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import {
   addChanges,
@@ -9,8 +11,16 @@ import {
   splitSectionsMax,
   textAfter,
 } from '../../src-shared/notes/editing/queue.ts'
+import { compose } from '../../src-shared/notes/editing/text.ts'
 import type { MergedFrom } from '../../src-shared/notes/replicated/command.ts'
-import { type Changes, type Section, splice } from '../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  lengthAfter,
+  misfit,
+  normalise,
+  type Section,
+  splice,
+} from '../../src-shared/notes/replicated/splice.ts'
 import { at, create, Log, noteId, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -99,17 +109,44 @@ test('an edit of too many sections leaves in pieces, and what is said of its mer
   expect(receipts).toEqual([undefined, merged])
 })
 
-test('seed 804150226: a line put between lines that another device replaces stays a line', () => {
-  const text = 'top\none\ntwo\n'
+/** The text after both changes, reached in both orders. */
+function bothWays(text: string, own: Changes, foreign: Changes): readonly string[] {
+  const command = { kind: 'note.change', ...said, base: 1, changes: own } as const
+  const mapped = mapOver([command], foreign, text)
+  return [
+    textAfter(splice(text, foreign), mapped.commands),
+    splice(splice(text, own), mapped.foreign),
+  ]
+}
+
+test.each<[string, Changes, string]>([
+  ['at the start of the second (seed 804150226)', [8, [0, 'new', ''], 4], 'top\nnew\nboth\n'],
+  ['by Enter at the end of the first', [7, [0, '', 'new'], 5], 'top\nboth\nnew\n'],
+])('a line added between two that another device replaces stays a line: %s', (_, added, text) => {
   const replaced: Changes = [4, [7, 'both'], 1]
-  const inserted: Changes = [8, [0, 'new', ''], 4]
-  for (const [own, foreign] of [
-    [replaced, inserted],
-    [inserted, replaced],
-  ] as const) {
-    const command = { kind: 'note.change', ...said, base: 1, changes: own } as const
-    const mapped = mapOver([command], foreign, text)
-    expect(textAfter(splice(text, foreign), mapped.commands)).toBe('top\nnew\nboth\n')
-    expect(splice(splice(text, own), mapped.foreign)).toBe('top\nnew\nboth\n')
+  expect(bothWays('top\none\ntwo\n', replaced, added)).toEqual([text, text])
+  expect(bothWays('top\none\ntwo\n', added, replaced)).toEqual([text, text])
+})
+
+test('mapped changes fit their text, split no letter, and lead to one text', () => {
+  const letters = fc.array(fc.constantFrom('a', '\n', '\n', '😀'), { maxLength: 8 })
+  const fates = fc.array(fc.constantFrom(null, null, '', 'y', 'new\n'), { maxLength: 17 })
+  // Even places are the gaps between letters.
+  const changesOf = (text: readonly string[], fate: readonly (string | null)[]): Changes => {
+    const lengths = [0, ...text.flatMap(({ length }) => [length, 0])]
+    const sections = lengths.map((length, at): Section => {
+      const put = fate[at] ?? null
+      return put === null ? length : [length, put]
+    })
+    const changes = normalise(sections)
+    return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
   }
+  const property = fc.property(letters, fates, fates, (parts, one, other) => {
+    const [text, own, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
+    const mapped = mapBoth(text, own, foreign)
+    expect(misfit(mapped.own, splice(text, foreign))).toBeNull()
+    expect(misfit(mapped.foreign, splice(text, own))).toBeNull()
+    expect(new Set(bothWays(text, own, foreign)).size).toBe(1)
+  })
+  fc.assert(property, { numRuns: 2_000 })
 })

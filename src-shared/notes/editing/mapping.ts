@@ -21,25 +21,39 @@ export interface Mapped {
  */
 export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
   const equal = equalReplacements(text, own, foreign)
-  const prepared = (changes: Changes) =>
-    byLines(text, equal.size === 0 ? changes : without(text, changes, equal))
-  const [mine, theirs] = [prepared(own), prepared(foreign)]
+  const [mine, theirs] =
+    equal.size === 0
+      ? [belowNewLines(text, own, foreign), belowNewLines(text, foreign, own)]
+      : [without(text, own, equal), without(text, foreign, equal)]
   return { own: map(mine, theirs, true), foreign: map(theirs, mine) }
 }
 
 /**
- * Splits each replacement of several lines by an unfinished line: the first lines are deleted, and the last is replaced. A line
- * that the other side inserts between them then stays above the new text, instead of being joined to its end.
+ * If the other side inserts whole lines inside a replaced range, the new text would normally go before them, and its unfinished
+ * last line would be joined to their first. So such a replacement is split, and its text goes below them.
  */
-function byLines(text: string, changes: Changes): Changes {
+function belowNewLines(text: string, changes: Changes, other: Changes): Changes {
+  const isLineStart = (at: number) => at === 0 || text[at - 1] === '\n'
+  const places = lineInsertions(other).filter(isLineStart).reverse()
+  if (places.length === 0) return changes
   let to = 0
   return changes.flatMap((section): Section[] => {
     const from = to
     to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number' || (from > 0 && text[from - 1] !== '\n')) return [section]
-    const [length, ...lines] = section
-    const above = length < 2 ? 0 : text.slice(from, to - 1).lastIndexOf('\n') + 1
-    return above > 0 && lines.at(-1) ? [[above], [length - above, ...lines]] : [section]
+    let last = from
+    while ((places.at(-1) ?? to) < to) last = places.pop() as number
+    if (typeof section === 'number' || last === from || !isLineStart(from)) return [section]
+    const [, ...lines] = section
+    return lines.at(-1) ? [[last - from], [to - last, ...lines]] : [section]
+  })
+}
+
+/** The positions of the insertions that end with a line break, in order. */
+function lineInsertions(changes: Changes): readonly number[] {
+  let at = 0
+  return changes.flatMap((section) => {
+    at += typeof section === 'number' ? section : section[0]
+    return typeof section !== 'number' && section[0] === 0 && section.at(-1) === '' ? at : []
   })
 }
 
