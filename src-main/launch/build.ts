@@ -122,7 +122,9 @@ async function build(into: string): Promise<void> {
         output: {
           format: 'cjs',
           comments: false,
-          entryFileNames: '[name].cjs',
+          strict: true,
+          // With a fixed name, a running device would start the worker of a later build.
+          entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
           chunkFileNames: '[name]-[hash].cjs',
         },
       },

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -33,4 +33,11 @@ test('a cache that is cut short, or is no cache, only costs time', () => {
   writeFileSync(`${main}.cache`, readFileSync(`${main}.cache`).subarray(0, -16))
   writeFileSync(`${part}.cache`, 'not a cache')
   expect(loaded(main)).toEqual({ value: true, anew: [main, part] })
+})
+
+test('its files are strict, and all but the first are named by their content', () => {
+  const dir = join(root, 'dist/headless')
+  const names = readdirSync(dir).filter((name) => name.endsWith('.cjs'))
+  expect(names.filter((name) => !/-[\w-]{8}\.cjs$/.test(name))).toEqual(['main.cjs'])
+  for (const name of names) expect(readFileSync(join(dir, name), 'utf8')).toMatch(/^"use strict"/)
 })
