@@ -57,7 +57,7 @@ class Block {
   }
 }
 
-/** Makes signatures. A block is freed when none of its signatures is in use. */
+/** Makes signatures. A full block is freed only when none of its signatures is in use. */
 export class Signer {
   /** The blocks that are being filled, by length. */
   readonly #open = new Map<number, Block>()

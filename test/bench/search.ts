@@ -56,7 +56,7 @@ async function typed(device: HeadlessDevice) {
     }
     throw new Error('the device has gone')
   }
-  const [pages, counts]: [number[], number[]] = [[], [0]]
+  const [pages, counts]: [number[], number[]] = [[], []]
   for (const query of queries) {
     for (let letters = 1; letters <= query.length; letters++) {
       const ask = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }
@@ -65,5 +65,5 @@ async function typed(device: HeadlessDevice) {
     }
   }
   socket.close()
-  return { ...figuresOf(pages), countP99Ms: figuresOf(counts).p99Ms }
+  return { ...figuresOf(pages), ...(counts.length > 0 && { countP99Ms: figuresOf(counts).p99Ms }) }
 }

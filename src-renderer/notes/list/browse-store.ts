@@ -12,6 +12,8 @@ export interface BrowseState {
   readonly query: string
   /** The latest search result; kept until the next one arrives. */
   readonly found: SearchAnswer
+  /** The answer whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
+  readonly counted: SearchAnswer
   /** The query that produced `found` under the current filter. */
   readonly answered: string
   /** The open note; null for a draft or if nothing is open. */
@@ -47,6 +49,7 @@ const countDelayMs = 90
 /** Delay before an active search is repeated after other notes changed. */
 const renewMs = 1_000
 const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
+const unanswered = { found: nothing, counted: nothing, answered: '' }
 const lastNoteKey = 'quire.note'
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
@@ -56,8 +59,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   const store = createStore<BrowseState>({
     filter: { kind: 'all' },
     query: '',
-    found: nothing,
-    answered: '',
+    ...unanswered,
     current: last === avoided ? null : last,
     draft: 0,
   })
@@ -67,7 +69,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
 
   const ask = async (limit: number, isCounted: boolean): Promise<void> => {
     const { query, filter: within } = store.get()
-    const got = await bridge.call('notes/search', {
+    const found = await bridge.call('notes/search', {
       query: query.trim(),
       within,
       limit,
@@ -75,11 +77,9 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     })
     const now = store.get()
     if (now.query !== query || now.filter !== within) return
-    const isCountDue = !isCounted && !got.isComplete
-    // The last count stays until the new one arrives, so that the number does not jump twice.
-    const total = Math.max(got.total, now.found.total)
-    const found = isCountDue ? { ...now.found, hits: got.hits, total } : got
-    store.merge({ found, answered: query.trim() })
+    const isCountDue = !isCounted && !found.isComplete
+    const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
+    store.merge({ found, counted: isLagging ? now.counted : found, answered: query.trim() })
     if (isCountDue) soon(limit, countDelayMs)
   }
   const stopTimer = (): void => {
@@ -90,7 +90,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     stopTimer()
     timer = setTimeout(() => {
       timer = undefined
-      void ask(limit, true).catch(unlessLost)
+      void ask(Math.max(limit, store.get().found.hits.length), true).catch((error: unknown) => {
+        store.merge({ counted: store.get().found })
+        unlessLost(error)
+      })
     }, delayMs)
   }
   // One question at a time: of the letters typed meanwhile, only the last is searched for.
@@ -108,7 +111,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     stopTimer()
     isDue = isAsked(store.get().query)
     if (isDue) asking ??= askWhileDue()
-    else store.merge({ found: nothing, answered: '' })
+    else store.merge(unanswered)
   }
   const answer = async (): Promise<void> => {
     const { query, answered } = store.get()
@@ -117,10 +120,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
   bridge.hear('notes', ({ changed, gone }) => {
-    const { current, query, found } = store.get()
+    const { current, query } = store.get()
     if (timer !== undefined || !isAsked(query)) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
-    if (isElsewhere) soon(Math.max(searchHits, found.hits.length), renewMs)
+    if (isElsewhere) soon(searchHits, renewMs)
   })
   const remember = (id: NoteId | null): void => {
     for (const storage of [sessionStorage, localStorage]) {
@@ -133,7 +136,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     get: store.get,
     subscribe: store.subscribe,
     show: (filter) => {
-      store.merge({ filter, found: nothing, answered: '' })
+      store.merge({ filter, ...unanswered })
       asked()
     },
     search: (query) => {

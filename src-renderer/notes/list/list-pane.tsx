@@ -99,9 +99,9 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
 /** Shows the number of hits, and a button for the hits outside the current filter. */
 function FoundWhere() {
   const notes = useNotes()
-  const { query, answered, filter, found } = useStore(notes.browse)
+  const { query, answered, filter, counted } = useStore(notes.browse)
   if (answered === '' || !isAsked(query)) return null
-  const { total, elsewhere, isComplete } = found
+  const { total, elsewhere, isComplete } = counted
   const where = filter.kind === 'all' ? '' : ` in “${titleOf(filter)}”`
   return (
     <div className="found-where">

@@ -97,4 +97,18 @@ export const speedMutants: readonly Mutant[] = [
     to: 'joined',
     tests: index,
   },
+  {
+    name: 'a new signature is judged by the last question to its block',
+    file: 'src-shared/notes/signature.ts',
+    from: '    this.#runs = null\n',
+    to: '',
+    tests: index,
+  },
+  {
+    name: 'a text wakes without its recent changes',
+    file: 'src-shared/notes/resting.ts',
+    from: '{ ...note, body, recent }',
+    to: '{ ...note, body, recent: [] }',
+    tests: ['test/notes/resting.test.ts'],
+  },
 ]

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { WindowBridge } from '../../../../src-renderer/bridge.ts'
+import { LostConnection, type WindowBridge } from '../../../../src-renderer/bridge.ts'
 import { createBrowseStore, searchHits } from '../../../../src-renderer/notes/list/browse-store.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 
@@ -19,15 +19,18 @@ afterEach(() => {
 /** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
 function browsing() {
   const asks: string[] = []
+  const device = { isGone: false, changed: (_notes: object): void => undefined }
   const call = async (_name: string, { query, limit, isCounted }: Ask) => {
     asks.push(isCounted ? `count ${query}` : query)
     await new Promise((resume) => setTimeout(resume, 10))
+    if (device.isGone) throw new LostConnection()
     const all = Math.floor(1_000 / query.length)
     const hits = Array.from({ length: Math.min(limit, all) }, () => ({ id: query, excerpt: '' }))
     return { hits, total: isCounted ? all : hits.length, elsewhere: 0, isComplete: isCounted }
   }
-  const browse = createBrowseStore({ call, hear: () => undefined } as unknown as WindowBridge)
-  return { asks, browse, found: () => browse.get().found }
+  const hear = (_name: string, changed: typeof device.changed) => Object.assign(device, { changed })
+  const browse = createBrowseStore({ call, hear } as unknown as WindowBridge)
+  return { asks, browse, device, found: () => browse.get().found }
 }
 
 test('a letter is searched for at once, those typed meanwhile together, and hits are counted in a pause', async () => {
@@ -39,15 +42,29 @@ test('a letter is searched for at once, those typed meanwhile together, and hits
   expect([asks.slice(2), found().total]).toEqual([['count milk'], 250])
 })
 
-test('the number of hits changes once for a letter, not twice', async () => {
-  const { browse, found } = browsing()
+test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {
+  const { browse } = browsing()
   const shown = new Set<string>()
+  browse.subscribe(() => {
+    const { answered, counted } = browse.get()
+    if (answered !== '') shown.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
+  })
+  for (const query of ['m', 'mi']) {
+    browse.search(query)
+    await vi.runAllTimersAsync()
+  }
+  expect([...shown]).toEqual(['at least 50', '1000', '500'])
+})
+
+test('if the count is lost, the number of the query before does not stay', async () => {
+  const { browse, device } = browsing()
   browse.search('m')
   await vi.runAllTimersAsync()
-  browse.subscribe(() => shown.add(`${found().isComplete} ${found().total}`))
   browse.search('mi')
+  await vi.advanceTimersByTimeAsync(10)
+  device.isGone = true
   await vi.runAllTimersAsync()
-  expect([...shown]).toEqual(['true 1000', 'true 500'])
+  expect(browse.get().counted).toMatchObject({ total: searchHits, isComplete: false })
 })
 
 test('a letter that is typed and taken back does not lose the count', async () => {
@@ -60,12 +77,13 @@ test('a letter that is typed and taken back does not lose the count', async () =
   expect(found().total).toBe(1_000)
 })
 
-test('all hits, asked for before they were counted, are all and stay', async () => {
-  const { browse, found } = browsing()
+test('all hits stay, also if they were asked for before the count and a note changes meanwhile', async () => {
+  const { browse, device, found } = browsing()
   browse.search('m')
   const whole = browse.whole()
+  await vi.advanceTimersByTimeAsync(15)
+  device.changed({ changed: [{ id: 'other' }], gone: [] })
   await vi.runAllTimersAsync()
   await whole
   expect(found().hits.length).toBe(1_000)
-  expect(searchHits).toBeLessThan(1_000)
 })
