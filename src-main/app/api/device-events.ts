@@ -76,7 +76,7 @@ export class DeviceEvents {
   }
 
   status(): void {
-    if (this.#hasBegun) this.#status.ask()
+    if (this.#isHeard('status') || this.#isHeard('member')) this.#status.ask()
   }
 
   presence(): void {
