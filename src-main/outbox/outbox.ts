@@ -20,7 +20,7 @@ export interface Outbox {
    * `change` led to the note's base text, and is written in its place. Without it the old and the new text are compared.
    */
   put(pending: PendingNote, change?: BaseChange | null): Promise<void>
-  /** Call every 100 ms: removes agreed commands from the log, unless another write has done so. */
+  /** Call when typing pauses: removes agreed commands from the log, unless another write has done so. */
   settle(): void
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
   applied(at: LogPlace): void

@@ -25,8 +25,11 @@ import { StagedSnapshots } from './staged-snapshots.ts'
 import { entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
 
-/** Ticks until an unsaved commit index is written, so that a member that restarts offline still applies those entries. */
-export const commitFlushTicks = 3
+/**
+ * Ticks until an unsaved commit index is written, so that a member that restarts offline still applies those entries. Longer than
+ * the time between two keystrokes, so that the next entry usually carries it without another fsync.
+ */
+export const commitFlushTicks = 5
 /** Ticks between retries while the disk is full. */
 export const fullDiskRetryTicks = 10
 

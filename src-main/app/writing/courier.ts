@@ -36,6 +36,9 @@ export const resendMs = 2_000
 /** Resending makes a slow link slower, so the timeout grows with the bytes in flight, up to a maximum. */
 export const resendBytesPerMs = 32
 export const resendMsMax = 20_000
+/** Agreed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
+export const typingPauseMs = 500
+
 /** The courier was stopped while the disk was still full. */
 export class Stopped extends Error {
   override readonly name = 'Stopped'
@@ -59,6 +62,7 @@ export class Courier {
   #isLed = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
+  #putAt = Number.NEGATIVE_INFINITY
   readonly #diskRetry: DiskRetry
   #isStopped = false
 
@@ -112,6 +116,7 @@ export class Courier {
     else this.#landed(noteId)
     if (pending === open.handed || this.#isStopped) return open.saving
     open.handed = pending
+    this.#putAt = this.#ports.clock.now()
     open.saving = this.#put(open, pending)
     return open.saving
   }
@@ -152,7 +157,7 @@ export class Courier {
 
   tick(): void {
     const now = this.#ports.clock.now()
-    this.#ports.outbox.settle()
+    if (now - this.#putAt >= typingPauseMs) this.#ports.outbox.settle()
     if (this.#diskRetry.isDue()) this.#saveAll()
     if (!this.#isLed) return
     const needed = Math.max(resendMs, this.#flyingBytes / resendBytesPerMs)

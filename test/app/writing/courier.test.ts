@@ -4,6 +4,7 @@ import {
   resendBytesPerMs,
   resendMs,
   resendMsMax,
+  typingPauseMs,
 } from '../../../src-main/app/writing/courier.ts'
 import { diskRetryMs } from '../../../src-main/app/writing/disk-retry.ts'
 import { burstMs } from '../../../src-main/app/writing/documents.ts'
@@ -309,4 +310,18 @@ test('a push that is refused does not keep its note open', async () => {
   const { desk, id } = await deskWithNote('shared')
   expect(desk.documents.push({ id, version: 0, steps: [] }, 'w').ok).toBe(false)
   expect(desk.documents.get(id)).toBeUndefined()
+})
+
+test('an agreed command leaves the outbox in a pause of typing, not between two keystrokes', async () => {
+  const { desk, log, id } = await deskWithNote('one')
+  value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
+  await turns()
+  await desk.commit(log)
+  const loggedAfter = async (ms: number) => {
+    desk.clock.advance(ms)
+    desk.courier.tick()
+    await turns()
+    return desk.outbox.sizes().commands
+  }
+  expect([await loggedAfter(typingPauseMs - 1), await loggedAfter(1)]).toEqual([1, 0])
 })
