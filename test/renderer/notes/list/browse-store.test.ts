@@ -5,8 +5,11 @@ import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 
 type Ask = Calls['notes/search']['ask']
 
+/** Longer than every delay of the store. */
+const settledMs = 2_000
+
 beforeEach(() => {
-  vi.useFakeTimers()
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const storage = { getItem: () => null, removeItem: () => undefined }
   for (const name of ['localStorage', 'sessionStorage']) vi.stubGlobal(name, storage)
   vi.stubGlobal('addEventListener', () => undefined)
@@ -38,7 +41,7 @@ test('a letter is searched for at once, those typed meanwhile together, and hits
   for (const query of ['m', 'mi', 'mil', 'milk']) browse.search(query)
   await vi.advanceTimersByTimeAsync(20)
   expect([asks, found().hits[0]?.id]).toEqual([['m', 'milk'], 'milk'])
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(settledMs)
   expect([asks.slice(2), found().total]).toEqual([['count milk'], 250])
 })
 
@@ -51,7 +54,7 @@ test('a page is never shown as the whole count, and the number changes once for 
   })
   for (const query of ['m', 'mi']) {
     browse.search(query)
-    await vi.runAllTimersAsync()
+    await vi.advanceTimersByTimeAsync(settledMs)
   }
   expect([...shown]).toEqual(['at least 50', '1000', '500'])
 })
@@ -59,11 +62,11 @@ test('a page is never shown as the whole count, and the number changes once for 
 test('if the count is lost, the number of the query before does not stay', async () => {
   const { browse, device } = browsing()
   browse.search('m')
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(settledMs)
   browse.search('mi')
   await vi.advanceTimersByTimeAsync(10)
   device.isGone = true
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(settledMs)
   expect(browse.get().counted).toMatchObject({ total: searchHits, isComplete: false })
 })
 
@@ -73,7 +76,7 @@ test('a letter that is typed and taken back does not lose the count', async () =
   await vi.advanceTimersByTimeAsync(10)
   browse.search('mi')
   browse.search('m')
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(settledMs)
   expect(found().total).toBe(1_000)
 })
 
@@ -83,7 +86,7 @@ test('all hits stay, also if they were asked for before the count and a note cha
   const whole = browse.whole()
   await vi.advanceTimersByTimeAsync(15)
   device.changed({ changed: [{ id: 'other' }], gone: [] })
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(settledMs)
   await whole
   expect(found().hits.length).toBe(1_000)
 })
