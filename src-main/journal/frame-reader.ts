@@ -10,7 +10,8 @@ import {
 } from './snapshot-format.ts'
 import { bufferOf } from './u64.ts'
 
-const readAheadBytes = 1024 * 1024
+/** Kept small: a start leaves more resident memory behind if it reads larger pieces. */
+const readAheadBytes = 128 * 1024
 
 /** A snapshot does not read back as it was written. */
 export class SnapshotDamaged extends Error {
