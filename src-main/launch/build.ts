@@ -7,6 +7,7 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import type { BuildEnvironmentOptions } from 'vite'
 import { loadCached, writeCaches } from './cached-code.ts'
 
 const root = resolve(import.meta.dirname, '../..')
@@ -68,12 +69,6 @@ function isAlive(pid: number): boolean {
 /** Vite is large, so it is loaded only when a build is needed. */
 async function build(into: string): Promise<void> {
   const { build: vite } = await import('vite')
-  const common = {
-    root,
-    configFile: false as const,
-    logLevel: 'warn' as const,
-    publicDir: false as const,
-  }
   // Lists the modules that went into a build, with the text of their licences.
   const license = { fileName: modulesFile }
   await vite({
@@ -82,69 +77,54 @@ async function build(into: string): Promise<void> {
     build: { outDir: join(into, 'renderer'), emptyOutDir: true, license },
   })
   const launch = (name: string) => join(root, 'src-main/launch', `${name}.ts`)
-  const ssr = { noExternal: true as const, external: ['electron', 'bufferutil', 'utf-8-validate'] }
-  await vite({
-    ...common,
-    ssr,
-    build: {
-      ssr: true,
-      target: 'node20',
-      outDir: into,
-      emptyOutDir: false,
-      sourcemap: true,
-      license,
-      rolldownOptions: {
-        input: {
-          serve: launch('serve'),
-          demo: launch('demo'),
-          main: join(root, 'src-main/shell/main.ts'),
-        },
-        output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
+  const forNode = (build: BuildEnvironmentOptions) =>
+    vite({
+      root,
+      configFile: false,
+      logLevel: 'warn',
+      publicDir: false,
+      ssr: { noExternal: true, external: ['electron', 'bufferutil', 'utf-8-validate'] },
+      build: { ssr: true, target: 'node20', outDir: into, emptyOutDir: false, ...build },
+    })
+  await forNode({
+    sourcemap: true,
+    license,
+    rolldownOptions: {
+      input: {
+        serve: launch('serve'),
+        demo: launch('demo'),
+        main: join(root, 'src-main/shell/main.ts'),
+      },
+      output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
+    },
+  })
+  await forNode({
+    outDir: join(into, 'headless'),
+    sourcemap: true,
+    license,
+    rolldownOptions: {
+      // As an entry of its own, a thread loads only the code that it shares with the main program.
+      input: {
+        main: join(root, 'src-main/serve/main.ts'),
+        worker: join(root, 'src-main/app/threads/worker.ts'),
+      },
+      output: {
+        format: 'cjs',
+        comments: false,
+        strict: true,
+        // With a fixed name, a running device would start the worker of a later build.
+        entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
+        chunkFileNames: '[name]-[hash].cjs',
       },
     },
   })
-  const headless = join(into, 'headless')
-  await vite({
-    ...common,
-    ssr,
-    build: {
-      ssr: true,
-      target: 'node20',
-      outDir: headless,
-      sourcemap: true,
-      license,
-      rolldownOptions: {
-        // As an entry of its own, a thread loads only the code that it shares with the main program.
-        input: {
-          main: join(root, 'src-main/serve/main.ts'),
-          worker: join(root, 'src-main/app/threads/worker.ts'),
-        },
-        output: {
-          format: 'cjs',
-          comments: false,
-          strict: true,
-          // With a fixed name, a running device would start the worker of a later build.
-          entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
-          chunkFileNames: '[name]-[hash].cjs',
-        },
-      },
-    },
-  })
-  loadCached(join(headless, 'main.cjs'))
+  loadCached(join(into, 'headless/main.cjs'))
   writeCaches()
-  await vite({
-    ...common,
-    ssr,
-    build: {
-      ssr: true,
-      target: 'node20',
-      outDir: into,
-      emptyOutDir: false,
-      rolldownOptions: {
-        input: { preload: join(root, 'src-main/shell/preload.ts') },
-        // A sandboxed preload script must be one file of CommonJS.
-        output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
-      },
+  await forNode({
+    rolldownOptions: {
+      input: { preload: join(root, 'src-main/shell/preload.ts') },
+      // A sandboxed preload script must be one file of CommonJS.
+      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
     },
   })
 }

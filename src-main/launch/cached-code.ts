@@ -1,5 +1,5 @@
 /**
- * Loads built CommonJS files with V8's code cache, because compiling them takes half of a start. Node 20 has no such cache for
+ * Loads built CommonJS files with V8's code cache, because compiling them takes a large part of a start. Node 20 has no such cache for
  * modules (`module.enableCompileCache` came with 22.1). V8 ignores a cache of another version, and compiles as usual.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

@@ -107,6 +107,9 @@ const accented = accentedLetters()
 /** Two letters that are also written as one. */
 const joined: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ' }
 
+/** Plain letters, each with the struck or joined letters that it finds. */
+const specialLetters = Object.entries({ ...struck, ...joined })
+
 /**
  * Ignores case and Unicode normalisation. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
  * match. All white space is equivalent, and so are straight and curly apostrophes.
@@ -122,16 +125,19 @@ function patternOf(words: string): string {
  */
 export function plainLetters(unit: string): string {
   const folded = unit.toLowerCase().toUpperCase().toLowerCase().normalize('NFD')
-  const forms = Object.entries({ ...struck, ...joined })
   return folded
     .replace(/[^\p{L}\p{N}]|[ʼι]/gu, '')
-    .replace(/./gu, (letter) => forms.find(([, all]) => all.includes(letter))?.[0] ?? letter)
+    .replace(
+      /./gu,
+      (letter) => specialLetters.find(([, all]) => all.includes(letter))?.[0] ?? letter,
+    )
 }
 
 /** The accents and special letters in a UTF-16 unit. If a search word has one, so has every text that it finds. */
 export function strictLetters(unit: string): string {
-  const parts = unit.toLowerCase().normalize('NFD')
-  return parts.match(/[\u0300-\u033f]|[đðħıłøßæœ]/g)?.join('') ?? ''
+  const isStrict = (part: string) =>
+    /[\u0300-\u033f]/.test(part) || specialLetters.some(([, all]) => all.includes(part))
+  return [...unit.toLowerCase().normalize('NFD')].filter(isStrict).join('')
 }
 
 function patternOfUnit(unit: string): string {

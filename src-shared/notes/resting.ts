@@ -15,7 +15,7 @@ export interface RestingText {
 }
 
 /** The fields of a note that leave memory. */
-export type Evicted = Pick<Note, 'body' | 'recent'>
+type Evicted = Pick<Note, 'body' | 'recent'>
 
 export interface RestingNote extends Omit<Note, keyof Evicted> {
   readonly body: RestingText
@@ -42,7 +42,7 @@ export function rested(note: Note): RestingNote {
 }
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
-export function woken(note: RestingNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
+export function wokenFrom(note: RestingNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
   const { body, recent, chain } = copy
   const isSame = chain === note.chain && recent.length === note.recent.length
   return isSame ? { ...note, body, recent } : null

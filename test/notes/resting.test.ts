@@ -4,7 +4,7 @@ import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import { exchangeNote, freeze, recount } from '../../src-shared/notes/replicated/state.ts'
-import { awake, rested, woken } from '../../src-shared/notes/resting.ts'
+import { awake, rested, wokenFrom } from '../../src-shared/notes/resting.ts'
 import { change, create, Log, noteId } from './commands.ts'
 
 function resting(): Log {
@@ -74,7 +74,7 @@ test('recent changes leave memory with the text, and come back only from a copy 
   const { note } = log
   const asleep = rested(note)
   expect(asleep.recent).toEqual({ length: 1 })
-  expect(woken(asleep, note)).toEqual(note)
-  expect(woken(asleep, { ...older, recent: note.recent })).toBeNull()
-  expect(woken(asleep, { ...note, recent: [] })).toBeNull()
+  expect(wokenFrom(asleep, note)).toEqual(note)
+  expect(wokenFrom(asleep, { ...older, recent: note.recent })).toBeNull()
+  expect(wokenFrom(asleep, { ...note, recent: [] })).toBeNull()
 })

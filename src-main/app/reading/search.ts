@@ -45,7 +45,7 @@ export interface SearchAsk {
   readonly limit: number
   /** Default: all notes outside the trash. */
   readonly within?: Scope
-  /** Go on after `limit` hits, to count the rest. For a common word that takes ten times as long. */
+  /** Go on after `limit` hits, to count the rest. For a common word that takes several times as long. */
   readonly isCounted?: boolean | undefined
 }
 

@@ -8,7 +8,7 @@ import {
   isAwake,
   type RestingNote,
   rested,
-  woken,
+  wokenFrom,
 } from '../../../src-shared/notes/resting.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import type { Journal, Log } from '../../replica/ports.ts'
@@ -172,7 +172,7 @@ export class RestingTexts implements TextLoader {
   async #read(note: RestingNote): Promise<Note | null> {
     const { store, log } = this.#ports
     const stored = await store.read(note.id)
-    let found = stored === null ? null : woken(note, stored.note)
+    let found = stored === null ? null : wokenFrom(note, stored.note)
     if (found !== null) return found
     await this.#inSnapshot([note], (_note, whole) => {
       found = whole
@@ -196,7 +196,7 @@ export class RestingTexts implements TextLoader {
           const note = wanted.get(key)
           if (note === undefined || bytes === null) continue
           const copy = noteIn(bytes)
-          const found = copy === null ? null : woken(note, copy)
+          const found = copy === null ? null : wokenFrom(note, copy)
           if (found !== null) take(note, found)
         }
       } finally {

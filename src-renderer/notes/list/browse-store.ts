@@ -80,13 +80,13 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     const isCountDue = !isCounted && !found.isComplete
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
     store.merge({ found, counted: isLagging ? now.counted : found, answered: query.trim() })
-    if (isCountDue) soon(limit, countDelayMs)
+    if (isCountDue) countSoon(limit, countDelayMs)
   }
   const stopTimer = (): void => {
     clearTimeout(timer)
     timer = undefined
   }
-  const soon = (limit: number, delayMs: number): void => {
+  const countSoon = (limit: number, delayMs: number): void => {
     stopTimer()
     timer = setTimeout(() => {
       timer = undefined
@@ -107,7 +107,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       asking = null
     }
   }
-  const asked = (): void => {
+  const askAnew = (): void => {
     stopTimer()
     isDue = isAsked(store.get().query)
     if (isDue) asking ??= askWhileDue()
@@ -115,7 +115,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   }
   const answer = async (): Promise<void> => {
     const { query, answered } = store.get()
-    if (asking === null && answered !== query.trim()) asked()
+    if (asking === null && answered !== query.trim()) askAnew()
     await asking
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
@@ -123,7 +123,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     const { current, query } = store.get()
     if (timer !== undefined || !isAsked(query)) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
-    if (isElsewhere) soon(searchHits, renewMs)
+    if (isElsewhere) countSoon(searchHits, renewMs)
   })
   const remember = (id: NoteId | null): void => {
     for (const storage of [sessionStorage, localStorage]) {
@@ -137,11 +137,11 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     subscribe: store.subscribe,
     show: (filter) => {
       store.merge({ filter, ...unanswered })
-      asked()
+      askAnew()
     },
     search: (query) => {
       store.merge({ query })
-      asked()
+      askAnew()
     },
     prepare: () => {
       if (!isAsked(store.get().query)) void ask(1, false).catch(unlessLost)
@@ -149,7 +149,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     answer,
     more: () => {
       const { hits, total } = store.get().found
-      if (hits.length < total && hits.length % searchHits === 0) soon(hits.length + searchHits, 0)
+      if (hits.length < total && hits.length % searchHits === 0)
+        countSoon(hits.length + searchHits, 0)
     },
     whole: async () => {
       await answer()

@@ -161,12 +161,10 @@ export function readRecord(
   const version = bytes[0] ?? 0
   if (version === 0 || bytes.length < 6) return malformed('no record')
   if (version > snapshotVersion) return fail({ kind: 'newer', version })
-  const view = new DataView(bytes.buffer, bytes.byteOffset)
-  const end = 6 + view.getUint32(2)
-  const header = end > bytes.length ? undefined : readJson(bytes.subarray(6, end))
+  const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return malformed('no header')
-  const key = take(reading, kind, header, bytes.subarray(end))
+  const key = take(reading, kind, header, raw)
   if (key === null || reading.seen.has(key)) return malformed(`the record of kind ${kind}`)
   reading.seen.add(key)
   return ok(null)
@@ -183,9 +181,20 @@ export function finishReading(reading: SnapshotReading): Outcome<NotesState, Sna
 
 /** The note of a note record; null if it is malformed. */
 export function noteIn(record: Uint8Array): Note | null {
+  const { header, raw } = partsOf(record)
+  return isFields(header) ? noteOf(header, raw) : null
+}
+
+/** `header` is undefined if it is cut off or is not JSON. */
+function partsOf(record: Uint8Array): { readonly header: unknown; readonly raw: Uint8Array } {
   const end = 6 + new DataView(record.buffer, record.byteOffset).getUint32(2)
-  const [header, body] = [readJson(record.subarray(6, end)), fromUtf8(record.subarray(end))]
-  return isFields(header) && body !== null ? readNote(header, body) : null
+  const header = end > record.length ? undefined : readJson(record.subarray(6, end))
+  return { header, raw: record.subarray(end) }
+}
+
+function noteOf(header: Fields, raw: Uint8Array): Note | null {
+  const body = fromUtf8(raw)
+  return body === null ? null : readNote(header, body)
 }
 
 /** A hash over everything, texts included; costs as much as writing a snapshot. */
@@ -225,8 +234,7 @@ function take(
       return purged === null ? null : 'purged'
     }
     case 'note': {
-      const body = fromUtf8(raw)
-      const note = body === null ? null : readNote(header, body)
+      const note = noteOf(header, raw)
       if (note === null) return null
       if (reading.isOwn) state.notes.set(note.id, note)
       else putNote(state, note)
