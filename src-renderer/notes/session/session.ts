@@ -338,10 +338,12 @@ export class NoteSession {
     const steps = sendableUpdates(this.#state)
     const maybeThere = [this.#unanswered, ...(this.#isRestored ? [steps.length] : [])]
     let [there, changes] = [0, difference(this.#base, text)]
-    for (const count of maybeThere) {
-      const withSent = steps
-        .slice(0, count)
-        .reduce((doc, { changes: step }) => step.apply(doc), this.#base)
+    let withSent = this.#base
+    for (const [at, step] of steps.slice(0, Math.max(...maybeThere)).entries()) {
+      const count = at + 1
+      withSent = step.changes.apply(withSent)
+      // An earlier, shorter push may have arrived in place of the last. Its length is unknown, so it must match exactly.
+      if (!maybeThere.includes(count) && !withSent.eq(text)) continue
       const rest = difference(withSent, text)
       if (sizeOf(rest) < sizeOf(changes)) [there, changes] = [count, rest]
     }

@@ -269,6 +269,33 @@ test('after a restart, a push whose answer was lost is still not made again', as
   expect(view.session.version).toBe(authority.version)
 })
 
+test('the start of a longer push is not made again, if an earlier push had brought it', async () => {
+  const authority = new Authority('Hanging')
+  const view = await openView(authority)
+  // The main process hangs: the first push waits in a socket that the window gives up.
+  view.type(7, ' ')
+  const [first] = authority.waiting
+  authority.isCut = true
+  await authority.settle()
+  for (const letter of 'by a thread') view.type(view.text.length, letter)
+  await authority.settle()
+  authority.isCut = false
+  void view.session.resume()
+  while (authority.waiting.length > 0 && view.session.unsentWords?.sent !== 12) {
+    authority.waiting.shift()?.()
+    await new Promise((resume) => setImmediate(resume))
+  }
+  // The first push arrives after all. The second is refused, and its answer is lost with the steps.
+  authority.isMute = true
+  first?.()
+  await authority.settle()
+  expect(authority.text.toString()).toBe('Hanging ')
+  Object.assign(authority, { isMute: false, since: 900, steps: [] })
+  void view.session.resume()
+  await authority.settle()
+  expect(authority.text.toString()).toBe('Hanging by a thread')
+})
+
 test('a title that was typed without a connection is kept, and given with the next one', async () => {
   const authority = new Authority('a')
   const { session } = await openView(authority)
