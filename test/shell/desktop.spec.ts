@@ -134,6 +134,10 @@ test('a window whose process dies comes back with its text', async () => {
   const shell = machine.start()
   await shell.opened()
   await typeNote(shell, 'typed before')
+  // A note that the window is busy with when it dies counts as the cause, and is not opened again.
+  await shell.until('the window is idle', ({ stand }) =>
+    stand.pages[0]?.evaluate(() => !Object.keys(localStorage).join().includes('quire.busy.')),
+  )
   await shell.run(({ stand }) => void stand.pages[0]?.goto('chrome://crash').catch(() => undefined))
   await shell.until('it died', ({ stand }) => stand.log.includes('page died'))
   await textInEditor(shell, 'typed before')
