@@ -3,6 +3,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { AskAnswer } from './frame.ts'
 import { askMsMax, asksInFlightMax } from './limits.ts'
 import type { AskFailed } from './network.ts'
+import { requestNumbers } from './request-numbers.ts'
 
 interface Pending {
   settle(outcome: Outcome<unknown, AskFailed>): void
@@ -13,10 +14,12 @@ interface Pending {
 export class OpenAsks {
   readonly #clock: Clock
   readonly #pending = new Map<number, Pending>()
-  #nextId = 1
+  readonly #nextId: () => number
 
-  constructor(clock: Clock) {
+  /** `boot`: how often this device has started. */
+  constructor(clock: Clock, boot: number) {
     this.#clock = clock
+    this.#nextId = requestNumbers(boot)
   }
 
   get isFull(): boolean {
@@ -25,8 +28,7 @@ export class OpenAsks {
 
   /** Returns the request id and the promise of the response. */
   open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, AskFailed>> } {
-    const id = this.#nextId
-    this.#nextId = id === 2 ** 32 - 1 ? 1 : id + 1
+    const id = this.#nextId()
     const answer = new Promise<Outcome<unknown, AskFailed>>((settle) => {
       const ms = Math.min(timeoutMs, askMsMax)
       const stopClock = this.#clock.after(ms, () => this.#settle(id, fail({ kind: 'timed-out' })))

@@ -271,6 +271,7 @@ export class PeerNetwork implements Transport {
     const peer = new PeerMember({
       id,
       self: this.#selfId,
+      boot: this.#options.self.bootCounter,
       clock: this.#options.clock,
       handlers: {
         frame: (from, frame, link) => this.#frame(from, frame, link),

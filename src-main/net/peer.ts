@@ -58,12 +58,18 @@ export class PeerMember {
   #lastSeen: string | null = null
   #left: () => void = () => undefined
 
-  constructor(options: { id: DeviceId; self: DeviceId; clock: Clock; handlers: PeerHandlers }) {
+  constructor(options: {
+    id: DeviceId
+    self: DeviceId
+    boot: number
+    clock: Clock
+    handlers: PeerHandlers
+  }) {
     this.id = options.id
     this.#clock = options.clock
     this.#handlers = options.handlers
     this.#isDecider = BigInt(options.self) < BigInt(options.id)
-    this.asks = new OpenAsks(options.clock)
+    this.asks = new OpenAsks(options.clock, options.boot)
     this.#rateLimit = new RateLimit(options.clock)
     this.#trip = new RoundTrip(options.clock)
   }

@@ -4,10 +4,11 @@ import { encodeMessage } from '../raft/wire/message.ts'
 import type { SnapshotReader } from '../replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'
 import type { NetworkEvents, PeerNetworkOptions } from './network.ts'
+import { requestNumbers } from './request-numbers.ts'
 import { SnapshotIntake, type SnapshotProgress } from './snapshot-intake.ts'
 import { SnapshotSender } from './snapshot-sender.ts'
 
-export interface SnapshotTrafficOptions extends Pick<PeerNetworkOptions, 'clock' | 'log'> {
+export interface SnapshotTrafficOptions extends Pick<PeerNetworkOptions, 'self' | 'clock' | 'log'> {
   readonly events: Pick<NetworkEvents, 'receiveSnapshot' | 'onSnapshot'>
 }
 
@@ -17,7 +18,7 @@ export class SnapshotTraffic {
   readonly #reply: (to: DeviceId, frame: SnapshotFrame) => void
   readonly #senders = new Map<DeviceId, SnapshotSender>()
   readonly #intake: SnapshotIntake
-  #nextStream = 1
+  readonly #nextStream: () => number
 
   constructor(
     options: SnapshotTrafficOptions,
@@ -26,6 +27,7 @@ export class SnapshotTraffic {
     const { clock, log, events } = options
     this.#options = options
     this.#reply = reply
+    this.#nextStream = requestNumbers(options.self.bootCounter)
     this.#intake = new SnapshotIntake({
       clock,
       log,
@@ -41,7 +43,7 @@ export class SnapshotTraffic {
     const { clock, log } = this.#options
     this.#senders.get(id)?.cancel('another takes its place')
     const sender = new SnapshotSender({
-      stream: this.#nextStream++,
+      stream: this.#nextStream(),
       message: encodeMessage(message),
       reader,
       clock,

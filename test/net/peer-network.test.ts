@@ -253,6 +253,23 @@ test('questions are answered, refused, timed out, and told when the peer is lost
   expect(await a.network.ask('9', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
 })
 
+test('seed 805402091: the answer to a device that has restarted since answers none of its new questions', async () => {
+  const { clock, a, b } = await pair()
+  const waiting: (() => void)[] = []
+  b.onAsk = (_from, name) => new Promise((resolve) => waiting.push(() => resolve(ok(name))))
+  void a.network.ask('2', 'add', null, 1_000)
+  await until(() => waiting.length === 1)
+  await kill(a)
+  const again = await device('1', { clock, boot: 2 })
+  acquaint(again, b)
+  again.network.start()
+  await until(() => again.network.isOnline('2'))
+  const answer = again.network.ask('2', 'remove', null, 1_000)
+  await until(() => waiting.length === 2)
+  for (const respond of waiting) respond()
+  expect(await answer).toEqual(ok('remove'))
+})
+
 test('a question has its room: 64 at a time, 1 MiB each', async () => {
   const { a, b } = await pair()
   b.onAsk = () => new Promise(() => undefined)

@@ -241,7 +241,8 @@ export class Links implements MemberNetwork {
   }
 
   #asksOf(id: DeviceId): OpenAsks {
-    const asks = this.#asks.get(id) ?? new OpenAsks(this.#options.clock)
+    const asks =
+      this.#asks.get(id) ?? new OpenAsks(this.#options.clock, this.#options.self.bootCounter)
     this.#asks.set(id, asks)
     return asks
   }

@@ -1,0 +1,13 @@
+/** Numbers that one life of a device gives out before it reaches those of its next life. */
+export const numbersPerLife = 2 ** 20
+
+/**
+ * Numbers for requests and transfers, by which a response finds what it belongs to: 32 bits, counting up. Each life of a device
+ * begins elsewhere, because a peer may still respond to the life before, and that response must match nothing.
+ *
+ * @param boot How often the device has started.
+ */
+export function requestNumbers(boot: number): () => number {
+  let last = boot * numbersPerLife
+  return () => ++last % 2 ** 32
+}
