@@ -33,6 +33,11 @@ export class Schedule {
     this.#hash = crc32(text, this.#hash)
   }
 
+  /** A step of FNV-1a, by words: cheaper than a text for each event. */
+  #mix(value: number): void {
+    this.#hash = Math.imul(this.#hash ^ value, 0x01000193) >>> 0
+  }
+
   /**
    * Lets the next thing happen and all that follows from it at once; false when nothing is left. The next tick comes only when
    * no promise waits to go on any more, so what a run does depends on no clock but this one. A turn of the event loop
@@ -51,7 +56,8 @@ export class Schedule {
       return true
     }
     this.#events++
-    this.note(`${this.#now} ${next.what} ${life?.id ?? ''}`)
+    this.#mix(this.#now)
+    this.#mix(next.order)
     next.run()
     const goOn = this.#events % eventsPerTurn === 1 ? setImmediate : process.nextTick
     await new Promise<void>((resolve) => void goOn(resolve))

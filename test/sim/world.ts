@@ -160,6 +160,10 @@ export class World {
 
   tell(line: string): void {
     this.schedule.note(line)
+    this.#show(line)
+  }
+
+  #show(line: string): void {
     this.#tell?.(`${(this.schedule.now / 1_000_000).toFixed(6)} ${line}`)
   }
 
@@ -330,7 +334,7 @@ export class World {
   #sent(from: number, message: Message): void {
     const member = this.member(from)
     for (const checker of this.#checkers) checker.sent?.(member, message)
-    this.tell(`${from} -> ${message.to} ${describe(message)}`)
+    if (this.#tell !== undefined) this.#show(`${from} -> ${message.to} ${describe(message)}`)
   }
 
   // ---- time --------------------------------------------------------------------------------------------------------

@@ -14,10 +14,15 @@ export class Dice {
 
   /** A whole number in [0, bound). */
   below(bound: number): number {
-    const [a = 0, b = 0, c = 0, d = 0] = this.#state
+    const state = this.#state
+    const a = state[0] ?? 0
+    const d = state[3] ?? 0
     const t = a ^ (a << 11)
     const next = (d ^ (d >>> 19) ^ (t ^ (t >>> 8))) >>> 0
-    this.#state.set([b, c, d, next])
+    state[0] = state[1] ?? 0
+    state[1] = state[2] ?? 0
+    state[2] = d
+    state[3] = next
     return next % bound
   }
 
