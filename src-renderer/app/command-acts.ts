@@ -65,7 +65,7 @@ export function createActs(parts: WindowParts): Acts {
     'files.import-files': () => filePickers.current?.files(),
     'files.import-folder': () => filePickers.current?.folder(),
     'files.export': () => void exportNotes(parts, null),
-    'list.export': () => void notes.browse.whole().then(() => exportNotes(parts, notes.listed())),
+    'list.export': () => void exportList(parts),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),
     'files.list': () => notes.asked.set('files'),
     'edit.undo': () => (isInField() ? document.execCommand('undo') : editor(undoAct)()),
@@ -167,8 +167,13 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
   return null
 }
 
+async function exportList(parts: WindowParts): Promise<void> {
+  const { notes } = parts
+  if (await notes.loadList()) await exportNotes(parts, notes.listed())
+}
+
 async function trashList(notes: Notes): Promise<void> {
-  await notes.browse.whole()
+  if (!(await notes.loadList())) return
   const ids = notes.shown()
   if (ids.length > bulkAskMin) notes.asked.set('trash-shown')
   else await notes.trashAll(ids)

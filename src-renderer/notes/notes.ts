@@ -75,6 +75,8 @@ export interface Notes {
   newNote(): void
   focusText(): void
   trash(id: NoteId): Promise<void>
+  /** Call before acting on the whole list. If some hits of a search are missing, it says so and resolves to false. */
+  loadList(): Promise<boolean>
   /** The selected notes, or all notes in the list if none is selected. */
   listed(): readonly NoteId[]
   /** `listed`, without trashed notes. */
@@ -187,6 +189,12 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
           void store.restore([id]).then((refused) => say(refused) && browse.open(id))
         },
       })
+    },
+    loadList: async () => {
+      const isWhole = await browse.whole()
+      if (!isWhole)
+        notices.say('Nothing was done, because the search did not reach every note. Try again.')
+      return isWhole
     },
     listed: () => {
       const picked = organise.picked.get()

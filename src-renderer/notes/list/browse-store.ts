@@ -33,8 +33,8 @@ export interface BrowseStore extends Readable<BrowseState> {
   answer(): Promise<void>
   /** Loads the next page of hits. */
   more(): void
-  /** Loads all hits, for bulk actions. */
-  whole(): Promise<void>
+  /** Loads all hits, for bulk actions. False if some are missing: the search ran out of time, or the device is gone. */
+  whole(): Promise<boolean>
   open(id: NoteId): void
   openDraft(): void
   /** The draft became a note; the editor stays as it is. */
@@ -154,9 +154,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     },
     whole: async () => {
       await answer()
-      if (store.get().found.hits.length < searchHits) return
+      if (isWhole(store.get())) return true
       stopTimer()
       await ask(searchLimitMax, true).catch(unlessLost)
+      return isWhole(store.get())
     },
     open: (id) => {
       remember(id)
@@ -172,4 +173,9 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       store.merge({ current: null, draft: 0 })
     },
   }
+}
+
+function isWhole({ query, answered, found }: BrowseState): boolean {
+  if (!isAsked(query)) return true
+  return answered === query.trim() && found.isComplete && found.hits.length === found.total
 }

@@ -22,14 +22,19 @@ afterEach(() => {
 /** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
 function browsing() {
   const asks: string[] = []
-  const device = { isGone: false, changed: (_notes: object): void => undefined }
+  const device = { isGone: false, isSlow: false, changed: (_notes: object): void => undefined }
   const call = async (_name: string, { query, limit, isCounted }: Ask) => {
     asks.push(isCounted ? `count ${query}` : query)
     await new Promise((resume) => setTimeout(resume, 10))
     if (device.isGone) throw new LostConnection()
     const all = Math.floor(1_000 / query.length)
     const hits = Array.from({ length: Math.min(limit, all) }, () => ({ id: query, excerpt: '' }))
-    return { hits, total: isCounted ? all : hits.length, elsewhere: 0, isComplete: isCounted }
+    return {
+      hits,
+      total: isCounted ? all : hits.length,
+      elsewhere: 0,
+      isComplete: isCounted && !device.isSlow,
+    }
   }
   const hear = (_name: string, changed: typeof device.changed) => Object.assign(device, { changed })
   const browse = createBrowseStore({ call, hear } as unknown as WindowBridge)
@@ -87,6 +92,18 @@ test('all hits stay, also if they were asked for before the count and a note cha
   await vi.advanceTimersByTimeAsync(15)
   device.changed({ changed: [{ id: 'other' }], gone: [] })
   await vi.advanceTimersByTimeAsync(settledMs)
-  await whole
-  expect(found().hits.length).toBe(1_000)
+  expect([await whole, found().hits.length]).toEqual([true, 1_000])
 })
+
+test.each(['isSlow', 'isGone'] as const)(
+  'hits that are missing are not called all hits: %s',
+  async (fault) => {
+    const { browse, device } = browsing()
+    browse.search('m')
+    await vi.advanceTimersByTimeAsync(10)
+    device[fault] = true
+    const whole = browse.whole()
+    await vi.advanceTimersByTimeAsync(settledMs)
+    expect(await whole).toBe(false)
+  },
+)
