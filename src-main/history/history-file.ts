@@ -1,5 +1,6 @@
 import { joined } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
 import {
@@ -8,10 +9,9 @@ import {
   formatVersion,
   type HistoryFrame,
   headerBytes,
-  readFrame,
   versionIn,
 } from './frames.ts'
-import { after, beginning, type Walk } from './walk.ts'
+import { beginning, type Walk, walked } from './walk.ts'
 
 /** Size of one read. Other tasks run between reads. */
 export const pieceBytes = 128 * 1024
@@ -49,9 +49,10 @@ export async function readHistory(
   disk: Disk,
   names: readonly string[],
   take: (frame: HistoryFrame) => void,
+  offload = noOffload,
 ): Promise<FileState> {
   for (const name of names) {
-    const state = await readFile(disk, name, take)
+    const state = await readFile(disk, name, take, offload)
     if (state !== null) return state
   }
   return noFile
@@ -61,48 +62,23 @@ async function readFile(
   disk: Disk,
   name: string,
   take: (frame: HistoryFrame) => void,
+  offload: Offload,
 ): Promise<FileState | null> {
   const head = await readIfThere(disk, name, 0, headerBytes)
   if (head === null) return null
   const version = versionIn(head)
   if (version !== null && version > formatVersion) throw new NewerHistory(name)
   if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
-  let walk: Walk = beginning
-  let size = headerBytes
-  for await (const { frame, length } of framesOf(disk, name)) {
-    const next = frame === null ? null : after(walk, frame)
-    if (frame === null || next === null) return { name, size, isTorn: true, walk }
-    walk = next
-    size += length
-    take(frame)
-  }
-  return { name, size, isTorn: false, walk }
-}
-
-/** Yields the file's frames, and a final null frame if unreadable bytes follow. */
-async function* framesOf(
-  disk: Disk,
-  name: string,
-): AsyncGenerator<{ readonly frame: HistoryFrame | null; readonly length: number }> {
-  let [from, wanted] = [headerBytes, pieceBytes]
-  for (;;) {
-    const bytes = await disk.read(name, from, from + wanted)
-    let [at, lacks] = [0, 0]
-    while (at < bytes.length && lacks === 0) {
-      const read = readFrame(bytes, at)
-      if (read.kind === 'torn') return yield { frame: null, length: 0 }
-      if (read.kind === 'more') lacks = read.length
-      else {
-        yield read
-        at += read.length
-      }
+  for (let [walk, size, wanted] = [beginning, headerBytes, pieceBytes]; ; ) {
+    const bytes = await disk.read(name, size, size + wanted)
+    const piece = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
+    for (const frame of piece.frames) take(frame)
+    walk = piece.walk
+    size += piece.length
+    if (piece.next === null || bytes.length < wanted) {
+      return { name, size, isTorn: piece.length < bytes.length, walk }
     }
-    if (bytes.length < wanted) {
-      if (lacks > 0) yield { frame: null, length: 0 }
-      return
-    }
-    from += at
-    wanted = Math.max(pieceBytes, lacks)
+    wanted = Math.max(pieceBytes, piece.next)
   }
 }
 

@@ -1,5 +1,6 @@
 import { joined } from '../../src-shared/base/bytes.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
 import type { Kept } from '../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
@@ -30,6 +31,7 @@ import type { Walk } from './walk.ts'
 export class HistoryFiles {
   readonly #disk: Disk
   readonly #dir: string
+  readonly #offload: Offload
   readonly #files = new Map<NoteId, FileState>()
   /** Written, and not durable yet. */
   readonly #dirty = new Set<string>()
@@ -37,7 +39,8 @@ export class HistoryFiles {
   #listed: Set<NoteId> | null = null
   #hasDir = false
 
-  constructor(disk: Disk, dir: string) {
+  constructor(disk: Disk, dir: string, offload: Offload) {
+    this.#offload = offload
     this.#disk = disk
     this.#dir = dir
   }
@@ -56,7 +59,7 @@ export class HistoryFiles {
 
   /** Reads the note's file from its beginning. */
   async scan(id: NoteId, take: (frame: HistoryFrame) => void): Promise<FileState> {
-    const state = await readHistory(this.#disk, this.#namesOf(id), take)
+    const state = await readHistory(this.#disk, this.#namesOf(id), take, this.#offload)
     this.#files.set(id, state)
     return state
   }

@@ -17,8 +17,10 @@ import { verified } from './verified.ts'
 import { following, unitsOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
-/** Delay before applied commands are written, in ms, so that they are batched. */
+/** Applied commands are written after a pause of this length, in ms, so that typing and imports do not pay for it. */
 export const flushMs = 1_000
+/** Without a pause they are written after so many times `flushMs`. */
+export const flushLooksMax = 10
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */
@@ -32,7 +34,7 @@ export interface HistoryOptions {
   readonly clock: Clock
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
-  /** Encodes long commands. */
+  /** Encodes and decodes long commands. */
   readonly offload?: Offload
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
@@ -82,7 +84,7 @@ export class History {
   #isHurried = false
 
   constructor(disk: Disk, options: HistoryOptions) {
-    this.#files = new HistoryFiles(disk, options.dir)
+    this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
     this.#options = options
     this.#syncedAt = options.clock.now()
   }

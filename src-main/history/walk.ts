@@ -1,7 +1,7 @@
 /** Reading a history from its beginning: every command is checked against the chain as it goes by. */
 import { chainAfter, chainStart } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
-import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
+import { type HistoryFrame, type HistoryMark, readFrame, type StepFrame } from './frames.ts'
 
 /** A reader's state after some frames. */
 export interface Walk extends HistoryMark {
@@ -17,6 +17,30 @@ export const beginning: Walk = {
   chain: chainStart,
   isComplete: true,
   changesSinceText: 0,
+}
+
+export interface Walked {
+  /** The sound frames, and the state after them. */
+  readonly frames: readonly HistoryFrame[]
+  readonly walk: Walk
+  /** Their bytes. */
+  readonly length: number
+  /** The bytes that the next frame needs, at least; null if what follows is no sound frame. */
+  readonly next: number | null
+}
+
+/** Reads the frames at the start of `bytes`. Slow for a long command, so any thread may run it. */
+export function walked(from: Walk, bytes: Uint8Array): Walked {
+  const frames: HistoryFrame[] = []
+  for (let [walk, length] = [from, 0]; ; ) {
+    const read = readFrame(bytes, length)
+    if (read.kind === 'more') return { frames, walk, length, next: read.length }
+    const next = read.kind === 'torn' ? null : after(walk, read.frame)
+    if (read.kind === 'torn' || next === null) return { frames, walk, length, next: null }
+    frames.push(read.frame)
+    walk = next
+    length += read.length
+  }
 }
 
 /** The state after `frame`; null if the frame is out of order. */

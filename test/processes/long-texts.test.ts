@@ -14,10 +14,18 @@ test('a long note that both changed in every line is merged in a thread of its o
   expect(logs).not.toContain('holds up all other calls')
 })
 
-test('a long note is compared, encoded, applied and stored in a thread', async () => {
+test('a long note is compared, merged, encoded, applied and stored in a thread', async () => {
   const { logs } = await longNote(700_000)
-  const works = ['diff', 'writeJson', 'encodeCommand', 'assemble', 'encodeFrames', 'encodeRecord']
-  for (const work of works) expect(logs).toMatch(new RegExp(`${work}\\S* ran in a thread`))
+  const works = [
+    'rebased',
+    'rebasedFile',
+    'writeJson',
+    'encodeCommand',
+    'assemble',
+    'encodeFrames',
+    'encodeRecord',
+  ]
+  for (const work of works) expect(logs).toMatch(new RegExp(`${work}(\\$\\d+)? ran in a thread`))
   expect(logs).not.toContain('holds up all other calls')
 })
 

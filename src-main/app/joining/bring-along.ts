@@ -6,7 +6,7 @@ import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Member } from '../member/member.ts'
-import { textAt, withTextAt } from '../writing/based-edit.ts'
+import { planText, textAt } from '../writing/based-edit.ts'
 import { bringFiles } from './bring-files.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import type { Parent } from './parent-file.ts'
@@ -142,7 +142,10 @@ function bringSince(
   const open = to.documents.find(id)
   if (open === null) return null
   const ask = { baseRev, body: text, isLive: () => false }
-  const merged = withTextAt(open.document, ask, mine.updatedAt)
+  const planned = planText(open.document, ask)
+  if (!planned.ok) return null
+  const { work, args, finish } = planned.value
+  const merged = finish(open.document, work(...args), mine.updatedAt)
   return merged.ok ? to.documents.edit(open, merged.value) : null
 }
 

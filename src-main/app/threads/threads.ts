@@ -2,6 +2,7 @@ import { Worker } from 'node:worker_threads'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Job } from './worker.ts'
 
@@ -10,6 +11,8 @@ export const offloadUnitsMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
+const merging: readonly unknown[] = [advance, rebased, rebasedFile]
+
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 
 /** Offloads to two threads. Merges take seconds, so they have their own, and no save or apply waits for one. */
@@ -17,7 +20,7 @@ export function threads(clock: Clock, log: ThreadLog): Offload {
   const [merges, others] = [new Thread(clock, log), new Thread(clock, log)]
   return {
     unitsMin: offloadUnitsMin,
-    run: (work, ...args) => (Object.is(work, advance) ? merges : others).run(work, args),
+    run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
   }
 }
 

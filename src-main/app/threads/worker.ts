@@ -1,12 +1,16 @@
 /** The program of a worker thread. It starts from this module's URL, so the build keeps the module in a separate file. */
+
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../../src-shared/base/json.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { encodeFrames } from '../../history/frames.ts'
+import { walked } from '../../history/walk.ts'
 import { encodeRecord } from '../../store/record-file.ts'
+import { decodedMarkdown } from '../transfer/markdown-file.ts'
 
 export const program = import.meta.url
 export const purpose = 'quire: long texts'
@@ -15,10 +19,14 @@ export const purpose = 'quire: long texts'
 export const works: readonly ((...args: never) => unknown)[] = [
   advance,
   assemble,
-  diff,
+  decodedMarkdown,
   encodeCommand,
   encodeFrames,
   encodeRecord,
+  rebased,
+  rebasedFile,
+  textHash,
+  walked,
   writeJson,
 ]
 

@@ -76,10 +76,11 @@ export class Importing {
   }
 
   #intake(member: Member, source: string, by?: WindowId): NoteIntake {
-    const { documents, past, texts, view, attachments } = member
+    const { documents, past, texts, view, attachments, offload } = member
     return new NoteIntake(
       {
         clock: this.#access.clock,
+        offload,
         writes: writesOf(member, this.#access.clock, by),
         known: view.files(),
         files: new AttachmentIntake(attachments),

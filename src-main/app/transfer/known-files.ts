@@ -16,6 +16,8 @@ export interface KnownNote {
 
 export interface KnownFile extends MarkdownText, Pick<SourceFile, 'path' | 'modifiedAt'> {
   readonly source: string
+  /** `textHash` of the text. */
+  readonly hash: string
   /** The file's manifest entry, if it comes from a Quire export. */
   readonly entry: ManifestEntry | null
 }
@@ -42,15 +44,16 @@ export class KnownFiles {
    * Some zips contain their top folder and some only its contents, so the folder name may be in the source or in the path. A
    * file without a source matches by path; if several sources have that path, the text must match too.
    */
-  candidates({ source, path, text, entry }: KnownFile): ReadonlySet<KnownNote> {
+  candidates({ source, path, hash, entry }: KnownFile): ReadonlySet<KnownNote> {
     const name = named(source, path)
     const alone = composed(path)
     const exported = entry === null ? undefined : this.#notes.get(entry.id)
     const below = this.#byPath.get(name) ?? []
+    const isTaken = ({ origin }: KnownNote) => origin?.taken.text === hash
     const others = [
       ...(this.#byName.get(name) ?? []),
       ...(this.#byName.get(alone) ?? []),
-      ...(source === '' && below.length > 1 ? below.filter(wasTakenAs(text)) : below),
+      ...(source === '' && below.length > 1 ? below.filter(isTaken) : below),
       ...[this.#own.get(alone) ?? []].flat(),
     ]
     // If both Unicode forms of the path exist, prefer the exact match.
@@ -58,11 +61,6 @@ export class KnownFiles {
     others.sort((a, b) => isExact(b) - isExact(a))
     return new Set([...(exported === undefined ? [] : [exported]), ...others])
   }
-}
-
-function wasTakenAs(text: string): (note: KnownNote) => boolean {
-  const hash = textHash(text)
-  return ({ origin }) => origin?.taken.text === hash
 }
 
 function named(source: string, path: string): string {
@@ -125,8 +123,8 @@ export async function sameNote(
   return changed
 }
 
-function isAsTaken({ text, bom }: KnownFile, origin: Origin): boolean {
-  return origin.bom === bom && origin.taken.text === textHash(text)
+function isAsTaken({ hash, bom }: KnownFile, origin: Origin): boolean {
+  return origin.bom === bom && origin.taken.text === hash
 }
 
 /** The merge base: the note's text at export, or else the file's text at its last import. */

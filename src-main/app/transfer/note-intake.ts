@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { isLeftOut, manifestName, notebookOfPath } from '../../../src-shared/notes/file-names.ts'
@@ -31,6 +32,8 @@ import type { ZipMember } from './zip-in.ts'
 
 export interface IntakePorts {
   readonly clock: Clock
+  /** Decodes and hashes long files. */
+  readonly offload: Offload
   readonly writes: Pick<Writes, 'create' | 'takeFile'>
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
@@ -97,11 +100,13 @@ export class NoteIntake {
     const path = this.#checked(given, report)
     if (path === null) return
     if (kind !== 'note') return void report.refused.push(refusal(path, kind.reason))
-    const decoded = decodedMarkdown(bytes)
+    const offload = offloadFor(this.#ports.offload, bytes.length)
+    const decoded = await offload.run(decodedMarkdown, bytes)
     if (!decoded.ok) return void report.refused.push(refusal(path, decoded.error))
     const entry = this.#manifest.notes.get(path) ?? null
     const written = entry === null ? decoded.value : asExported(decoded.value, entry)
-    await this.#text({ source: this.#source, path, modifiedAt, ...written, entry }, report)
+    const hash = await offload.run(textHash, written.text)
+    await this.#text({ source: this.#source, path, modifiedAt, ...written, hash, entry }, report)
   }
 
   /** The normalised path; null if it was refused. */
@@ -138,17 +143,17 @@ export class NoteIntake {
 
   #change(file: KnownFile, same: NonNullable<Awaited<ReturnType<typeof sameNote>>>) {
     if (!same.isChanged && same.isRecorded) return Promise.resolve({ ok: true } as const)
-    const { text, bom, entry } = file
+    const { text, hash, bom, entry } = file
     // A note that returns from an export keeps its origin, because its links resolve against that.
     const origin = entry?.id === same.id ? entry.origin : null
     const { source, path } = origin ?? { source: file.source, path: same.path }
     const taken = same.isChanged ? { base: same.base, text } : { base: text, text }
-    return this.#ports.writes.takeFile(same.id, { ...taken, bom, source, path }, this.#wait())
+    return this.#ports.writes.takeFile(same.id, { ...taken, hash, bom, source, path }, this.#wait())
   }
 
   #create(file: KnownFile) {
-    const { source, path, text, bom, entry } = file
-    const taken = { source, text: textHash(text), rev: 1 }
+    const { source, path, text, hash, bom, entry } = file
+    const taken = { source, text: hash, rev: 1 }
     const from = (at: { readonly source: string; readonly path: string }): Origin => {
       return { path: at.path, bom, taken: { ...taken, source: at.source } }
     }

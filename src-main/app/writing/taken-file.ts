@@ -1,14 +1,9 @@
-import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
-import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
-import { takenLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import type { Taken } from '../../../src-shared/notes/replicated/note.ts'
-import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
-import type { Refused } from '../api/device-api.ts'
-import { withTextAt } from './based-edit.ts'
+import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
+import { pushed } from './based-edit.ts'
+import type { PlannedEdit } from './planned-edit.ts'
+import { withWishes } from './wished-edit.ts'
 
 /** The current content of a file that a note was imported from. */
 export interface TakenFile {
@@ -16,31 +11,33 @@ export interface TakenFile {
   readonly path: string
   readonly bom: boolean
   readonly text: string
+  /** `textHash` of the text. */
+  readonly hash: string
   /** The file's text at the previous import; null: unknown. */
   readonly base: string | null
 }
 
-/** The document with what changed in its file, merged with what the screen shows. */
-export function withFileText(
-  document: Document,
-  { base, text }: TakenFile,
-  at: string,
-): Outcome<Document, Refused> {
-  const body = merge(base ?? '', document.text, text).text
-  return withTextAt(document, { baseRev: null, body, isLive: () => true }, at)
-}
-
-/** Records how to rebuild the file's text from the note's history. `after`: the document after the import. */
-export function takenAt(document: Document, after: Document, file: TakenFile): Taken {
-  const { source, text } = file
-  const taken = { source, text: textHash(text) }
-  const { base, commands } = after.pending
-  if (after.text === text) {
-    return { ...taken, rev: Math.max(1, base + commands.filter(raisesRev).length) }
+/** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
+export function planFile(
+  { text: screen, note }: Document,
+  { source, path, bom, base, text, hash }: TakenFile,
+): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
+  const agreed = note?.body === screen ? undefined : note?.body
+  return {
+    work: rebasedFile,
+    args: [screen, { base: base ?? '', text }, agreed],
+    units: Math.max(text.length, screen.length),
+    finish(document, edit, at) {
+      const after = pushed(document, edit, at)
+      if (!after.ok) return after
+      // How to rebuild the file's text from the note's history.
+      const { base, commands } = after.value.pending
+      const way =
+        after.value.text === text
+          ? { rev: Math.max(1, base + commands.filter(raisesRev).length) }
+          : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
+      const origin = { path, bom, taken: { source, text: hash, ...way } }
+      return withWishes(after.value, [{ kind: 'origin', origin }], at)
+    },
   }
-  const { note } = document
-  if (note === null) return { ...taken, rev: 1, changes: null }
-  const changes = diff(note.body, text)
-  const isShort = weightOf(changes) <= takenLengthMax
-  return { ...taken, rev: note.rev, changes: isShort ? changes : null }
 }

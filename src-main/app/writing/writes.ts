@@ -1,18 +1,11 @@
-/**
- * Over 300 lines: every kind of write takes the same path from request to response, and all their refusals are defined here, in
- * one place.
- */
-
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { TagsEdit, WindowId } from '../../../src-shared/ipc/contract.ts'
-import { diff } from '../../../src-shared/notes/editing/diff.ts'
-import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
-import { settingsOf } from '../../../src-shared/notes/fields.ts'
+import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import type { NotePast } from '../../history/past.ts'
@@ -27,10 +20,12 @@ import {
   type Written,
 } from '../api/device-api.ts'
 import { reviewedElsewhere, withChoice } from '../past/reviews.ts'
-import { type Compared, type IsLive, textAt, withChangesAt, withTextAt } from './based-edit.ts'
+import { type IsLive, planChanges, planText } from './based-edit.ts'
 import type { Documents } from './documents.ts'
 import type { Fate, OpenNote, Waiter } from './open-note.ts'
-import { type TakenFile, takenAt, withFileText } from './taken-file.ts'
+import { type Edit, offloaded } from './planned-edit.ts'
+import { planFile, type TakenFile } from './taken-file.ts'
+import { doesNotFit, wishesOf, withWishes } from './wished-edit.ts'
 
 export interface WritesPorts {
   readonly documents: Documents
@@ -81,40 +76,26 @@ export class Writes {
     )
   }
 
-  async putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
+  putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    const isLong = ask.body.length >= this.#ports.offload.unitsMin
-    const compared = isLong ? await this.#compared(id, ask) : undefined
+    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...ask, isLive }))
     return this.#edit(id, wait, (document, at) => {
-      const after = withTextAt(document, { ...ask, isLive }, at, compared)
-      return after.ok ? withWishes(after.value, wishesOf(document, ask), at) : after
+      const after = text(document, at)
+      if (after instanceof Promise || !after.ok) return after
+      return withWishes(after.value, wishesOf(document, ask), at)
     })
-  }
-
-  /** Computes the diff in a thread. Undefined if there is no text to compare with; the edit then says why. */
-  async #compared(id: NoteId, { baseRev, body }: PutText): Promise<Compared | undefined> {
-    const { documents, offload } = this.#ports
-    const open = (await woken(this.#ports, id)) === null ? documents.find(id) : null
-    if (open === null) return undefined
-    documents.letGo(open)
-    const text = baseRev === null ? open.document.text : textAt(open.document.note, baseRev)
-    return text === null ? undefined : { text, changes: await offload.run(diff, text, body) }
   }
 
   changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    return this.#edit(id, wait, (document, at) => withChangesAt(document, { isLive, ...ask }, at))
+    const plan = (document: Document) => planChanges(document, { isLive, ...ask })
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
   /** Merges the changes in an imported file with the edits made to its note. */
   takeFile(id: NoteId, file: TakenFile, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => {
-      const after = withFileText(document, file, at)
-      if (!after.ok) return after
-      const { path, bom } = file
-      const origin = { path, bom, taken: takenAt(document, after.value, file) }
-      return withWishes(after.value, [{ kind: 'origin', origin }], at)
-    })
+    const plan = (document: Document) => ok(planFile(document, file))
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
   /** Ends the review of a merge; `past` is the note's. */
@@ -138,11 +119,7 @@ export class Writes {
     return (rev) => this.#ports.documents.isLive(id, rev)
   }
 
-  async #edit(
-    id: NoteId,
-    wait: Wait,
-    change: (document: Document, at: string) => Outcome<Document, Refused>,
-  ): Promise<Result> {
+  async #edit(id: NoteId, wait: Wait, change: Edit): Promise<Result> {
     const refused = this.#ports.refusal()
     if (refused !== null) return fail(refused)
     const waking = woken(this.#ports, id)
@@ -151,9 +128,11 @@ export class Writes {
     const open = this.#ports.documents.find(id)
     if (open === null) return fail(noSuchNote)
     const changed = change(open.document, this.#ports.clock.wall())
-    if (changed.ok) return this.#submit(open, this.#signed(open.document, changed.value), wait)
+    if (!(changed instanceof Promise) && changed.ok) {
+      return this.#submit(open, this.#signed(open.document, changed.value), wait)
+    }
     this.#ports.documents.letGo(open)
-    return changed
+    return changed instanceof Promise ? changed.then(() => this.#edit(id, wait, change)) : changed
   }
 
   #signed(before: Document, after: Document): Document {
@@ -232,50 +211,6 @@ export function woken(
   )
 }
 
-/** Atomic: if one wish is refused, none is applied. */
-function withWishes(
-  document: Document,
-  wishes: readonly Wish[],
-  at: string,
-): Outcome<Document, Refused> {
-  let next = document
-  for (const wanted of wishes) {
-    const wished = wish(next, wanted, at)
-    if (!wished.ok)
-      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(wished.error.reason))
-    next = wished.value
-  }
-  return ok(next)
-}
-
-function wishesOf(document: Document, ask: EditNote): readonly Wish[] {
-  const wishes: Wish[] = []
-  if (ask.title !== undefined) wishes.push({ kind: 'title', title: ask.title })
-  for (const setting of settingsOf(ask)) wishes.push({ kind: 'set', ...setting })
-  if (ask.tags !== undefined) {
-    const edit = 'add' in ask.tags ? ask.tags : retagged(document, ask.tags)
-    wishes.push({ kind: 'tags', ...edit })
-  }
-  // Dates come last, because every other wish sets `updatedAt` to now.
-  const { createdAt, updatedAt } = ask
-  if ((createdAt ?? updatedAt) !== undefined) {
-    const dates = {
-      ...(createdAt === undefined ? {} : { createdAt }),
-      ...(updatedAt === undefined ? {} : { updatedAt }),
-    }
-    wishes.push({ kind: 'dates', ...dates })
-  }
-  return wishes
-}
-
-function retagged(document: Document, after: readonly string[]): TagsEdit {
-  const before = draftOfDocument(document)?.tags ?? []
-  return {
-    add: after.filter((tag) => !before.includes(tag)),
-    remove: before.filter((tag) => !after.includes(tag)),
-  }
-}
-
 /** The response to a write that changes nothing. */
 function standing(document: Document): Written {
   const { noteId, note } = document
@@ -311,8 +246,4 @@ const notSaved: Refused = {
 const unreadable: Refused = {
   kind: 'stopped',
   message: 'The text of this note cannot be read from the disk. Nothing was changed.',
-}
-
-function doesNotFit(reason: string): Refused {
-  return { kind: 'does-not-fit', message: `It cannot be taken: ${reason}.` }
 }

@@ -26,6 +26,7 @@ import {
 } from './command-codec.ts'
 import { isFileCommand, isNoteCommand } from './command-tuple.ts'
 import type { Series } from './note.ts'
+import { longInsertions, rememberInsertions } from './splice.ts'
 import { type NotesState, putFile, putMembers, putSeries } from './state.ts'
 
 export type Applied =
@@ -120,9 +121,10 @@ function applyPart(state: NotesState, part: CommandPart, at: LogPlace, ahead?: A
   if (resting !== null) return resting
   putSeries(state, client, null)
   if (!assembled.ok) return assembled.error
-  const { command, link } = assembled.value
+  const { command, link, inserted } = assembled.value
   if (command.client !== client) return { kind: 'malformed', reason: 'another client' }
   rememberLink(command, link)
+  if (command.kind === 'note.change') rememberInsertions(command.changes, inserted)
   return applyCommand(state, command, at)
 }
 
@@ -133,7 +135,7 @@ export interface Assembly extends Omit<ChainLink, 'chain'> {
 }
 
 export type Assembled = Outcome<
-  { readonly command: NoteCommand; readonly link: ChainLink },
+  { readonly command: NoteCommand; readonly link: ChainLink; readonly inserted: readonly string[] },
   EntryRefused
 >
 
@@ -142,8 +144,10 @@ export function assemble({ series, bytes, ...place }: Assembly): Assembled {
   if (seriesOf(bytes) !== series) return fail({ kind: 'malformed', reason: 'not one series' })
   const decoded = decodeLongForm(bytes)
   if (!decoded.ok) return decoded
-  const chain = chainAfter(place.previous, decoded.value, place)
-  return ok({ command: decoded.value, link: { ...place, chain } })
+  const command = decoded.value
+  const chain = chainAfter(place.previous, command, place)
+  const inserted = command.kind === 'note.change' ? longInsertions(command.changes) : []
+  return ok({ command, link: { ...place, chain }, inserted })
 }
 
 /** The input of `assemble` if this entry completes a series of several parts; otherwise null. Changes nothing. */

@@ -93,13 +93,28 @@ export function replacing(length: number, from: number, to: number, text: string
 export function insertedBy(section: readonly [number, ...string[]]): string {
   if (section.length === 2) return section[1] as string
   const text = joinedLines.get(section) ?? section.slice(1).join('\n')
-  if (section.length > linesUncachedMax) joinedLines.set(section, text)
+  if (isLong(section)) joinedLines.set(section, text)
   return text
 }
 
 /** A long insertion is checked, measured and spliced. Its lines are joined only once. */
 const joinedLines = new WeakMap<readonly unknown[], string>()
 const linesUncachedMax = 1_000
+
+/** The texts of the insertions that are slow to join. A thread returns them with the changes, for `rememberInsertions`. */
+export function longInsertions(changes: Changes): readonly string[] {
+  return changes.filter(isLong).map(insertedBy)
+}
+
+/** Takes what `longInsertions` gave for a copy of these changes. */
+export function rememberInsertions(changes: Changes, inserted: readonly string[]): void {
+  const sections = inserted.length === 0 ? [] : changes.filter(isLong)
+  for (const [at, section] of sections.entries()) joinedLines.set(section, inserted[at] as string)
+}
+
+function isLong(section: Section): section is Exclude<Section, number> {
+  return typeof section !== 'number' && section.length > linesUncachedMax
+}
 
 /** Whether the change set changes nothing. */
 export function isIdle(changes: Changes): boolean {

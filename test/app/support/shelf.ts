@@ -15,6 +15,7 @@ import { zipOfNotes } from '../../../src-main/app/transfer/zip-out.ts'
 import { textAt } from '../../../src-main/app/writing/based-edit.ts'
 import { Contents } from '../../../src-main/files/contents.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { noOffload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
@@ -119,6 +120,7 @@ export class Shelf {
     return new NoteIntake(
       {
         clock,
+        offload: noOffload,
         writes,
         known,
         files: new AttachmentIntake(this.attachments),

@@ -1,7 +1,12 @@
 /** What a device does while another thread works on a long text. */
+
 import { expect, test } from 'vitest'
+import { threadTriesMax } from '../../../src-main/app/writing/planned-edit.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { slowOffload } from '../../support/slow-offload.ts'
 import { Desk, deskWithNote, turns } from '../support/desk.ts'
+import { value } from '../support/devices.ts'
 
 const page = Array.from({ length: 9_000 }, (_, at) => `Line ${at} of a long page\n`).join('')
 const now = { ms: 0 }
@@ -43,15 +48,65 @@ test('a long command that a thread decodes gives the state that others reach wit
   expect(other.machine.state).toEqual(desk.machine.state)
 })
 
-test('a diff from a thread is not used for a text that changed meanwhile', async () => {
-  const { desk, id } = await deskWithNote(page)
+/** A long note on a device whose thread is slow, and a way to type at its start meanwhile. */
+async function typedInto() {
+  const { desk, log, id } = await deskWithNote(page)
   desk.offload = slowOffload(desk.clock)
-  const body = page.replace('Line 7 ', 'Row 7 ')
-  const putting = desk.writes.putText(id, { baseRev: null, body }, now)
-  await turns()
-  const changes = [[4, 'Word'], page.length - 4] as const
-  await desk.writes.changeText(id, { baseRev: 1, changes }, now)
+  const text = () => desk.documents.get(id)?.text ?? page
+  const type = async () => {
+    await turns()
+    const { document } = desk.documents.find(id) ?? {}
+    const steps = [{ author: 'window', changes: [[0, 'x'], text().length] as const }]
+    value(desk.documents.push({ id, version: document?.version ?? 0, steps }, 'window'))
+  }
+  return { desk, log, id, text, type }
+}
+
+const edited = page.replace('Line 7 ', 'Row 7 ')
+
+test('a diff from a thread is not used for a text that changed meanwhile', async () => {
+  const { desk, id, text, type } = await typedInto()
+  const putting = desk.writes.putText(id, { baseRev: null, body: edited }, now)
+  await type()
+  await finish(desk)
+  expect(text()).toBe(`x${page}`)
   await finish(desk)
   await putting
-  expect(desk.documents.get(id)?.text).toBe(body)
+  expect(text()).toBe(edited)
+})
+
+test('a text for an older revision keeps what is typed while a thread works, and ends after `threadTriesMax` tries', async () => {
+  const { desk, id, text, type } = await typedInto()
+  const putting = desk.writes.putText(id, { baseRev: 1, body: edited }, now)
+  for (let tries = 1; tries <= threadTriesMax; tries++) {
+    await type()
+    expect(text()).toBe('x'.repeat(tries) + page)
+    await finish(desk)
+  }
+  await putting
+  expect(text()).toBe('x'.repeat(threadTriesMax) + edited)
+})
+
+test('a long file is merged in a thread, and its note can give the text of the file again', async () => {
+  const { desk, log, id, text, type } = await typedInto()
+  const file = { source: 'Vault', path: 'Long.md', bom: false, base: page, text: edited }
+  const taking = desk.writes.takeFile(id, { ...file, hash: textHash(edited) }, now)
+  await type()
+  await finish(desk)
+  expect(text()).toBe(`x${page}`)
+  await finish(desk)
+  await taking
+  expect(text()).toBe(`x${edited}`)
+  for (let round = 0; round < 3; round++) await desk.commit(log)
+  const { rev, changes } = desk.machine.state.notes.get(id)?.origin?.taken ?? {}
+  expect([rev, splice(page, changes ?? [page.length])]).toEqual([1, edited])
+})
+
+test('a note that is deleted for ever while a thread compares its text is not written to', async () => {
+  const { desk, log, id } = await typedInto()
+  const putting = desk.writes.putText(id, { baseRev: null, body: edited }, now)
+  value(await desk.writes.wish(id, { kind: 'purge' }, now))
+  await desk.commit(log)
+  await finish(desk)
+  expect(await putting).toMatchObject({ ok: false, error: { kind: 'not-found' } })
 })

@@ -3,12 +3,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
+import { liveMs } from '../../../src-main/app/writing/group-contact.ts'
 import {
   type HeadlessDevice,
   type Place,
+  type StatusBody,
   startGroup,
   until,
 } from '../../support/headless-device.ts'
+import { importVault, vaultZip } from '../speed/vault.ts'
 
 export interface LongNote {
   /** The longest wait of another call on either device during each step, in ms. */
@@ -16,25 +19,41 @@ export interface LongNote {
   readonly logs: string
 }
 
-/** A long note is created on one of two devices, edited, and rewritten, while both are asked for their status. */
+/** A long note is created on one of two devices, edited, rewritten, merged and imported, while both are asked for their status. */
 export async function longNote(bytes: number, place?: Place): Promise<LongNote> {
   const { devices, device, close } = await startGroup(['Laptop', 'Desktop'], place)
   const id = '1'.repeat(32)
   const path = `/v1/notes/${id}`
-  const write = async (method: string, to: string, fields: object, rev: number) => {
-    const { status } = await device(0).call(method, `${to}?wait=60000`, fields)
-    if (status > 201) throw new Error(`${method} ${to}: ${status}`)
-    await until('the other device to have it', async () => {
-      const { body } = await device(1).call<{ notes: { rev: number }[] }>('GET', '/v1/notes')
-      return body.notes[0]?.rev === rev
+  const arrived = async () => {
+    await until('both devices to have it', async () => {
+      const all = await Promise.all(devices.map((one) => one.call<StatusBody>('GET', '/v1/status')))
+      const indexes = new Set(all.map(({ body }) => body.cluster.appliedIndex))
+      return indexes.size === 1 && all.every(({ body }) => body.outbox.pending === 0)
     })
     await wait(2_000) // The history is written a second later.
   }
+  const write = async (method: string, to: string, fields: object, at = 0) => {
+    const { status } = await device(at).call(method, `${to}?wait=60000`, fields)
+    if (status > 201) throw new Error(`${method} ${to}: ${status}`)
+    await arrived()
+  }
+  const take = async (text: string) => {
+    await importVault(device(0), await vaultZip([Buffer.from(text)]), 1)
+    await arrived()
+  }
   const [first, other] = [textOf('first', bytes), textOf('other', bytes)]
+  const edited = (text: string, line: number) => text.replace(`Line ${line} `, `Row ${line} `)
   const steps = {
-    createdMs: () => write('POST', '/v1/notes', { id, body: first }, 1),
-    editedMs: () => write('PUT', path, { body: first.replace('Line 7 ', 'Row 7 ') }, 2),
-    rewrittenMs: () => write('PUT', path, { body: other }, 3),
+    createdMs: () => write('POST', '/v1/notes', { id, body: first }),
+    editedMs: () => write('PUT', path, { body: edited(first, 7) }),
+    rewrittenMs: () => write('PUT', path, { body: other }),
+    mergedMs: async () => {
+      await write('PUT', path, { body: edited(other, 7) }, 1)
+      await wait(liveMs)
+      await write('PUT', path, { baseRev: 3, body: edited(other, 9) })
+    },
+    importedMs: () => take(first),
+    importedAgainMs: () => take(edited(first, 7)),
     storedMs: async () => {
       const isStored = ({ dataDir }: HeadlessDevice) =>
         existsSync(join(dataDir, `notes/${id}.json`))
@@ -46,7 +65,8 @@ export async function longNote(bytes: number, place?: Place): Promise<LongNote> 
     for (const [name, step] of Object.entries(steps)) waits[name] = await longestWait(devices, step)
     for (const each of devices) {
       const { body } = await each.call<{ body: string }>('GET', path)
-      if (body.body !== other) throw new Error(`it reads otherwise on ${each.name}`)
+      if (body.body !== edited(edited(other, 7), 9))
+        throw new Error(`it reads otherwise on ${each.name}`)
     }
     const logs = devices.map(({ dataDir }) => readFileSync(join(dataDir, 'logs/quire.log'), 'utf8'))
     return { waits, logs: logs.join('') }

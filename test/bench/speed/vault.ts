@@ -27,13 +27,17 @@ export function vaultZip(files = vaultFiles()): Promise<Buffer> {
   return buffer(zip.outputStream)
 }
 
-export async function importVault(device: HeadlessDevice, zip: Buffer): Promise<void> {
+export async function importVault(
+  device: HeadlessDevice,
+  zip: Buffer,
+  notes = vaultNotes,
+): Promise<void> {
   const { token } = device.apiFile()
   const { body } = await device.call('POST', '/v1/import', undefined, {
     body: new Uint8Array(zip),
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/zip' },
   })
-  if (body.imported !== vaultNotes) throw new Error(`${body.imported} notes were imported`)
+  if (body.imported !== notes) throw new Error(`${body.imported} notes were imported`)
 }
 
 /** Resolves when each note has its own file and that of its history. */

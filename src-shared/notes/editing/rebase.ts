@@ -1,0 +1,81 @@
+/** Turns an edit that was made outside the editor into a change of the screen. Slow for long texts, so any thread may run it. */
+import type { MergedFrom } from '../replicated/command.ts'
+import { takenLengthMax } from '../replicated/limits.ts'
+import { type Changes, longInsertions, splice, weightOf } from '../replicated/splice.ts'
+import { diff } from './diff.ts'
+import { mapBoth } from './mapping.ts'
+import { receiptFor } from './merge-apart.ts'
+import { merge } from './merging/merge.ts'
+import { composeAll } from './text.ts'
+
+/** What lies between an edit's base and the screen. */
+export interface SinceBase {
+  /** The text that the edit was made for. */
+  readonly base: string
+  /** They lead from `base` to the screen: the committed ones, then the pending ones. */
+  readonly changes: readonly [Changes, ...Changes[]]
+  /** own: only pending edits of this device. apart: an edit of another device that was not live typing. */
+  readonly kind: 'own' | 'live' | 'apart'
+  readonly revs: Pick<MergedFrom, 'base' | 'over'>
+}
+
+export interface Rebased {
+  /** A change of the screen. */
+  readonly changes: Changes
+  /** See `longInsertions`. */
+  readonly inserted: readonly string[]
+  /** The receipt, if a merge kept both sides somewhere. */
+  readonly merged?: MergedFrom | undefined
+}
+
+/**
+ * The edit counts as later than everything in `since`.
+ *
+ * @param edit The whole new text, or changes that fit the base.
+ * @param since Null: the edit was made for the screen.
+ */
+export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
+  const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
+  if (since === null) return resultOf(changesOf(screen))
+  const { base, kind, revs } = since
+  if (kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
+    // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
+    // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
+    const onScreen = changesOf(screen)
+    if (addsOnly(onScreen)) return resultOf(onScreen)
+  }
+  const changes = changesOf(base)
+  if (kind !== 'apart') return resultOf(mapBoth(base, composeAll(since.changes), changes).foreign)
+  const { text, places } = merge(base, screen, splice(base, changes))
+  const merged = places.length > 0 ? receiptFor({ ...revs, changes }) : undefined
+  return { ...resultOf(diff(screen, text)), merged }
+}
+
+export interface RebasedFile extends Rebased {
+  /** Lead from the agreed text to the file's. Null if they are too long to keep, or if the screen becomes the file's text. */
+  readonly toFile: Changes | null
+}
+
+/**
+ * Merges what changed in an imported file since `base` into the screen.
+ *
+ * @param agreed The note's committed text, unless it is the screen's.
+ */
+export function rebasedFile(
+  screen: string,
+  file: { readonly base: string; readonly text: string },
+  agreed = screen,
+): RebasedFile {
+  const { text } = merge(file.base, screen, file.text)
+  const toFile = text === file.text ? null : diff(agreed, file.text)
+  const isKept = toFile !== null && weightOf(toFile) <= takenLengthMax
+  return { ...resultOf(diff(screen, text)), toFile: isKept ? toFile : null }
+}
+
+function resultOf(changes: Changes): Rebased {
+  return { changes, inserted: longInsertions(changes) }
+}
+
+function addsOnly(changes: Changes): boolean {
+  return changes.every((section) => typeof section === 'number' || section[0] === 0)
+}
