@@ -23,7 +23,7 @@ import { newRaft } from './start.ts'
 import { type BasicStatus, basicStatusOf, type RaftStatus, statusOf } from './status.ts'
 import { step } from './step.ts'
 import { tick } from './tick.ts'
-import { encodeConfChange, encodeConfChangeV2 } from './wire/conf-change.ts'
+import { decodeConfChange, encodeConfChange, encodeConfChangeV2 } from './wire/conf-change.ts'
 
 export type { StepRefused } from './refused.ts'
 export type { BasicStatus, RaftStatus } from './status.ts'
@@ -180,19 +180,20 @@ export class RawNode {
 
   /**
    * Founds a group on an empty storage, with one entry per peer. Every founder calls this with the same list. Members that join
-   * later do not call it.
+   * later do not call it. If a crash kept only a part of the first write, the same call completes the founding.
    */
   bootstrap(peers: readonly Peer[]): Outcome<void, BootstrapRefused> {
     const raft = this.#raft
     if (peers.length === 0) return fail('no-peers')
-    if (raft.settings.storage.lastIndex() !== 0) return fail('log-not-empty')
-    becomeFollower(raft, 1, 0n)
+    const stored = raft.settings.storage.lastIndex()
+    if (stored > 0 && !isFoundingCutShort(raft, peers)) return fail('log-not-empty')
+    if (raft.term === 0) becomeFollower(raft, 1, 0n)
     const type = 'ConfChangeAddNode'
     const entries = peers.map(({ id, context }, place): Entry => {
       const data = encodeConfChange({ kind: 'v1', id: 0n, type, nodeId: id, context })
       return { type: 'EntryConfChange', term: 1, index: place + 1, data }
     })
-    raft.log.append(entries)
+    raft.log.append(entries.slice(stored))
     raft.log.commitTo(entries.length)
     // Activate the changes now, so that an election can start. The driver applies them again as committed entries.
     for (const { id } of peers) {
@@ -229,4 +230,15 @@ export class RawNode {
     raft.log.unstable.acceptInProgress()
     raft.log.acceptApplying(ready.committedEntries, mayApplyUnstable(raft))
   }
+}
+
+/** The log holds only entries that add the first of these founders, and the commit index that was written after them is lost. */
+function isFoundingCutShort({ log }: Raft, peers: readonly Peer[]): boolean {
+  if (log.committed > 0 || log.lastIndex() > peers.length) return false
+  const stored = log.entries(1, Number.POSITIVE_INFINITY)
+  const adds = ({ type, term, data }: Entry, place: number): boolean => {
+    const change = type === 'EntryConfChange' && data !== null ? decodeConfChange(data) : null
+    return term === 1 && change?.ok === true && change.value.nodeId === peers[place]?.id
+  }
+  return stored.ok && stored.value.every(adds)
 }

@@ -42,6 +42,33 @@ describe('[B59] founding a group', () => {
     ])
   })
 
+  describe('after a crash that kept entries of the first write, and not its commit index', () => {
+    const peers = [1n, 2n].map((id) => ({ id, context: null }))
+    const first = new Member({ confState: nobodyYet })
+    first.node.bootstrap(peers)
+    const { entries } = first.node.ready()
+    const restarted = (kept: number, commit = 0) => {
+      const hardState = { term: 1, vote: 0n, commit }
+      return new Member({ confState: nobodyYet, entries: entries.slice(0, kept), hardState }).node
+    }
+
+    test.each([1, 2])('is completed when %i of two entries are kept', (kept) => {
+      const node = restarted(kept)
+      expect(node.bootstrap(peers).ok).toBe(true)
+      expect(node.ready()).toMatchObject({
+        entries: entries.slice(kept),
+        committedEntries: entries,
+      })
+    })
+
+    test('is not completed by other founders, nor repeated once it is committed', () => {
+      const refused = { ok: false, error: 'log-not-empty' }
+      expect(restarted(1).bootstrap([{ id: 2n, context: null }])).toEqual(refused)
+      expect(restarted(2).bootstrap(peers.slice(0, 1))).toEqual(refused)
+      expect(restarted(2, 2).bootstrap(peers)).toEqual(refused)
+    })
+  })
+
   test('is in force at once, and changes nothing when it is applied again', () => {
     const member = new Member({ confState: nobodyYet })
     member.node.bootstrap([1n, 2n].map((id) => ({ id, context: null })))

@@ -13,7 +13,6 @@ import type { ByeReason } from '../../src-main/net/hello.ts'
 import type { Outbox } from '../../src-main/outbox/outbox.ts'
 import type { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
 import type { Message } from '../../src-main/raft/message.ts'
-import type { RawNode } from '../../src-main/raft/raw-node.ts'
 import type { Log, Recovered } from '../../src-main/replica/ports.ts'
 import type { NoteStore } from '../../src-main/store/note-store.ts'
 import { assert, InvariantBroken } from '../../src-shared/base/assert.ts'
@@ -185,7 +184,7 @@ function watched({ machine, files, raw }: MemberParts, options: ProcessOptions):
   if (files.isForgetful) return { machine, files, raw } // it takes part in nothing
   member.recovered(recoveredFrom(files))
   if (files.applied > 0) member.settled(files.applied, digestHex(machine.state.digest))
-  if (founders.length > 0 && files.storage.lastIndex() === 0) found(raw, founders)
+  raw.bootstrap(founders.map((id) => ({ id: BigInt(id), context: memberContext(id, id) })))
   watchReadys(raw, member)
   watchMachine(machine, member, profile.founders)
   const journal = witnessed(files.journal, {
@@ -206,13 +205,6 @@ function recoveredFrom({ storage }: Recovery): Recovered {
   const entries = first > last ? ok([]) : storage.entries(first, last + 1, Number.MAX_SAFE_INTEGER)
   assert(entries.ok, 'the log that was just read is there')
   return { hardState, snapshot: snapshot.index === 0 ? null : snapshot, entries: entries.value }
-}
-
-function found(raw: RawNode, founders: readonly number[]): void {
-  const founded = raw.bootstrap(
-    founders.map((id) => ({ id: BigInt(id), context: memberContext(id, id) })),
-  )
-  assert(founded.ok, 'a group is founded on an empty log')
 }
 
 /** Members that hold something else are no better than those that throw. */

@@ -1,4 +1,3 @@
-import { assert } from '../../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { MemoryStorage } from '../../raft/log/memory-storage.ts'
@@ -35,7 +34,7 @@ export interface RaftOptions {
   readonly applied: number
   readonly random: Random
   readonly log: Log
-  /** The founder's encoded member record, used only on an empty log; null when joining. */
+  /** The founder's encoded member record, used only if no group is founded yet; null when joining. */
   readonly founder: Uint8Array | null
 }
 
@@ -61,9 +60,7 @@ export function makeRaft(options: RaftOptions): RawNode {
     preVote: true,
     stepDownOnRemoval: true,
   })
-  if (founder !== null && storage.lastIndex() === 0) {
-    const founded = raw.bootstrap([{ id, context: founder }])
-    assert(founded.ok, 'a group of one is founded on an empty log')
-  }
+  // Refused, and nothing changes, if the log belongs to a group already.
+  if (founder !== null) raw.bootstrap([{ id, context: founder }])
   return raw
 }
