@@ -1,7 +1,7 @@
 /**
  * Processes raft's Readys. Disk, network and state machine work independently (asynchronous storage writes, thesis §10.2.1).
  * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
- * for the disk (thesis §3.8).
+ * for the disk (thesis §3.8). Requests for votes wait for it too [R3].
  *
  * Appends and applies each have a queue and one worker. Appends that arrive during a write share the next fsync.
  */
@@ -46,6 +46,8 @@ export class Replica {
   readonly #applies: Apply[] = []
   readonly #repetitions = new Repetitions()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
+  /** They wait until their term is durable. */
+  #voteRequests: Message[] = []
   #appending: Promise<void> | null = null
   #applying: Promise<void> | null = null
   #confState: ConfState
@@ -263,13 +265,24 @@ export class Replica {
       if (message.type === 'MsgStorageAppend') this.#appends.push(message)
       else if (message.type === 'MsgStorageApply') this.#applies.push(message)
       else if (message.type === 'MsgSnap') this.#snapshots.send(message)
+      else if (message.type === 'MsgVote') this.#voteRequests.push(message)
       else this.#ports.transport.send(message)
     }
+    this.#askForVotes()
     for (const read of ready.readStates) this.#reads.confirm(read.requestContext, read.index)
     this.#kickAppend()
     this.#kickApply()
     if (ready.softState !== null || ready.hardState !== null) this.#events.changed()
     if (!ready.messages.every(isPlainHeartbeat)) this.#events.working?.()
+  }
+
+  /** Appends are saved in order, so with the term the log that a request names is durable as well. */
+  #askForVotes(): void {
+    const term = this.#voteRequests.at(-1)?.term
+    if (term === undefined) return
+    this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)
+    if (term > this.#saved.term) return
+    for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
   }
 
   #kickAppend(): void {
@@ -354,6 +367,7 @@ export class Replica {
 
   #settleAppends(batch: readonly Append[]): void {
     this.#unblock()
+    this.#askForVotes()
     this.#respond(batched(batch.flatMap(({ responses }) => responses)))
   }
 

@@ -1,6 +1,6 @@
 import type { Accuse, Checker } from './witness.ts'
 
-/** A vote and an acknowledgement leave only when they are on disk (thesis §3.8); a member votes once a term through all its lives. */
+/** A vote, a request for one and an acknowledgement leave only when they are on disk (thesis §3.8); a member votes once a term through all its lives. */
 export function promisesAreKept(accuse: Accuse): Checker {
   const votes = new Map<string, bigint>()
 
@@ -17,6 +17,9 @@ export function promisesAreKept(accuse: Accuse): Checker {
     sent(member, message) {
       if (message.reject) return
       const { id, durable } = member
+      if (message.type === 'MsgVote' && durable.hardState.term < message.term) {
+        accuse('a term is durable before votes are asked for', `${id} asks in term ${message.term}`)
+      }
       if (message.type === 'MsgVoteResp') {
         vote(id, message.term, message.to)
         const { hardState } = durable

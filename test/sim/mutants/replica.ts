@@ -10,6 +10,26 @@ export const replicaMutants: readonly Mutant[] = [
     to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgVoteResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)",
   },
   {
+    name: 'a candidate asks for votes before its term is on disk',
+    file: replica,
+    from: '    if (term > this.#saved.term) return\n',
+    to: '',
+  },
+  {
+    name: 'a founding that a crash cut short is not completed',
+    file: 'src-main/raft/raw-node.ts',
+    from: 'stored > 0 && !isFoundingCutShort(raft, peers)',
+    to: 'stored > 0',
+    tests: ['test/app/directory/first-write.test.ts'],
+  },
+  {
+    name: 'an answer to the last life of a device is taken for a new one',
+    file: 'src-main/net/request-numbers.ts',
+    from: 'boot * numbersPerLife',
+    to: '0',
+    tests: ['test/net/peer-network.test.ts'],
+  },
+  {
     name: 'an entry is acknowledged before it is on disk',
     file: replica,
     from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)',

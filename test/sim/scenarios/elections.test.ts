@@ -207,3 +207,20 @@ test('10 (etcd e9e525d): a leader counts itself only when its own disk has the e
   world.crash(leader, 100)
   await endWell(world)
 })
+
+test('seed 806201085: a candidate whose term is not on its disk does not win by the votes of the others', async () => {
+  const world = await openStory()
+  const old = await leaderOf(world)
+  const [candidate] = others(world, old)
+  if (candidate === undefined) throw new Error('there are three')
+  onlyCandidate(world, candidate.id)
+  onSync(candidate, null)
+  const { term } = candidate
+  old.process?.replica.transferLeadership(BigInt(candidate.id))
+  await world.run(500)
+  // It would forget this term in a crash, win it again, and write other entries under the same numbers.
+  expect([candidate.term, candidate.isLeader]).toEqual([term + 1, false])
+  world.crash(candidate, 1)
+  await leaderOf(world)
+  await endWell(world)
+})
