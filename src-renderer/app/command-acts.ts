@@ -167,13 +167,18 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
   return null
 }
 
+/** Picked notes are among the hits that are loaded. */
+async function isListedKnown(notes: Notes): Promise<boolean> {
+  return notes.organise.picked.get().size > 0 || notes.hasWholeList()
+}
+
 async function exportList(parts: WindowParts): Promise<void> {
   const { notes } = parts
-  if (await notes.loadList()) await exportNotes(parts, notes.listed())
+  if (await isListedKnown(notes)) await exportNotes(parts, notes.listed())
 }
 
 async function trashList(notes: Notes): Promise<void> {
-  if (!(await notes.loadList())) return
+  if (!(await isListedKnown(notes))) return
   const ids = notes.shown()
   if (ids.length > bulkAskMin) notes.asked.set('trash-shown')
   else await notes.trashAll(ids)

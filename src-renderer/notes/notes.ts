@@ -75,8 +75,8 @@ export interface Notes {
   newNote(): void
   focusText(): void
   trash(id: NoteId): Promise<void>
-  /** Call before acting on the whole list. If some hits of a search are missing, it says so and resolves to false. */
-  loadList(): Promise<boolean>
+  /** Call before acting on the whole list. Loads all hits of a search; if that fails, it says so and resolves to false. */
+  hasWholeList(): Promise<boolean>
   /** The selected notes, or all notes in the list if none is selected. */
   listed(): readonly NoteId[]
   /** `listed`, without trashed notes. */
@@ -190,10 +190,9 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
         },
       })
     },
-    loadList: async () => {
+    hasWholeList: async () => {
       const isWhole = await browse.whole()
-      if (!isWhole)
-        notices.say('Nothing was done, because the search did not reach every note. Try again.')
+      if (!isWhole) notices.say('Nothing was done, because the search was interrupted.')
       return isWhole
     },
     listed: () => {

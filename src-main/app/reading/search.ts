@@ -1,6 +1,10 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { SearchAnswer, SearchHit } from '../../../src-shared/ipc/contract.ts'
+import {
+  type SearchAnswer,
+  type SearchHit,
+  searchLimitMax,
+} from '../../../src-shared/ipc/contract.ts'
 import {
   type Condition,
   isFound,
@@ -27,7 +31,7 @@ export interface SearchCandidate extends Searchable {
   readonly titleSignature: Signature | null
 }
 
-/** A search yields after each slice, and returns partial results when the budget is spent; in ms. */
+/** A search yields after each slice, and returns partial results when the budget is spent, unless all hits are wanted; in ms. */
 export const searchSliceMs = 8
 export const searchBudgetMs = 2_000
 /** Notes with a signature are short: reading the clock costs as much as searching one. */
@@ -79,7 +83,7 @@ export async function search(
     }
     if (note.signature !== null && ++read % notesPerLook !== 0) continue
     const now = clock.now()
-    isComplete = now - started < searchBudgetMs
+    isComplete = limit >= searchLimitMax || now - started < searchBudgetMs
     if (!isComplete) break
     if (now - sliceStarted >= searchSliceMs) await pause()
   }

@@ -33,7 +33,7 @@ export interface BrowseStore extends Readable<BrowseState> {
   answer(): Promise<void>
   /** Loads the next page of hits. */
   more(): void
-  /** Loads all hits, for bulk actions. False if some are missing: the search ran out of time, or the device is gone. */
+  /** Loads all hits, for bulk actions. False if the device is gone, or the user went on to another list meanwhile. */
   whole(): Promise<boolean>
   open(id: NoteId): void
   openDraft(): void
@@ -66,6 +66,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   let timer: ReturnType<typeof setTimeout> | undefined
   let asking: Promise<void> | null = null
   let isDue = false
+  /** Once all hits are asked for, no shorter answer to the same query replaces them. */
+  let limitMin = 0
 
   const ask = async (limit: number, isCounted: boolean): Promise<void> => {
     const { query, filter: within } = store.get()
@@ -76,7 +78,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       isCounted,
     })
     const now = store.get()
-    if (now.query !== query || now.filter !== within) return
+    if (now.query !== query || now.filter !== within || limit < limitMin) return
     const isCountDue = !isCounted && !found.isComplete
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
     store.merge({ found, counted: isLagging ? now.counted : found, answered: query.trim() })
@@ -90,10 +92,12 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     stopTimer()
     timer = setTimeout(() => {
       timer = undefined
-      void ask(Math.max(limit, store.get().found.hits.length), true).catch((error: unknown) => {
-        store.merge({ counted: store.get().found })
-        unlessLost(error)
-      })
+      void ask(Math.max(limit, limitMin, store.get().found.hits.length), true).catch(
+        (error: unknown) => {
+          store.merge({ counted: store.get().found })
+          unlessLost(error)
+        },
+      )
     }, delayMs)
   }
   // One question at a time: of the letters typed meanwhile, only the last is searched for.
@@ -109,6 +113,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   }
   const askAnew = (): void => {
     stopTimer()
+    limitMin = 0
     isDue = isAsked(store.get().query)
     if (isDue) asking ??= askWhileDue()
     else store.merge(unanswered)
@@ -153,11 +158,15 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
         countSoon(hits.length + searchHits, 0)
     },
     whole: async () => {
+      const { query, filter } = store.get()
+      const isSame = () => store.get().query === query && store.get().filter === filter
       await answer()
-      if (isWhole(store.get())) return true
-      stopTimer()
-      await ask(searchLimitMax, true).catch(unlessLost)
-      return isWhole(store.get())
+      if (isSame() && !isWhole(store.get())) {
+        stopTimer()
+        limitMin = searchLimitMax
+        await ask(searchLimitMax, true).catch(unlessLost)
+      }
+      return isSame() && isWhole(store.get())
     },
     open: (id) => {
       remember(id)

@@ -7,6 +7,7 @@ import {
 } from '../../../src-main/app/reading/search.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { conditionsMax } from '../../../src-shared/notes/query.ts'
 
 function clockThatCosts(msPerLook: number): { clock: Clock; turns: () => number } {
@@ -149,6 +150,8 @@ test('others get a turn between slices, and the budget ends it with what there i
   expect(turns()).toBeGreaterThan(10)
   expect(hits.length).toBeGreaterThan(0)
   expect(hits.length).toBeLessThanOrEqual(searchBudgetMs / searchSliceMs)
+  const all = await search(notes, { query: 'same', limit: searchLimitMax }, clock)
+  expect(all).toHaveLength(notes.length)
 })
 
 test('words may be in title, text, tags and notebook at once', async () => {

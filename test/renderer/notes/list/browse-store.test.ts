@@ -4,6 +4,7 @@ import { createBrowseStore, searchHits } from '../../../../src-renderer/notes/li
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 
 type Ask = Calls['notes/search']['ask']
+type Browsing = ReturnType<typeof browsing>
 
 /** Longer than every delay of the store. */
 const settledMs = 2_000
@@ -22,10 +23,10 @@ afterEach(() => {
 /** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
 function browsing() {
   const asks: string[] = []
-  const device = { isGone: false, isSlow: false, changed: (_notes: object): void => undefined }
+  const device = { isGone: false, allMs: 10, changed: (_notes: object): void => undefined }
   const call = async (_name: string, { query, limit, isCounted }: Ask) => {
     asks.push(isCounted ? `count ${query}` : query)
-    await new Promise((resume) => setTimeout(resume, 10))
+    await new Promise((resume) => setTimeout(resume, limit > searchHits ? device.allMs : 10))
     if (device.isGone) throw new LostConnection()
     const all = Math.floor(1_000 / query.length)
     const hits = Array.from({ length: Math.min(limit, all) }, () => ({ id: query, excerpt: '' }))
@@ -33,7 +34,7 @@ function browsing() {
       hits,
       total: isCounted ? all : hits.length,
       elsewhere: 0,
-      isComplete: isCounted && !device.isSlow,
+      isComplete: isCounted,
     }
   }
   const hear = (_name: string, changed: typeof device.changed) => Object.assign(device, { changed })
@@ -95,15 +96,29 @@ test('all hits stay, also if they were asked for before the count and a note cha
   expect([await whole, found().hits.length]).toEqual([true, 1_000])
 })
 
-test.each(['isSlow', 'isGone'] as const)(
-  'hits that are missing are not called all hits: %s',
-  async (fault) => {
-    const { browse, device } = browsing()
-    browse.search('m')
-    await vi.advanceTimersByTimeAsync(10)
-    device[fault] = true
-    const whole = browse.whole()
-    await vi.advanceTimersByTimeAsync(settledMs)
-    expect(await whole).toBe(false)
-  },
-)
+test.each([
+  ['the device is gone', ({ device }: Browsing) => Object.assign(device, { isGone: true })],
+  ['the query is cleared', ({ browse }: Browsing) => browse.search('')],
+  ['another place is shown', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
+])('no list is called whole if meanwhile %s', async (_what, happen) => {
+  const scene = browsing()
+  scene.browse.search('m')
+  await vi.advanceTimersByTimeAsync(10)
+  const whole = scene.browse.whole()
+  await vi.advanceTimersByTimeAsync(5)
+  happen(scene)
+  await vi.advanceTimersByTimeAsync(settledMs)
+  expect(await whole).toBe(false)
+})
+
+test('a search that is renewed while all hits load asks for all hits too', async () => {
+  const { browse, device, found } = browsing()
+  device.allMs = 1_005
+  browse.search('m')
+  await vi.advanceTimersByTimeAsync(10)
+  const whole = browse.whole()
+  await vi.advanceTimersByTimeAsync(0)
+  device.changed({ changed: [{ id: 'other' }], gone: [] })
+  await vi.advanceTimersByTimeAsync(2 * settledMs)
+  expect([await whole, found().hits.length]).toEqual([true, 1_000])
+})
