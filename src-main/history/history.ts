@@ -17,10 +17,8 @@ import { verified } from './verified.ts'
 import { following, unitsOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
-/** Applied commands are written after a pause of this length, in ms, so that typing and imports do not pay for it. */
+/** Delay before applied commands are written, in ms, so that they are batched. */
 export const flushMs = 1_000
-/** Without a pause they are written after so many times `flushMs`. */
-export const flushLooksMax = 10
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */

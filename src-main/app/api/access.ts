@@ -27,6 +27,8 @@ export function refusalOf(member: Member): Refused | null {
         'This device was removed from its group. Its notes stay readable; to write again, add it with a new code.',
     }
   }
+  // A write that waited for a thread may go on after the end, when nothing is saved any more.
+  if (member.isClosed) return { kind: 'stopped', message: 'Quire is closing.' }
   const { trouble } = member
   // An outdated app still accepts edits: they wait in the outbox.
   if (trouble === null || trouble.kind === 'outdated') return null

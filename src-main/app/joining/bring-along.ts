@@ -144,6 +144,7 @@ function bringSince(
   const ask = { baseRev, body: text, isLive: () => false }
   const planned = planText(open.document, ask)
   if (!planned.ok) return null
+  // Not in a thread: the caller decides in this turn what becomes of the note.
   const { work, args, finish } = planned.value
   const merged = finish(open.document, work(...args), mine.updatedAt)
   return merged.ok ? to.documents.edit(open, merged.value) : null

@@ -4,6 +4,7 @@
  *
  * Over 300 lines: all methods work on the same table of open notes, and follow the same three steps.
  */
+
 import { assert } from '../../../src-shared/base/assert.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
@@ -50,6 +51,7 @@ import {
   renumberWaiters,
   settleWaiters,
 } from './open-note.ts'
+import { WriteOrder } from './write-order.ts'
 
 export interface DocumentsPorts {
   readonly client: DeviceId
@@ -81,6 +83,8 @@ export interface Handover {
 }
 
 export class Documents {
+  /** Shared by all writers of this membership. */
+  readonly writeOrder = new WriteOrder()
   readonly #ports: DocumentsPorts
   readonly #open = new Map<NoteId, OpenNote>()
   /** Above every version that any window may remember [D3]. */

@@ -30,11 +30,11 @@ export function planFile(
     finish(document, edit, at) {
       const after = pushed(document, edit, at)
       if (!after.ok) return after
-      // How to rebuild the file's text from the note's history.
-      const { base, commands } = after.value.pending
+      // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
+      const { pending } = after.value
       const way =
         after.value.text === text
-          ? { rev: Math.max(1, base + commands.filter(raisesRev).length) }
+          ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, taken: { source, text: hash, ...way } }
       return withWishes(after.value, [{ kind: 'origin', origin }], at)

@@ -120,19 +120,30 @@ export class Writes {
   }
 
   async #edit(id: NoteId, wait: Wait, change: Edit): Promise<Result> {
-    const refused = this.#ports.refusal()
-    if (refused !== null) return fail(refused)
-    const waking = woken(this.#ports, id)
-    const unread = waking === null ? null : ((await waking) ?? this.#ports.refusal())
-    if (unread !== null) return fail(unread)
-    const open = this.#ports.documents.find(id)
-    if (open === null) return fail(noSuchNote)
-    const changed = change(open.document, this.#ports.clock.wall())
-    if (!(changed instanceof Promise) && changed.ok) {
-      return this.#submit(open, this.#signed(open.document, changed.value), wait)
+    const { documents, clock } = this.#ports
+    const earlier = documents.writeOrder.enter(id)
+    if (earlier !== null) await earlier
+    try {
+      for (;;) {
+        const refused = this.#ports.refusal()
+        if (refused !== null) return fail(refused)
+        const waking = woken(this.#ports, id)
+        const unread = waking === null ? null : ((await waking) ?? this.#ports.refusal())
+        if (unread !== null) return fail(unread)
+        const open = documents.find(id)
+        if (open === null) return fail(noSuchNote)
+        const changed = change(open.document, clock.wall())
+        if (!(changed instanceof Promise) && changed.ok) {
+          // Not awaited: the document has the edit at once, and the next write need not wait for the group.
+          return this.#submit(open, this.#signed(open.document, changed.value), wait)
+        }
+        documents.letGo(open)
+        if (!(changed instanceof Promise)) return changed
+        await changed
+      }
+    } finally {
+      documents.writeOrder.leave(id)
     }
-    this.#ports.documents.letGo(open)
-    return changed instanceof Promise ? changed.then(() => this.#edit(id, wait, change)) : changed
   }
 
   #signed(before: Document, after: Document): Document {

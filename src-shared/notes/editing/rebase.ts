@@ -14,7 +14,7 @@ export interface SinceBase {
   readonly base: string
   /** They lead from `base` to the screen: the committed ones, then the pending ones. */
   readonly changes: readonly [Changes, ...Changes[]]
-  /** own: only pending edits of this device. apart: an edit of another device that was not live typing. */
+  /** own: only pending edits of this device. apart: an edit of another device that was not live typing. live: all else. */
   readonly kind: 'own' | 'live' | 'apart'
   readonly revs: Pick<MergedFrom, 'base' | 'over'>
 }

@@ -1,12 +1,14 @@
 /** What a device does while another thread works on a long text. */
 
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { threadTriesMax } from '../../../src-main/app/writing/planned-edit.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import { rebased } from '../../../src-shared/notes/editing/rebase.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { slowOffload } from '../../support/slow-offload.ts'
 import { Desk, deskWithNote, turns } from '../support/desk.ts'
-import { value } from '../support/devices.ts'
+import { applied, Household, value, wait } from '../support/devices.ts'
 
 const page = Array.from({ length: 9_000 }, (_, at) => `Line ${at} of a long page\n`).join('')
 const now = { ms: 0 }
@@ -102,11 +104,43 @@ test('a long file is merged in a thread, and its note can give the text of the f
   expect([rev, splice(page, changes ?? [page.length])]).toEqual([1, edited])
 })
 
-test('a note that is deleted for ever while a thread compares its text is not written to', async () => {
+test('writes to a long note take effect in the order of their arrival, also the quick ones', async () => {
+  const { desk, id, text } = await typedInto()
+  const put = (words: string) => desk.writes.putText(id, { baseRev: null, body: page + words }, now)
+  const isTrashed = () =>
+    desk.documents.get(id)?.pending.commands.some(({ kind }) => kind === 'note.trash')
+  const writes = [put('one'), put('one two')]
+  await finish(desk)
+  writes.push(put('one two three'), desk.writes.wish(id, { kind: 'trash' }, now))
+  await finish(desk)
+  expect([text().slice(page.length), isTrashed()]).toEqual(['one two', false])
+  await finish(desk)
+  await Promise.all(writes)
+  expect([text().slice(page.length), isTrashed()]).toEqual(['one two three', true])
+})
+
+test('a note that another device deletes for ever while a thread compares its text is not written to', async () => {
   const { desk, log, id } = await typedInto()
+  const other = await Desk.open('2', undefined, log)
   const putting = desk.writes.putText(id, { baseRev: null, body: edited }, now)
-  value(await desk.writes.wish(id, { kind: 'purge' }, now))
-  await desk.commit(log)
+  value(await other.writes.wish(id, { kind: 'purge' }, now))
+  await other.commit(log)
+  await desk.learn(log)
   await finish(desk)
   expect(await putting).toMatchObject({ ok: false, error: { kind: 'not-found' } })
+})
+
+test('a write whose thread returns after the device has closed is not called saved', async () => {
+  const house = new Household()
+  onTestFinished(() => house.close())
+  let whileWorking = async (): Promise<void> => undefined
+  const run: Offload['run'] = async (work, ...args) => {
+    if (Object.is(work, rebased)) await whileWorking()
+    return work(...args)
+  }
+  const device = await house.start('Laptop', undefined, { offload: { unitsMin: 60_000, run } })
+  const { id } = applied(await device.notes.create({ body: page }, wait))
+  whileWorking = () => house.stop(device)
+  const put = await device.notes.putText(id, { baseRev: null, body: edited }, now)
+  expect(put).toMatchObject({ ok: false, error: { kind: 'stopped' } })
 })
