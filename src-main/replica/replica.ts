@@ -91,6 +91,10 @@ export class Replica {
   /** Starts processing Readys. Call once. */
   start(): void {
     assert(this.#running === null, 'a replica is started once')
+    // A torn write can keep entries and lose the commit index after them [R4].
+    const changes = this.logAfter(this.#applied).filter(({ type }) => type !== 'EntryNormal')
+    const committed = changes.at(-2)
+    if (committed !== undefined) this.learnAgreed(committed)
     this.#running = this.#run()
   }
 

@@ -16,6 +16,13 @@ export const replicaMutants: readonly Mutant[] = [
     to: '',
   },
   {
+    name: 'a start believes a commit index that is two changes behind its log',
+    file: replica,
+    from: 'changes.at(-2)',
+    to: 'changes.at(-3)',
+    tests: ['test/sim/scenarios/joint.test.ts'],
+  },
+  {
     name: 'a founding that a crash cut short is not completed',
     file: 'src-main/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',

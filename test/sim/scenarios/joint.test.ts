@@ -10,6 +10,7 @@ import {
   forGood,
   isolate,
   leaderOf,
+  onSync,
   openStory,
   others,
   writeThrough,
@@ -219,4 +220,44 @@ test('seed 801336226: who takes a snapshot of a joint configuration does not sen
   expect(leader.standing).toBe('up')
   await change(leader, [])
   await endWell(world)
+})
+
+test('[R4] a member whose torn write kept two changes and lost the commit index is not elected by the old voters', async () => {
+  const world = await openStory({ newcomers: 1 })
+  const leader = await leaderOf(world)
+  const [leaving, lagging, newcomer] = others(world, leader)
+  if (!leaving || !lagging || !newcomer) throw new Error('there are four')
+  void change(leader, [['AddLearnerNode', newcomer.id]])
+  world.start(newcomer)
+  await world.run(2_000)
+  // Like an outdated app, it votes on and applies nothing more. So it cannot tell others what is committed.
+  world.process(leaving.id).machine.apply = () => new Promise(() => undefined)
+  await writeThrough(world, leader)
+  const to = BigInt(lagging.id)
+  world.network.censor = (sent) => (sent.to === to && sent.type === 'MsgApp' ? null : sent)
+  void change(leader, [
+    ['AddNode', newcomer.id],
+    ['AddLearnerNode', leaving.id],
+  ])
+  await world.run(1_000)
+  onSync(lagging, null)
+  world.network.censor = (sent) => sent
+  await world.run(1_000)
+  const torn = lagging.disk.copy()
+  const [name = '', bytes = []] =
+    [...torn.files()].findLast(([each]) => each.startsWith('wal/0')) ?? []
+  torn.tamper(name, Uint8Array.from(bytes.slice(0, -10)))
+  world.crash(lagging, forGood)
+  lagging.disk = torn
+  for (const one of [leader.id, newcomer.id]) {
+    for (const other of [leaving.id, lagging.id]) {
+      world.network.cut(one, other)
+      world.network.cut(other, one)
+    }
+  }
+  world.start(lagging)
+  await writeThrough(world, leader)
+  await world.run(12_000)
+  expect(lagging.believed.last).toBe(leader.believed.last - 1)
+  expect([lagging.isLeader, world.violations]).toEqual([false, []])
 })
