@@ -168,8 +168,9 @@ export class Memberships {
     this.#member = before
     const isSilent = !before.isAlone()
     await before.start(isSilent ? { index: 0, by: null } : null)
-    // A sole voter elects itself and commits its whole log.
-    const isWhole = () => isSilent || before.machine.index >= before.filesExtent.last
+    // A sole voter elects itself and commits its whole log. The replay may show that it is no sole voter after all.
+    const isWhole = () =>
+      isSilent || !before.isAlone() || before.machine.index >= before.filesExtent.last
     if (!(await before.conditions.until(isWhole, replayMs))) {
       await before.close()
       return fail({ kind: 'disk', message: 'The notes could not be read to their end in time.' })
@@ -206,10 +207,7 @@ export class Memberships {
     credential,
   }: Omit<Joining, 'idleMs' | 'progressed'>): Promise<Entering> {
     const { disk, name, vault, clock } = this.#ports
-    await this.abandonJoin()
-    await disk.makeDir(joiningDir)
-    await syncDirOrFail(disk, '') // or a power cut takes the directory, with all that is durable in it
-    const joiningDisk = diskUnder(disk, joiningDir)
+    const joiningDisk = await this.#emptyJoiningDisk()
     const { id: nodeId, clusterId, members, parent } = invitation
     const fields = { nodeId, clusterId, name: name(), credential }
     const identity = await createIdentity(joiningDisk, vault, fields)
@@ -356,16 +354,22 @@ export class Memberships {
     solo: Omit<Identity, 'bootCounter'>,
     prepare: (disk: Disk, identity: Identity) => Promise<void>,
   ): Promise<Member> {
-    const { disk } = this.#ports
-    await this.abandonJoin()
-    await disk.makeDir(joiningDir)
-    const joiningDisk = diskUnder(disk, joiningDir)
+    const joiningDisk = await this.#emptyJoiningDisk()
     const identity = await createIdentity(joiningDisk, this.#ports.vault, solo)
     await prepare(joiningDisk, identity)
     const opened = await this.#open(joiningDisk, identity, { kind: 'found' })
     if (!opened.ok) throw new Error(opened.error.message)
     await opened.value.start()
     return opened.value
+  }
+
+  /** The place for a membership beside the current one. */
+  async #emptyJoiningDisk(): Promise<Disk> {
+    const { disk } = this.#ports
+    await this.abandonJoin()
+    await disk.makeDir(joiningDir)
+    await syncDirOrFail(disk, '') // or a power cut takes the directory, with all that is durable in it
+    return diskUnder(disk, joiningDir)
   }
 
   /** Blocks reads and writes until `switching` settles. */

@@ -99,3 +99,17 @@ test('one of a group whose key is lost keeps what it had not sent, and is let in
   expect(await textOf(back, id)).toBe('agreed')
   expect(await back.notes.all()).toHaveLength(2)
 })
+
+test('a key is lost where the snapshot says "alone" and the log ends with what was never agreed', async () => {
+  const dir = await house.newDir()
+  await house.stop(await house.start('A', dir, { vault: ring() }))
+  const a = await house.start('A', dir, { vault: ring(), isKeyLost: true })
+  const b = await house.start('B')
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  const { id } = value(await a.notes.create({ body: 'never agreed' }, { ms: 200 }))
+  await house.stop(a)
+  const again = await house.start('A', dir, { vault: ring(), isKeyLost: true })
+  await until('the note', async () => (await textOf(again, id)) === 'never agreed')
+})
