@@ -28,6 +28,18 @@ export async function syncDirOrFail(disk: Disk, dir: string): Promise<void> {
   await finalIfFailed(disk.syncDir(dir))
 }
 
+/**
+ * Makes a directory's names durable, and one file's content. A killed process leaves its last writes in the page cache, where a
+ * start finds them; it must not call them saved before this. A missing directory or a read-only disk has nothing to sync.
+ */
+export async function syncFound(disk: Disk, dir: string, name?: string): Promise<void> {
+  const unlessNothing = (cause: unknown): void => {
+    if (!isMissing(cause) && !(isTransient(cause) && cause.failure === 'read-only')) throw cause
+  }
+  if (name !== undefined) await finalIfFailed(disk.sync(name).catch(unlessNothing))
+  await finalIfFailed(disk.syncDir(dir).catch(unlessNothing))
+}
+
 /** Always `broken`. */
 export class SyncFailed extends DiskFailed {}
 

@@ -8,6 +8,7 @@ import {
   removeForGood,
   removeIfThere,
   syncDirOrFail,
+  syncFound,
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
@@ -78,6 +79,7 @@ export class Contents {
       await removeIfThere(this.#disk, `${newDir}/${name}`)
     }
     if (names.length > 0) await syncDirOrFail(this.#disk, newDir)
+    await syncFound(this.#disk, contentsDir)
     return names
   }
 

@@ -4,6 +4,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { syncFound } from '../disk/durable.ts'
 import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox.ts'
 import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
@@ -30,6 +31,8 @@ export interface Outbox {
 }
 
 export interface OutboxOptions {
+  /** Make durable what is found, because it will be sent or shown as saved. Not for those who only look. */
+  readonly isSynced?: boolean
   /** Relative to the disk's root, without a slash at the end. */
   readonly dir: string
   /** How much garbage the log may hold before it is written anew; `garbageBytesMax` of logged-outbox.ts when not given. */
@@ -76,6 +79,7 @@ export async function openOutbox(
       dir: options.dir,
       garbageBytesMax: options.garbageBytesMax ?? garbageBytesMax,
       offload: options.offload ?? noOffload,
+      isSynced: options.isSynced ?? false,
     })
   } catch (failure) {
     if (!(failure instanceof DiskFailed)) throw failure
@@ -96,6 +100,7 @@ async function open(
     const outbox = new LoggedOutbox(disk, place, { ...found, ...said, highestGeneration })
     return ok({ outbox, ...said, notices: [] })
   }
+  if (place.isSynced) await syncFound(disk, place.dir, newest.name)
   const read = await readLog(disk, newest)
   if ('version' in read) return fail({ kind: 'newer', file: newest.name, version: read.version })
   const { pending, agreed, state } = read

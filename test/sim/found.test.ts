@@ -7,8 +7,16 @@ import { awake, isAwake } from '../../src-shared/notes/resting.ts'
 import { mayLose } from './copies.ts'
 import type { Member } from './member.ts'
 import { rest } from './run.ts'
-import { endWell, isolate, leaderOf, openStory, others, writeThrough } from './scenarios/story.ts'
-import type { World } from './world.ts'
+import {
+  endWell,
+  isolate,
+  leaderOf,
+  onSync,
+  openStory,
+  others,
+  writeThrough,
+} from './scenarios/story.ts'
+import { growingSegment, type World } from './world.ts'
 
 /** The only note, as this device has it. */
 function noteAt(member: Member): Note | undefined {
@@ -154,4 +162,30 @@ test('seeds 803802826, 803813656, 803819779: who needs no snapshot tells the lea
   replica.reportUnreachable(id) // it falls back to the last index that it heard of
   await writeThrough(world, leader)
   await endWell(world)
+})
+
+test('seed 806400903: the end of the log is spared by a misdirected write also while the next segment is being made', () => {
+  const [last, next] = ['wal/0000000020-0000000000001750', 'wal/0000000021-0000000000002066.tmp']
+  expect(growingSegment(['wal/0000000019-0000000000001730', last, next, 'wal/mark'])).toBe(last)
+})
+
+test('an edit that a killed process had not synced is durable before the next life calls it saved', async () => {
+  const world = await openStory()
+  const leader = await leaderOf(world)
+  await writeThrough(world, leader)
+  isolate(world, leader)
+  onSync(leader, null)
+  void typeAt(world, leader, ' unsynced')
+  await world.run(100)
+  const pending = async () => {
+    world.start(leader)
+    await world.until(() => leader.process?.isOpen === true, 5_000)
+    return [...world.process(leader.id).courier.pending].map(({ document }) => document.text).join()
+  }
+  world.end(leader, true)
+  expect(await pending()).toContain('unsynced')
+  const cut = leader.disk.crash(() => false)
+  world.end(leader)
+  leader.disk = cut
+  expect(await pending()).toContain('unsynced')
 })

@@ -12,7 +12,13 @@ import {
 import { decodeEntry, encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../../disk/durable.ts'
+import {
+  makeDurableDir,
+  readSmallFile,
+  removeForGood,
+  replaceFile,
+  syncFound,
+} from '../../disk/durable.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { ConditionWaiter } from '../condition-waiter.ts'
 
@@ -70,6 +76,7 @@ export class Naming {
   /** Loads the commands that an earlier run left uncommitted. */
   async open(): Promise<void> {
     const { disk, log } = this.#ports
+    await syncFound(disk, namesDir)
     for (const name of await disk.names(namesDir)) {
       if (!/^\d+$/.test(name)) continue
       this.#next = Math.max(this.#next, Number(name) + 1)

@@ -120,6 +120,7 @@ async function openFiles(
   if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
   const outbox = await openOutbox(disk, {
     dir: 'outbox',
+    isSynced: true,
     offload,
     garbageBytesMax: limits?.outboxGarbageBytes,
   })

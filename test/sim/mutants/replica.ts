@@ -23,6 +23,13 @@ export const replicaMutants: readonly Mutant[] = [
     tests: ['test/sim/scenarios/joint.test.ts'],
   },
   {
+    name: 'a start calls saved what a killed process had not synced',
+    file: 'src-main/app/directory/recover.ts',
+    from: 'isSynced: true',
+    to: 'isSynced: false',
+    tests: ['test/sim/found.test.ts'],
+  },
+  {
     name: 'a founding that a crash cut short is not completed',
     file: 'src-main/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',
