@@ -23,6 +23,8 @@ export interface Profile {
   // Processes
   readonly crashEveryMs: number
   readonly crashAllPercent: number
+  /** Of the crashes: only the process dies, and a later power cut may still take what it had not synced. */
+  readonly killPercent: number
   /** Crashes per million verbs of the disk, at the verb. */
   readonly crashAtVerb: number
   readonly restartMsMax: number
@@ -143,6 +145,7 @@ export function drawProfile(dice: Dice): Profile {
     trailingEntries: dice.pick([0, 4, 30, 5_000]),
     textsIdleMs: some(60, () => between(50, 1_000), 0),
     filesEveryMs: some(25, () => dice.pick([100, 400, 1_500]), 0),
+    killPercent: some(40, () => between(30, 70), 0),
   }
   if (dice.chance(20)) return { ...profile, ...drawDays(dice) }
   return dice.chance(15) ? withLulls(profile, dice) : profile
@@ -180,6 +183,7 @@ export const quietProfile: Profile = {
   wallOffMsMax: 0,
   crashEveryMs: 0,
   crashAllPercent: 0,
+  killPercent: 0,
   crashAtVerb: 0,
   restartMsMax: 100,
   pauseEveryMs: 0,

@@ -243,11 +243,13 @@ export class World {
     member.standing = 'refused'
   }
 
-  /** The power goes; what was not synced may be lost. It starts again after a while, unless it is to stay down. */
+  /** The power goes, and what was not synced may be lost; or the process alone is killed, and it stays unsynced. It starts again after a while, unless it is to stay down. */
   crash(member: Member, restartMs = 1 + this.dice.below(this.profile.restartMsMax)): void {
     if (member.life?.isAlive !== true) return
-    this.tell(`${member.id} crashes`)
-    this.end(member)
+    const { killPercent } = this.profile
+    const isKilled = killPercent > 0 && this.dice.chance(killPercent)
+    this.tell(`${member.id} ${isKilled ? 'is killed' : 'crashes'}`)
+    this.end(member, isKilled)
     this.crashes++
     member.standing = 'down'
     if (this.isTroubled && this.dice.chance(this.profile.rotPercent)) this.#rot(member)
@@ -258,12 +260,13 @@ export class World {
   }
 
   /** The process is no more. */
-  end(member: Member): void {
+  end(member: Member, keepsPower = false): void {
     const { life } = member
     if (life === null) return
     life.isAlive = false
     member.process = null
     member.isLeader = false
+    if (keepsPower) return
     const { capacity } = member.disk
     member.disk = member.disk.crash(luck(this.#random))
     member.disk.capacity = capacity
@@ -291,8 +294,8 @@ export class World {
 
   /** Not in the segment that grows: where a write belongs that never came, nothing tells it from one that never finished. */
   #misdirect(member: Member, files: readonly (readonly [string, Buffer])[]): void {
-    const growing = files.findLast(([name]) => name.startsWith('wal/0'))
-    const others = files.filter((file) => file !== growing)
+    const growing = growingSegment(files.map(([name]) => name))
+    const others = files.filter(([name]) => name !== growing)
     const [[name, { length }], [other, place]] = [this.dice.pick(others), this.dice.pick(others)]
     const [at, to] = [this.dice.below(length), this.dice.below(place.length)]
     misdirect(member.disk, { name, at, other, to, sectorBytes: this.profile.sectorBytes })
@@ -371,4 +374,12 @@ export class World {
 function describe(message: Message): string {
   const { type, term, index, logTerm, entries, commit, reject } = message
   return `${type} term ${term} at ${logTerm}/${index} +${entries.length} commit ${commit}${reject ? ' reject' : ''}`
+}
+
+/** The segment with the end of the log. One that is still being made has none of it. */
+export function growingSegment(names: readonly string[]): string | undefined {
+  return names
+    .filter((name) => /^wal\/[\d-]+$/.test(name))
+    .sort()
+    .at(-1)
 }

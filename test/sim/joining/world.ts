@@ -196,8 +196,8 @@ export class JoiningWorld {
     machine.device = null
     machine.changesLeft = Number.POSITIVE_INFINITY
     this.wires.died(life, !isPower)
-    const { disk } = machine
-    machine.disk = isPower ? disk.crash(luck(seededRandom(this.dice.below(2 ** 31)))) : disk.copy()
+    // What a killed process had not synced stays so, for the next power cut.
+    if (isPower) machine.disk = machine.disk.crash(luck(seededRandom(this.dice.below(2 ** 31))))
   }
 
   // ---- accidents ---------------------------------------------------------------------------------------------------
