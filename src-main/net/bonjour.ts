@@ -1,6 +1,7 @@
-import { createSocket } from 'node:dgram'
+import { createSocket, type Socket } from 'node:dgram'
 import { isIPv4, isIPv6 } from 'node:net'
 import { Bonjour, type Browser, type Service } from 'bonjour-service'
+import type { Clock } from '../../src-shared/base/clock.ts'
 import type {
   Advertised,
   Multicast,
@@ -8,6 +9,7 @@ import type {
   MulticastSession,
   Seen,
 } from './multicast.ts'
+import { type DnsPacket, type DnsRecord, packetBudget, trimmed } from './multicast-guard.ts'
 
 /** RFC 6763 §7: one name for the protocol, at most 15 characters. */
 const serviceType = 'quire'
@@ -26,11 +28,16 @@ export interface NetworkInterface {
  * is the tunnel. So we create one instance per interface and address family. The library also caches a service for eight hours
  * and misses address changes. So every query uses a new browser, and the caller replaces its session regularly.
  */
-export function bonjourMulticast(places: () => readonly NetworkInterface[]): Multicast {
+export function bonjourMulticast(
+  places: () => readonly NetworkInterface[],
+  clock: Clock,
+): Multicast {
   return {
     open: (failed) => {
       const sessions = places().flatMap((place) =>
-        socketsOn(place).map((options) => session(instanceOn(place, options, failed))),
+        socketsOn(place).map((options) =>
+          session(instanceOn(place, guarded(options, clock), failed)),
+        ),
       )
       return {
         advertise: (service) => {
@@ -47,18 +54,39 @@ export function bonjourMulticast(places: () => readonly NetworkInterface[]): Mul
   }
 }
 
+type SocketOptions = { readonly socket: Socket } & Record<string, unknown>
+
 /** One for IPv4 and one for IPv6, where the interface has such an address. */
-function socketsOn({ zone, addresses }: NetworkInterface): readonly object[] {
+function socketsOn({ zone, addresses }: NetworkInterface): readonly SocketOptions[] {
   const four = addresses.find(isIPv4)
-  const sockets: object[] = []
-  // Wildcard bind: on Linux a socket bound to one address receives no multicast.
-  if (four !== undefined) sockets.push({ interface: four, bind: '0.0.0.0' })
+  const sockets: SocketOptions[] = []
+  if (four !== undefined) {
+    // Wildcard bind: on Linux a socket bound to one address receives no multicast.
+    const socket = createSocket({ type: 'udp4', reuseAddr: true })
+    sockets.push({ interface: four, bind: '0.0.0.0', socket })
+  }
   if (addresses.some(isIPv6)) {
     // The library's default socket would receive IPv4 packets as well.
     const socket = createSocket({ type: 'udp6', reuseAddr: true, ipv6Only: true })
     sockets.push({ type: 'udp6', ip: 'ff02::fb', interface: `::%${zone}`, bind: '::', socket })
   }
   return sockets
+}
+
+/** Drops packets beyond the budget before the library decodes them, and those that it throws on. */
+function guarded(options: SocketOptions, clock: Clock): object {
+  const { socket } = options
+  const allows = packetBudget(clock)
+  const emit = socket.emit.bind(socket) as (event: string, ...args: unknown[]) => boolean
+  socket.emit = (event: string, ...args: unknown[]) => {
+    if (event !== 'message') return emit(event, ...args)
+    try {
+      return allows((args[0] as Buffer).length) && emit(event, ...args)
+    } catch {
+      return false // Anybody can send one, so it must not end the process.
+    }
+  }
+  return options
 }
 
 function instanceOn(
@@ -77,6 +105,10 @@ function instanceOn(
   // Without listeners, socket errors would be uncaught exceptions.
   mdns.on('error', told)
   mdns.on('warning', told)
+  // The library hands this same object to its browser and its responder next.
+  mdns.on('packet', (packet) =>
+    Object.assign(packet, trimmed(packet, `_${serviceType}._tcp.local`)),
+  )
   const send = mdns.send.bind(mdns)
   mdns.send = (packet, to, settled) => {
     const [address, done] = typeof to === 'function' ? [null, to] : [to, settled]
@@ -91,24 +123,15 @@ function instanceOn(
 /** The part of multicast-dns that bonjour-service does not expose in its types. */
 interface Mdns {
   on(event: 'error' | 'warning', listener: (error: Error) => void): void
-  send(packet: Packet, to?: unknown, settled?: Settled): void
+  on(event: 'packet', listener: (packet: DnsPacket) => void): void
+  send(packet: DnsPacket, to?: unknown, settled?: Settled): void
 }
 
 type Settled = (error?: Error | null) => void
 
-interface Packet {
-  readonly answers?: readonly ResourceRecord[]
-  readonly additionals?: readonly ResourceRecord[]
-}
-
-interface ResourceRecord {
-  readonly type: string
-  readonly data: unknown
-}
-
 /** The library advertises every address of the machine, but those of other interfaces are unreachable from this one. */
-function onlyWith(addresses: readonly string[], packet: Packet): Packet {
-  const isOurs = ({ type, data }: ResourceRecord) =>
+function onlyWith(addresses: readonly string[], packet: DnsPacket): DnsPacket {
+  const isOurs = ({ type, data }: DnsRecord) =>
     (type !== 'A' && type !== 'AAAA') || addresses.includes(String(data))
   const { answers = [], additionals = [] } = packet
   return { ...packet, answers: answers.filter(isOurs), additionals: additionals.filter(isOurs) }

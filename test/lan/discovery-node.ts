@@ -21,7 +21,7 @@ const hastyClock: Clock = {
 
 const told = (line: string) => void process.stderr.write(`${name}: ${line}\n`)
 const discovery = new Discovery({
-  multicast: bonjourMulticast(() => ownPlaces()),
+  multicast: bonjourMulticast(() => ownPlaces(), systemClock),
   clock: hastyClock,
   random: systemRandom,
   log: { debug: () => undefined, info: () => undefined, warn: told, error: told },

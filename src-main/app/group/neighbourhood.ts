@@ -176,7 +176,7 @@ export class Neighbourhood {
   #makeDiscovery(): Discovery {
     const { clock, random, log, changed } = this.#ports
     return new Discovery({
-      multicast: bonjourMulticast(() => ownPlaces()),
+      multicast: bonjourMulticast(() => ownPlaces(), clock),
       clock,
       random,
       log,
