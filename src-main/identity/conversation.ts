@@ -34,6 +34,11 @@ export class Conversation {
     })
   }
 
+  /** Nothing more will be heard. */
+  get isOver(): boolean {
+    return this.#over !== null
+  }
+
   say(message: PairingMessage): void {
     this.link.send(encodePairing(message))
   }

@@ -57,7 +57,7 @@ export class PairingWindow {
   #state: PairingWindowState
   /** Incremented when a try starts, decremented if its code was correct. */
   #tries = 0
-  /** Hosts that sent wrong codes. */
+  /** Hosts whose tries count. */
   readonly #hosts = new Set<string>()
   /** Exchanges that are being checked, or had the correct code and wait for the confirmation. */
   readonly #current = new Set<Conversation>()
@@ -110,10 +110,13 @@ export class PairingWindow {
     if (!attempt.ok || attempt.value.kind !== 'try') return
     const host = hostOf(talk)
     if (this.#options.isLong) await this.#turns.next(host, talk.closed)
+    if (talk.isOver) return // it has learned nothing, and may not have waited for its turn
     const refused = this.#refusal()
     if (refused !== null) return this.#refuse(talk, refused)
     // Count before responding, so that disconnecting after our share costs a try like a wrong guess.
     this.#tries += 1
+    const wasWrong = this.#hosts.has(host)
+    this.#hosts.add(host)
     this.#current.add(talk)
     this.#tell()
     const { check, pin } = this.#options
@@ -130,6 +133,7 @@ export class PairingWindow {
     const proof = shown.check(answer.value.proof)
     if (proof === null) return this.#refuse(talk, 'wrong-code')
     this.#tries -= 1 // A correct code does not use up a try.
+    if (!wasWrong) this.#hosts.delete(host)
     talk.link.proven()
     this.#tell()
     if (this.#isRefused(talk)) return
@@ -219,6 +223,8 @@ export class PairingWindow {
   #refusal(): PairingRefusedKind | null {
     switch (this.#state.kind) {
       case 'waiting':
+        // Only exchanges that began in time keep the code waiting.
+        if (this.#isPastTime) return 'expired'
         // All remaining tries are in progress, and one of them may still succeed.
         return this.#triesLeft() === 0 ? 'busy' : null
       case 'joining':
@@ -233,7 +239,6 @@ export class PairingWindow {
   }
 
   #refuse(talk: Conversation, refused: PairingRefusedKind, message = words[refused]): void {
-    if (refused === 'wrong-code') this.#hosts.add(hostOf(talk))
     const triesLeft = refused === 'wrong-code' ? this.#triesLeft() : null
     talk.say({ kind: 'refused', refused, message, triesLeft })
   }

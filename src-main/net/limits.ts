@@ -90,3 +90,6 @@ export const termLeapMax = 2 ** 20
 
 /** Time from our bye until the link is closed by force. */
 export const farewellMs = 500
+
+/** Refused connections that are logged in one minute. */
+export const refusalLinesMax = 10

@@ -9,7 +9,7 @@ import type { PairingLink } from '../identity/pairing.ts'
 import type { Log } from '../replica/ports.ts'
 import { formatAddress, masked } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
-import { handshakeMs, headerBytesMax } from './limits.ts'
+import { handshakeMs, headerBytesMax, refusalLinesMax } from './limits.ts'
 import { PeerLink } from './link.ts'
 import { pairingLink } from './pairing-link.ts'
 import { Strangers } from './strangers.ts'
@@ -64,6 +64,7 @@ export class PeerListener {
     [memberProtocol]: upgrader(memberProtocol),
     [pairingProtocol]: upgrader(pairingProtocol),
   }
+  #refusals = { minute: 0, count: 0 }
   readonly #sockets = new Set<Socket>()
   /** Keyed by remote address, because the upgraded stream may be a wrapper around the accepted socket. */
   readonly #strangers = new Strangers()
@@ -174,7 +175,7 @@ export class PeerListener {
     // Checked here and not on connect: a socket destroyed at its handshake can still reach the upgrade.
     const proof = stream.destroyed ? null : this.#open?.channel.accepted(stream)
     if (!proof?.ok) {
-      this.#options.log.info(`net: ${masked(remoteAddress(stream))} has proven nothing`)
+      this.#logRefusal(`net: ${masked(remoteAddress(stream))} has proven nothing`)
       return void stream.destroy()
     }
     const judged = judgeUpgrade(request)
@@ -221,8 +222,15 @@ export class PeerListener {
     this.#takePairing?.(pairingLink({ ...end, address, proven }))
   }
 
+  /** Rationed, or a stranger could push everything else out of the log's files. */
+  #logRefusal(line: string): void {
+    const minute = Math.floor(this.#options.clock.now() / 60_000)
+    if (minute !== this.#refusals.minute) this.#refusals = { minute, count: 0 }
+    if (++this.#refusals.count <= refusalLinesMax) this.#options.log.info(line)
+  }
+
   #refuse(stream: Duplex, status: 403 | 503, why: string): void {
-    this.#options.log.info(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${why}`)
+    this.#logRefusal(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${why}`)
     const phrase = status === 403 ? 'Forbidden' : 'Service Unavailable'
     stream.end(`HTTP/1.1 ${status} ${phrase}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
     stream.once('finish', () => stream.destroy())

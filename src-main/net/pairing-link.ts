@@ -42,14 +42,27 @@ export function pairingLink(end: {
   }
 }
 
-/** Dials all addresses of a newcomer at once. The first connection is used; the others are closed without a message. */
-export function firstAnswer(dial: DialPairing, addresses: readonly string[]): DialPairing {
+/** How long the first address is dialled alone, in ms. It may be typed, while anybody can announce the others. */
+export const headStartMs = 2_000
+
+/** Dials the first address of a newcomer, then all others at once. The first connection is used; the others are closed without a message. */
+export function firstAnswer(
+  dial: DialPairing,
+  addresses: readonly string[],
+  clock: Clock,
+): DialPairing {
   return () =>
     new Promise((settle) => {
+      const waiting = [...addresses]
       let left = addresses.length
       let isOver = false
       const refused: Awaited<ReturnType<DialPairing>>[] = []
+      const dialNext = (count: number): void => {
+        for (const address of waiting.splice(0, count)) void dial(address).then(tried)
+      }
+      const stopClock = clock.after(headStartMs, () => dialNext(waiting.length))
       const tried = (dialled: Awaited<ReturnType<DialPairing>>): void => {
+        stopClock()
         left -= 1
         if (isOver && dialled.ok) dialled.value.close()
         if (isOver) return
@@ -58,8 +71,9 @@ export function firstAnswer(dial: DialPairing, addresses: readonly string[]): Di
         // "The device shows no code" is a more useful error than "unreachable".
         const telling = refused.find((each) => !each.ok && each.error.kind !== 'unreachable')
         if (isOver) settle(dialled.ok ? dialled : (telling ?? dialled))
+        else dialNext(waiting.length)
       }
-      for (const address of addresses) void dial(address).then(tried)
+      dialNext(1)
     })
 }
 

@@ -1,4 +1,4 @@
-import { constants, type X509Certificate } from 'node:crypto'
+import { constants, randomBytes, type X509Certificate } from 'node:crypto'
 import type { Server } from 'node:http'
 import { createServer } from 'node:https'
 import type { Duplex } from 'node:stream'
@@ -62,8 +62,13 @@ function proofOf(socket: TLSSocket): ChannelProof | null {
   const pin = pinOf(certificate.publicKey.export({ type: 'spki', format: 'der' }))
   return {
     pin,
+    // The peer can close at any moment, and then Node throws. Random bytes fit no proof.
     exported: (label, length) =>
-      new Uint8Array(socket.exportKeyingMaterial(length, label, Buffer.alloc(0))),
+      new Uint8Array(
+        socket.destroyed
+          ? randomBytes(length)
+          : socket.exportKeyingMaterial(length, label, Buffer.alloc(0)),
+      ),
   }
 }
 

@@ -90,6 +90,8 @@ export async function dialUpgrade(
     generateMask: (mask) => void mask.fill(0),
     maxHeaderSize: headerBytesMax,
   })
+  // For good: bytes that came with the upgrade can raise an error before the caller listens. A close follows every error.
+  socket.on('error', () => undefined)
   const msLeft = Math.max(0, ms - (clock.now() - startedAt))
   const opened = await opening(socket, clock, msLeft)
   return opened.ok ? ok({ socket, stream, proof }) : opened
@@ -101,8 +103,7 @@ function opening(socket: WebSocket, clock: Clock, ms: number): Promise<Outcome<n
       stopClock()
       socket.off('open', opened)
       socket.off('error', failed)
-      // An aborted handshake emits one more error, which says nothing new.
-      if (!outcome.ok) socket.on('error', ignoreNoise).terminate()
+      if (!outcome.ok) socket.terminate()
       settle(outcome)
     }
     const opened = () => end(ok(null))
@@ -112,8 +113,4 @@ function opening(socket: WebSocket, clock: Clock, ms: number): Promise<Outcome<n
     socket.on('open', opened)
     socket.on('error', failed)
   })
-}
-
-function ignoreNoise(): void {
-  // The failure was already reported.
 }

@@ -190,7 +190,7 @@ test('no more tries are judged side by side than a code bears', async () => {
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'busy' } })
   clock.advance(stepMs)
   await settle()
-  expect(window.state).toEqual({ kind: 'burnt', hosts: [] })
+  expect(window.state).toEqual({ kind: 'burnt', hosts: ['127.0.0.1'] })
 })
 
 test('a long code is not used up by wrong tries, and says so', async () => {
@@ -206,6 +206,17 @@ test('a long code is not used up by wrong tries, and says so', async () => {
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: null })
   clock.advance(longTryMs)
   expect(await (await paired(pair(code))).confirm(host)).toEqual(ok(null))
+})
+
+test('tries that are never finished do not keep a long code alive beyond its two minutes', async () => {
+  const { window, code, pair, clock } = scene(1, true)
+  clock.advance(windowMs - 1)
+  await tryAndHang(window)
+  clock.advance(longTryMs)
+  expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'expired' } })
+  clock.advance(stepMs)
+  await settle()
+  expect(kindOf(window)).toBe('expired')
 })
 
 test('a device that lets another one in is not let in itself: it says so, and the code is good', async () => {

@@ -1,12 +1,17 @@
 import { afterEach, expect, test } from 'vitest'
 import { codeCheck } from '../../src-main/identity/code-check.ts'
 import { pairWith } from '../../src-main/identity/pair-with.ts'
+import type { DialPairing } from '../../src-main/identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../../src-main/identity/pairing-window.ts'
-import { pairingMessageBytesMax, strangersPerHostMax } from '../../src-main/net/limits.ts'
+import {
+  pairingMessageBytesMax,
+  refusalLinesMax,
+  strangersPerHostMax,
+} from '../../src-main/net/limits.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
-import { pairingDialler } from '../../src-main/net/pairing-link.ts'
+import { firstAnswer, headStartMs, pairingDialler } from '../../src-main/net/pairing-link.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
-import { ok } from '../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { credentialFor } from './examples.ts'
 import { HandClock } from './hand-clock.ts'
@@ -23,7 +28,8 @@ async function newcomer() {
   const clock = new HandClock()
   const { pin } = credentialFor('7')
   const listen = { host: '127.0.0.1', port: 0 }
-  const listener = new PeerListener({ listen, hosts: () => [], clock, log: keptLog() })
+  const log = keptLog()
+  const listener = new PeerListener({ listen, hosts: () => [], clock, log })
   listeners.push(listener)
   const started = await listener.start(tlsChannel(clock, credentialFor('7')))
   if (!started.ok) throw new Error(started.error.message)
@@ -55,7 +61,7 @@ async function newcomer() {
       check: codeCheck(seededRandom(8)),
       clock,
     })
-  return { clock, listener, address, window, code, pair }
+  return { clock, log, listener, address, window, code, pair }
 }
 
 test('two devices pair over the peer listener, from the code to the joining', async () => {
@@ -161,3 +167,30 @@ test('a message above 64 KiB ends the visit', async () => {
 function pairingSocket(address: string) {
   return rawPeer(address, {}, 'quire-pairing.1')
 }
+
+test('the first address is dialled alone, for `headStartMs` or until it fails', async () => {
+  const clock = new HandClock()
+  const dialled: string[] = []
+  const dial: DialPairing = (address) => {
+    dialled.push(address)
+    const failed = fail({ kind: 'unreachable', message: 'Nobody.' } as const)
+    return address === 'dead' ? Promise.resolve(failed) : new Promise(() => undefined)
+  }
+  void firstAnswer(dial, ['typed', 'announced'], clock)('')
+  clock.advance(headStartMs - 1)
+  expect(dialled).toEqual(['typed'])
+  clock.advance(1)
+  void firstAnswer(dial, ['dead', 'next'], clock)('')
+  await quiet()
+  expect(dialled).toEqual(['typed', 'announced', 'dead', 'next'])
+})
+
+test('`refusalLinesMax` refused connections are logged in a minute', async () => {
+  const { address, clock, log } = await newcomer()
+  const refusals = () => log.lines.filter((line) => line.includes('refused')).length
+  for (let at = 0; at <= refusalLinesMax; at++) await upgradeStatus(address, {})
+  expect(refusals()).toBe(refusalLinesMax)
+  clock.advance(60_000)
+  await upgradeStatus(address, {})
+  expect(refusals()).toBe(refusalLinesMax + 1)
+})

@@ -81,6 +81,8 @@ export class PairingApi {
       inviting: () => this.#inviting(member()),
       tell,
       changed: announce,
+      isGuessedAt: ports.isGuessedAt,
+      guessedAt: ports.guessedAt,
     })
     const wanted = () => this.#wanted()
     this.#listening = new Listening({ clock, log, listener, channel, wanted, moved: announce })

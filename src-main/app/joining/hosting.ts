@@ -28,6 +28,9 @@ export interface HostingPorts {
   tell(state: PairingState): void
   /** Called when this device starts or stops showing a code. */
   changed(): void
+  /** Whether somebody guessed at the last code. It outlasts a restart. */
+  isGuessedAt(): boolean
+  guessedAt(isGuessedAt: boolean): void
 }
 
 const closed: PairingState = {
@@ -71,8 +74,8 @@ export class Hosting {
         'Only a device in a group whose devices agree with one another lets others in.'
       return fail({ kind: 'not-now', message })
     }
-    const isLong = this.#window?.isGuessedAt ?? false
     this.close()
+    const isLong = this.#ports.isGuessedAt()
     const window: PairingWindow = openPairing({
       random,
       clock,
@@ -101,6 +104,7 @@ export class Hosting {
 
   /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
+    if (this.#state.state === 'burnt') this.#ports.listener.admitPairing(null)
     this.#window?.close()
     this.#answer(false)
     if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
@@ -161,7 +165,9 @@ export class Hosting {
   }
 
   #changed(state: PairingWindowState): void {
-    if (state.kind !== 'waiting') this.#ports.listener.admitPairing(null)
+    if (state.kind !== 'waiting') this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
+    // A device that tries a burnt code learns why it fails.
+    if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
     switch (state.kind) {
       case 'waiting': {
         const { code, expiresAt } = state

@@ -71,7 +71,7 @@ export async function invite(
   const credential = isAlone ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = ask
   const [address = ''] = addresses
-  const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses)
+  const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses, clock)
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {

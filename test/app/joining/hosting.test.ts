@@ -65,3 +65,20 @@ test('only a device in a group lets others in', async () => {
   const alone = await house.start('A')
   expect(refusal(await alone.pairing.host())).toMatchObject({ kind: 'not-now' })
 })
+
+test('a code of a member that wrong tries have used up says so, and the next one is long, also after a restart', async () => {
+  const dir = await house.newDir()
+  const a = await house.start('A', dir)
+  const [b, n] = [await house.start('B'), await house.start('N')]
+  await house.pair(a, b)
+  await house.settled([a, b])
+  const { code, address } = value(await a.pairing.host())
+  const type = (typed: string) => n.pairing.add({ ref: null, address, code: typed, bring: false })
+  for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
+  await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
+  expect(refusal(await type(code ?? '')).message).toContain('Wrong codes were tried')
+  await house.stop(a)
+  const again = await house.start('A', dir)
+  await house.settled([again, b])
+  expect(value(await again.pairing.host()).code).toHaveLength(10)
+})
