@@ -44,12 +44,13 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
     return problemResponse('no-such-call', 'there is nothing at this address')
   }
   const type = types[extname(file)]
-  const bytes = type === undefined ? null : await readOrNull(file)
+  const isPage = extname(file) === '.html'
+  const bytes = type === undefined ? null : await (isPage ? readOrNull(file) : readOnce(file))
   if (type === undefined || bytes === null) {
     return problemResponse('no-such-call', 'there is nothing at this address')
   }
-  if (extname(file) === '.html') return page(bytes.toString('utf8'))
-  return new Response(new Uint8Array(bytes), {
+  if (isPage) return page(bytes.toString('utf8'))
+  return new Response(bytes, {
     headers: {
       'content-type': type,
       'cache-control': 'public, max-age=31536000, immutable',
@@ -82,7 +83,19 @@ function decodedPath(path: string): string | null {
   }
 }
 
-async function readOrNull(file: string): Promise<Buffer | null> {
+/** By name in lower case, because some file systems take any case. */
+const assets = new Map<string, ReturnType<typeof readOrNull>>()
+
+/** All answers share one copy: no token is needed to ask for an asset many times and never read it. Its name holds its hash. */
+async function readOnce(file: string): ReturnType<typeof readOrNull> {
+  const key = file.toLowerCase()
+  const reading = assets.get(key) ?? readOrNull(file)
+  assets.set(key, reading)
+  if ((await reading.catch(() => null)) === null) assets.delete(key)
+  return reading
+}
+
+async function readOrNull(file: string): Promise<Buffer<ArrayBuffer> | null> {
   try {
     return await readFile(file)
   } catch (error) {

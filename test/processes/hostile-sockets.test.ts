@@ -1,13 +1,19 @@
 /** What any program on this machine, or on the network, can send to a port: none of it ends the process or keeps its owner out. */
+
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { connect, type Socket } from 'node:net'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { createServer } from 'node:https'
+import { type AddressInfo, connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { connect as connectSecurely } from 'node:tls'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { WebSocketServer } from 'ws'
+import { encodePairing } from '../../src-main/identity/pairing-message.ts'
+import { pairingProtocol } from '../../src-main/net/upgrade.ts'
 import { credentialFor } from '../net/examples.ts'
+import { rawPeer } from '../net/raw-peer.ts'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-sockets-'))
@@ -233,3 +239,52 @@ test('no upgrade on the port for other devices ends the process', async () => {
   }
   await answers()
 })
+
+const { keyPem: key, certificatePem: cert } = credentialFor('9')
+
+test('who tries a code and breaks off in the same moment does not end the process', async () => {
+  const { body } = await device.call<{ address: string }>('POST', '/v1/pairing')
+  const { socket } = await rawPeer(body.address, {}, pairingProtocol, '9')
+  const stream = (socket as unknown as { _socket: Socket })._socket
+  stream.cork()
+  socket.send(encodePairing({ kind: 'try', share: new Uint8Array(1) }))
+  socket.send('text, which ends the link')
+  stream.uncork()
+  await once(socket, 'close')
+  await answers()
+})
+
+test('who is dialled, and sends a broken frame with its upgrade, does not end the process', async () => {
+  const server = createServer({ key, cert })
+  const upgrader = new WebSocketServer({ noServer: true })
+  server.on('upgrade', (request, stream, head) => {
+    stream.cork()
+    upgrader.handleUpgrade(request, stream, head, (socket) => socket.on('error', () => undefined))
+    stream.end(Uint8Array.of(0xff, 0))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`
+  await device.call('DELETE', '/v1/pairing')
+  const { status } = await device.call('POST', '/v1/devices', { address, code: '123456' })
+  expect(status).toBeGreaterThanOrEqual(400)
+  await answers()
+})
+
+test.runIf(process.platform === 'linux')(
+  'assets that are asked for and never read cost no memory each',
+  async () => {
+    const api = portOf(device.ready.api)
+    const [script] =
+      /assets\/index-[^"]+\.js/.exec(await (await fetch(device.ready.api)).text()) ?? []
+    const peakKib = () =>
+      Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${device.pid}/status`, 'utf8'))?.[1])
+    const before = peakKib()
+    const socket = await plain(api)
+    socket.write(`GET /${script} HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`.repeat(800))
+    await once(socket, 'readable')
+    await wait(2_000)
+    socket.destroy()
+    expect(peakKib() - before).toBeLessThan(100 * 1024)
+  },
+)
