@@ -42,7 +42,7 @@ export function notebookOfPath(path: string): string | null {
   return names.filter((name) => name !== '').join('/') || null
 }
 
-const deviceName = /^(con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³])(\.|$)/i
+const deviceName = /^(con|conin\$|conout\$|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³]) *(\.|$)/i
 
 /** Alters a name that Windows reserves for a device (with any extension), or that an import would skip as a program's folder. */
 export function avoidReservedName(name: string): string {

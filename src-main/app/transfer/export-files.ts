@@ -2,6 +2,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { addressOf, sourceOf } from '../../../src-shared/files/file.ts'
 import { folded } from '../../../src-shared/files/fold.ts'
 import { FileNames, joinedPath, linksIn, pathIn } from '../../../src-shared/files/links.ts'
+import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
 import { type ExportedNote, type ExportPath, originPath, portablePath } from './export-paths.ts'
 
@@ -82,11 +83,13 @@ export function partsOfLink(link: string, file: FileRecord): { said: string; fra
 /** The paths assigned so far in the export. */
 class Places {
   readonly #taken: Set<string>
+  readonly #folders: Set<string>
   readonly #files = new Map<string, ExportedFile>()
   readonly #placed = new Set<FileRecord>()
 
   constructor(notes: readonly string[]) {
-    this.#taken = new Set(notes.map(folded))
+    this.#taken = new Set([...notes, manifestName].map(folded))
+    this.#folders = new Set([...this.#taken].flatMap(foldersOf))
   }
 
   get all(): readonly ExportedFile[] {
@@ -97,7 +100,7 @@ class Places {
     return this.#placed.has(file)
   }
 
-  /** False if a note or another file has the path, or if some system rejects it. */
+  /** False if a note, a folder or another file has the path, or if some system rejects it. */
   put(path: string, file: FileRecord): boolean {
     return portablePath(path) === path && this.#take(path, file)
   }
@@ -106,6 +109,10 @@ class Places {
     const key = folded(path)
     const there = this.#files.get(key)
     if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
+    const folders = foldersOf(key)
+    const isFile = (folder: string) => this.#taken.has(folder) || this.#files.has(folder)
+    if (this.#folders.has(key) || folders.some(isFile)) return false
+    for (const folder of folders) this.#folders.add(folder)
     if (there === undefined) this.#files.set(key, { path, file })
     this.#placed.add(file)
     return true
@@ -123,4 +130,10 @@ class Places {
 
 function byAddress(a: FileRecord, b: FileRecord): number {
   return addressOf(a) < addressOf(b) ? -1 : 1
+}
+
+/** "a/b/c" lies in "a" and "a/b". */
+function foldersOf(path: string): readonly string[] {
+  const names = path.split('/').slice(0, -1)
+  return names.map((_, at) => names.slice(0, at + 1).join('/'))
 }

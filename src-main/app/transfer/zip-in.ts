@@ -118,7 +118,7 @@ async function firstLook(
     for await (const entry of zip.eachEntry()) {
       entries += 1
       const path = pathOf(entry)
-      if (!isLeftOut(path)) {
+      if (!isLeftOut(path.startsWith(folder) ? path.slice(folder.length) : path)) {
         isInFolder &&= path.startsWith(folder)
         const kind = kindOfFile(path)
         if (faultOf(entry) === null && typeof kind === 'string')
@@ -160,7 +160,9 @@ async function* membersOf(
   const isReadable = manifest !== null && manifest.uncompressedSize <= manifestBytesMax
   if (isReadable) yield await memberOf(zip, manifest, manifestName)
   for await (const entry of list.eachEntry()) {
-    const path = pathOf(entry).slice(prefix.length)
+    const whole = pathOf(entry)
+    if (!whole.startsWith(prefix)) continue // `firstLook` has left it out, and not counted it.
+    const path = whole.slice(prefix.length)
     if (path === '' || path.endsWith('/')) continue // A folder is implied by what is in it.
     if (isLeftOut(path) || (isReadable && path === manifestName)) continue
     const fault = faultOf(entry)

@@ -83,6 +83,8 @@ test.each([
   ['CON', 'CON_'],
   ['nul.txt', 'nul_txt_'],
   ['lpt1', 'lpt1_'],
+  ['nul .txt', 'nul _txt_'],
+  ['CONOUT$', 'CONOUT$_'],
   ['console', 'console'],
   ['..', 'Untitled'],
   ['/', 'Untitled'],

@@ -198,6 +198,22 @@ test('what unpacks to far more than its size is taken in only when that was conf
   expect(await asked(zipOf(larger, Math.ceil(larger / (unaskedGrowthMax - 1))))).toBeNull()
 })
 
+test('what is taken from a zip in a folder is what was counted', async () => {
+  const taken = async (source: string, entries: readonly RawEntry[]) => {
+    const paths: string[] = []
+    const zip = { name, source, bytes: inPieces(rawZip(entries)) }
+    const outcome = await withZip(new WatchedDisk(), zip, async (each) => {
+      for await (const member of each) if (member.kind !== 'refused') paths.push(member.file.path)
+    })
+    return outcome.ok ? paths : outcome.error.kind
+  }
+  expect(await taken('notes', [{ name: 'notes/a.md' }, { name: '.git/config.md' }])).toEqual([
+    'a.md',
+  ])
+  const large = { name: '.trash/a.png', isPacked: true, claims: { size: unaskedBytesMax + 1 } }
+  expect(await taken('.trash', [large])).toBe('to-confirm')
+})
+
 test('more bytes than a zip may have are not waited for', async () => {
   const disk = new WatchedDisk()
   let written = 0
