@@ -198,7 +198,7 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
       />
       <datalist id={known}>
         {places.tags
-          .filter(({ tag }) => !taken.includes(tag))
+          .filter(({ tag }) => !taken.includes(tag) && plainly(tag) === tag)
           .map(({ tag }) => (
             <option key={tag} value={tag} />
           ))}

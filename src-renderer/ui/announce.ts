@@ -1,3 +1,4 @@
+import { plainly } from './number-format.ts'
 import { createStore, type Readable } from './store.ts'
 
 /** A short message at the bottom of the window, also announced to screen readers. It has at most one action. */
@@ -21,7 +22,7 @@ export function createNotices(): Notices {
     clear: () => store.set(null),
     say: (text, act = null) => {
       last += 1
-      store.set({ id: last, text, act })
+      store.set({ id: last, text: plainly(text), act })
     },
   }
 }

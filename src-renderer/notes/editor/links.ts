@@ -8,7 +8,7 @@ const addressUnitsMax = 2_048
 /** Parses an address that is safe to open: only with an explicit https, http or mailto scheme. */
 export function safeLink(address: string): URL | null {
   if (address.length > addressUnitsMax || !URL.canParse(address)) return null
-  const url = new URL(withoutAttachments(address))
+  const url = new URL(withoutAttachments(new URL(address).href))
   if (!schemes.has(url.protocol)) return null
   // A user name before the host is a phishing trick: it looks like the host.
   if (url.protocol !== 'mailto:' && (url.username !== '' || url.password !== '')) return null

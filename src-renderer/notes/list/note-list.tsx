@@ -2,7 +2,7 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
 import { isAsked, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
-import { count } from '../../ui/number-format.ts'
+import { count, plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
@@ -166,9 +166,9 @@ export function titleOf(filter: Filter): string {
     case 'review':
       return 'Edited on both'
     case 'notebook':
-      return filter.notebook
+      return plainly(filter.notebook)
     case 'tag':
-      return `#${filter.tag}`
+      return `#${plainly(filter.tag)}`
   }
 }
 
@@ -242,8 +242,11 @@ function emptyWords(filter: Filter): readonly [string, string] {
     case 'review':
       return ['Nothing waits for a review.', 'What was edited on two devices apart is listed here.']
     case 'notebook':
-      return [`Nothing is in “${filter.notebook}”.`, 'A new note that is begun here lies in it.']
+      return [
+        `Nothing is in “${plainly(filter.notebook)}”.`,
+        'A new note that is begun here lies in it.',
+      ]
     case 'tag':
-      return [`No note has the tag “${filter.tag}”.`, 'Tags stand under a note’s title.']
+      return [`No note has the tag “${plainly(filter.tag)}”.`, 'Tags stand under a note’s title.']
   }
 }

@@ -1,5 +1,5 @@
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { count } from '../../ui/number-format.ts'
+import { count, plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -25,7 +25,7 @@ export function NotebookPicker() {
     const found = all.filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()))
     const known: PickerItem[] = found.map(({ name, notes: number }) => ({
       key: `${named}${name}`,
-      label: name,
+      label: plainly(name),
       aside: lieIn.size === 1 && lieIn.has(name) ? 'It is here' : count(number, 'note'),
     }))
     const out: PickerItem[] =

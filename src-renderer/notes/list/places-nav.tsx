@@ -93,8 +93,8 @@ export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
           item(
             { kind: 'notebook', notebook },
             {
-              label: notebook,
-              name,
+              label: plainly(notebook),
+              name: plainly(name),
               depth,
               icon: Book,
               number,

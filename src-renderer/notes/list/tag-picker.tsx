@@ -1,6 +1,6 @@
 import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { count } from '../../ui/number-format.ts'
+import { count, plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -22,7 +22,7 @@ export function TagPicker() {
     return [
       ...found.map(({ tag }) => ({
         key: tag,
-        label: `#${tag}`,
+        label: `#${plainly(tag)}`,
         aside: hasAll(tag) ? 'Take off' : '',
       })),
       ...(isNew ? [made] : []),

@@ -64,5 +64,6 @@ test('a mail address takes no files along, however the field is written', () => 
     'mailto:mira@example.org?subject=Rye;%20more&Attach=/etc/hosts&%61ttachment=x&body=b'
   expect(safeLink(address)?.href).toBe('mailto:mira@example.org?subject=Rye;%20more&body=b')
   expect(safeLink('mailto:mira@example.org?attachment=x')?.href).toBe('mailto:mira@example.org')
+  expect(safeLink(' mailto:mira@example.org?attach=x')?.href).toBe('mailto:mira@example.org')
   expect(safeLink('https://example.org/?attach=x')?.href).toBe('https://example.org/?attach=x')
 })
