@@ -29,6 +29,8 @@ export interface JournalRead {
   /** The last segment, how far it is whole, and where the next record belongs. */
   readonly last: SegmentFile
   readonly end: number
+  /** Up to this offset in the last segment the mark says that the records are durable. */
+  readonly markedEnd: number
   readonly link: RecordLink
   readonly isSealed: boolean
 }
@@ -38,6 +40,7 @@ interface Cursor {
   readonly bytes: Buffer
   readonly isLast: boolean
   at: number
+  markedEnd: number
   link: RecordLink
   isSealed: boolean
 }
@@ -88,14 +91,15 @@ async function readToProblem(
     replay ??= beginReplay(header.value.firstIndex)
     const isLast = file === files.at(-1)
     const { link } = header.value
-    const cursor = { file, bytes, isLast, at: segmentHeaderBytes, link, isSealed: false }
+    const at = segmentHeaderBytes
+    const cursor = { file, bytes, isLast, at, markedEnd: at, link, isSealed: false }
     const problem = readSegment(cursor, replay, durable)
     if (problem !== null) return { replay, problem, log: null }
     before = { header: header.value, cursor }
   }
   if (before === null || replay === null) return { replay, problem: null, log: null }
-  const { at: end, link, isSealed, file: last } = before.cursor
-  const log = { journal: before.header.journal, replay, last, end, link, isSealed }
+  const { at: end, markedEnd, link, isSealed, file: last } = before.cursor
+  const log = { journal: before.header.journal, replay, last, end, markedEnd, link, isSealed }
   return { replay, problem: null, log }
 }
 
@@ -151,6 +155,7 @@ function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalRe
     cursor.isSealed = head.type === recordTypes.sealed
     cursor.link = { sequence: head.sequence + 1, checksum: bytes.readUInt32LE(end) }
     cursor.at = end + recordTrailerBytes
+    if (head.sequence <= durable) cursor.markedEnd = cursor.at
     if (cursor.isSealed && cursor.at < bytes.length) {
       return damaged(cursor, replay, 'bytes behind the seal')
     }

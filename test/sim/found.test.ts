@@ -189,3 +189,25 @@ test('an edit that a killed process had not synced is durable before the next li
   leader.disk = cut
   expect(await pending()).toContain('unsynced')
 })
+
+test('seed 806500831: what a failed fsync left in the cache is written again before the next life builds on it', async () => {
+  const world = await openStory({ brokenVerb: 1 })
+  const leader = await leaderOf(world)
+  const [member] = others(world, leader)
+  if (member === undefined) throw new Error('there are three')
+  await writeThrough(world, leader)
+  await world.run(3_000)
+  const usual = member.disk.fault
+  member.disk.fault = (call) => {
+    if (call.verb !== 'sync' || !call.name.startsWith('wal/0')) return usual(call)
+    world.end(member, true)
+    return { kind: 'fail', failure: 'broken' }
+  }
+  await writeThrough(world, leader)
+  await world.until(() => member.process === null, 1_000)
+  world.start(member)
+  await writeThrough(world, leader)
+  await world.run(3_000)
+  world.crash(member, 1)
+  await endWell(world)
+})
