@@ -5,9 +5,11 @@
  *
  * Appends and applies each have a queue and one worker. Appends that arrive during a write share the next fsync.
  */
+
 import { assert } from '../../src-shared/base/assert.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { ConfChangeV2, ConfState, Entry, HardState, NodeId, Snapshot } from '../raft/entry.ts'
+import { nobody } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
@@ -59,6 +61,8 @@ export class Replica {
   /** Why writes fail at present, and the ticks until the next retry. */
   #blocked: 'full' | 'read-only' | null = null
   #retryIn = 0
+  /** A write has failed, and no successor was found for this leader yet. */
+  #isHandOverDue = false
   /** The hard state last saved to the journal, and a newer commit index that is not saved yet. */
   #saved: HardState
   #owedCommit = 0
@@ -105,6 +109,8 @@ export class Replica {
     this.#reads.tick()
     if (this.#retryIn > 0) this.#retryIn--
     if (this.#owedCommit > 0 && ++this.#owedTicks >= commitFlushTicks) this.#flushCommit()
+    if (this.#isHandOverDue) this.#handOver()
+    if (this.#confState.autoLeave) this.#leaveJoint()
     this.#kickAppend()
     if (this.#applying === null) this.#snapshotIfDue()
   }
@@ -366,6 +372,7 @@ export class Replica {
   #unblock(): void {
     if (this.#blocked === null) return
     this.#blocked = null
+    this.#isHandOverDue = false
     this.#events.blocked(null)
   }
 
@@ -423,11 +430,20 @@ export class Replica {
     this.#handOver()
   }
 
+  /** Right after a quorum check nobody counts as active, so the following ticks look again. */
   #handOver(): void {
     const status = this.#node.status()
-    if (status === null || status.basic.softState.raftState !== 'StateLeader') return
-    const best = successor(status)
+    const isLeader = status?.basic.softState.raftState === 'StateLeader'
+    const best = isLeader ? successor(status) : null
+    this.#isHandOverDue = isLeader && best === null
     if (best !== null) this.#node.transferLeadership(best)
+  }
+
+  /** Raft drops its proposal to leave a joint configuration during a transfer, and tries again only when it applies an entry. */
+  #leaveJoint(): void {
+    const status = this.#node.basicStatus()
+    if (status?.softState.raftState !== 'StateLeader' || status.applied < status.lastIndex) return
+    if (status.leadTransferee === nobody) this.#node.proposeNow(new Uint8Array(0))
   }
 
   #kickApply(): void {

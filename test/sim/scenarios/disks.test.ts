@@ -161,3 +161,15 @@ test('seed 3177: a device that is added after the log was cut gets a snapshot th
   expect(await world.until(arrived, 10_000)).toBe(true)
   await endWell(world)
 })
+
+test('a leader with a full disk hands over also when its first try is lost', async () => {
+  const world = await openStory({ delayMsMax: 20 })
+  const leader = await leaderOf(world)
+  await writeThrough(world, leader)
+  let tries = 0
+  world.network.censor = (sent) => (sent.type === 'MsgTimeoutNow' && ++tries === 1 ? null : sent)
+  leader.disk.capacity = 0
+  world.process(leader.id).replica.propose(new Uint8Array(0))
+  await leaderOf(world, [leader.id])
+  await endWell(world)
+})

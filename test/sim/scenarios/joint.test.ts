@@ -261,3 +261,23 @@ test('[R4] a member whose torn write kept two changes and lost the commit index 
   expect(lagging.believed.last).toBe(leader.believed.last - 1)
   expect([lagging.isLeader, world.violations]).toEqual([false, []])
 })
+
+test('a joint configuration is left also after a transfer that failed, though nobody writes', async () => {
+  const world = await openStory({ newcomers: 1 })
+  const leader = await leaderOf(world)
+  const [staying, leaving, newcomer] = others(world, leader)
+  if (!staying || !leaving || !newcomer) throw new Error('there are four')
+  void change(leader, [['AddLearnerNode', newcomer.id]])
+  world.start(newcomer)
+  await world.run(2_000)
+  world.network.censor = (sent) => (sent.type === 'MsgTimeoutNow' ? null : sent)
+  await change(leader, [
+    ['AddNode', newcomer.id],
+    ['AddLearnerNode', leaving.id],
+  ])
+  world.process(leader.id).replica.transferLeadership(BigInt(staying.id))
+  await world.run(500)
+  expect(leader.confState().votersOutgoing).toHaveLength(3)
+  await world.run(3_000)
+  expect(leader.confState().votersOutgoing).toEqual([])
+})
