@@ -86,8 +86,8 @@ function promotion(group: GroupRoles, voters: readonly RoleView[]): RoleChange |
 }
 
 /**
- * The learner must be online and caught up (thesis §4.2.1), and every voter must have the entry that added it. A voter without
- * that entry would reject its hello, and the two could not form a majority.
+ * The learner must be online and caught up (thesis §4.2.1). It and each voter must have the entry that added the other: without
+ * that entry one would reject the other's hello, and the two could not form a majority.
  */
 function mayVote(learner: RoleView, voters: readonly RoleView[], commit: number): boolean {
   // Until it has switched, the device could restart in its old membership and leave the group without a majority.
@@ -95,6 +95,7 @@ function mayVote(learner: RoleView, voters: readonly RoleView[], commit: number)
   if (!learner.active || commit - learner.match > promoteLagMax) return false
   const after = [...voters, learner]
   if (!after.every((voter) => voter.match >= learner.addedAt)) return false
+  if (!voters.every((voter) => learner.match >= voter.addedAt)) return false
   return after.filter((voter) => voter.active).length >= majority(after.length)
 }
 

@@ -42,6 +42,12 @@ test('a copy that has caught up becomes a voter', () => {
   expect(nextRoleChange(group(voter('1'), copy('2')))).toEqual({ kind: 'promote', id: '2' })
 })
 
+test('[E6] a copy that does not know one of the voters yet stays a copy', () => {
+  const withMatch = (match: number) =>
+    nextRoleChange(group(voter('1'), voter('2', { addedAt: 950 }), copy('3', { match })))
+  expect([withMatch(949), withMatch(950)]).toEqual([null, { kind: 'promote', id: '3' }])
+})
+
 test('a device that has not taken over what it was added for stays a copy', () => {
   for (const joined of ['silent', 'heard'] as const) {
     expect(nextRoleChange(group(voter('1'), copy('2', { joined })))).toBeNull()
