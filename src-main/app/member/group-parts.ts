@@ -125,6 +125,7 @@ export function makeRepair(member: Member, inside: Inside): StateRepair {
       await writeAside(disk, member.machine.index, member.view.exported())
     },
     hold: (isHeld) => member.replica.holdAppends(isHeld),
+    isReceiving: () => member.network.incoming !== null,
     peers: member.peers,
     mended: () => member.comparison.hurry(),
     reach: (index, ms) => {
@@ -280,6 +281,8 @@ async function receiveSnapshot(
     if (!stopsForkedLeader(member, inside, message)) member.replica.receive(message)
     return null
   }
+  // Its installation would wait for an update of the app, and every vote would wait behind it.
+  if (member.machine.isWaiting) return null
   try {
     return await inside.files.journal.receiveSnapshot(metadata)
   } catch (error) {

@@ -9,8 +9,8 @@ import type { Answer, Peers } from '../member/peers.ts'
 export const sendAsk = 'state/send'
 /** Request timeout: the leader must first commit an entry and take a snapshot. */
 export const sendMs = 60_000
-/** Long enough to transfer the whole state over a slow link. */
-export const arrivalMs = 30 * 60_000
+/** The wait for a snapshot ends when none is on its way after this long. Nobody sends it again, and appends are held meanwhile. */
+export const arrivalMs = 60_000
 /** Long enough for a working group to commit an entry. */
 export const aheadMs = 5_000
 /** Delay after a failed attempt, in ticks of 100 ms. */
@@ -30,6 +30,8 @@ export interface StateRepairPorts {
   setAside(): Promise<void>
   /** While held, the replica ignores the leader's appends. */
   hold(isHeld: boolean): void
+  /** A snapshot is on its way here. */
+  isReceiving(): boolean
   readonly peers: Peers
   mended(): void
   /** On the leader: gets the applied index beyond `index`; false on timeout. */
@@ -112,7 +114,12 @@ export class StateRepair {
       if (!asked.ok) return log.warn(`app: not mended: ${asked.error.kind}`)
       // An append that was already in flight, or a change of leader, means that the snapshot will not be installed.
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
-      await conditions.until(() => this.#restoredTo > above || isInVain(), arrivalMs)
+      const isOver = (): boolean => this.#restoredTo > above || isInVain()
+      // One more wait after the last bytes, for the installation.
+      for (let wasReceiving = false; !(await conditions.until(isOver, arrivalMs)); ) {
+        if (!wasReceiving && !this.#ports.isReceiving()) break
+        wasReceiving = this.#ports.isReceiving()
+      }
       if (this.#restoredTo <= above) return log.warn('app: not mended: no snapshot was taken in')
     } finally {
       hold(false)

@@ -17,7 +17,13 @@ function scene() {
   const clock = new HandClock()
   const conditions = new ConditionWaiter(clock)
   const did: string[] = []
-  const now = { leader: null as string | null, isNeeded: true, last: 9, canSend: false }
+  const now = {
+    leader: null as string | null,
+    isNeeded: true,
+    last: 9,
+    canSend: false,
+    isReceiving: false,
+  }
   const peers = new Peers({
     online: () => [],
     ask: async (to, name, body) => {
@@ -37,6 +43,7 @@ function scene() {
       did.push('set aside')
     },
     hold: (isHeld) => did.push(isHeld ? 'hold' : 'let in'),
+    isReceiving: () => now.isReceiving,
     peers,
     mended: () => did.push('mended'),
     reach: async () => true,
@@ -113,6 +120,22 @@ test('a snapshot that does not come is waited for so long', async () => {
   await turns()
   expect(took()).toEqual([])
   clock.advance(1)
+  await turns()
+  expect(took()).toEqual(['let in'])
+})
+
+test('a snapshot is waited for while it is on its way, and once more after that', async () => {
+  const { clock, now, tick, took } = scene()
+  now.leader = '2'
+  await tick()
+  took()
+  for (const isReceiving of [true, true, false]) {
+    now.isReceiving = isReceiving
+    clock.advance(arrivalMs)
+    await turns()
+  }
+  expect(took()).toEqual([])
+  clock.advance(arrivalMs)
   await turns()
   expect(took()).toEqual(['let in'])
 })
