@@ -12,7 +12,7 @@ import type { Random } from '../../src-shared/base/random.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
 import type { Disk } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
-import { syncDirOrFail } from '../disk/durable.ts'
+import { isTransient, syncDirOrFail } from '../disk/durable.ts'
 import type { Contents } from '../files/contents.ts'
 import type { Credential } from '../identity/credential.ts'
 import { createIdentity, type Identity, openIdentity, soloIdentity } from '../identity/identity.ts'
@@ -24,7 +24,6 @@ import { PeerNetwork } from '../net/peer-network.ts'
 import type { Log } from '../replica/ports.ts'
 import type { KeptRemoval } from './directory/device-settings.ts'
 import {
-  asideDir,
   copyFiles,
   forgetJoining,
   type HostDisk,
@@ -148,7 +147,10 @@ export class Memberships {
     this.#member = opened.value
     this.#parent = await readParent(this.#ports.disk)
     await opened.value.start(this.#removalOf(identity.nodeId))
-    await this.#resume()
+    await this.#resume().catch(async (error: unknown) => {
+      await opened.value.close() // or it would write on after the directory is unlocked
+      throw error
+    })
     return ok(null)
   }
 
@@ -226,7 +228,16 @@ export class Memberships {
     const kept = await readInvitation(disk)
     if (kept === null) return forgetJoining(disk)
     const joiningDisk = diskUnder(disk, joiningDir)
-    const identity = await openIdentity(joiningDisk, vault)
+    const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
+      if (!isTransient(cause)) throw cause
+      log.error(`app: the joining goes on at a later start: ${cause.message}`)
+      return null
+    })
+    if (identity === null) {
+      // Some notes may be in the new group already, and an edit to them here would stay behind.
+      this.current.isLeaving = kept.isHeard
+      return
+    }
     const beginning = { kind: 'join', members: kept.members } as const
     const opened =
       identity.ok && identity.value !== null
@@ -255,20 +266,23 @@ export class Memberships {
 
   /** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
   async #entered(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
-    const { log } = this.#ports
     const { host } = kept
-    const isOver = () => kept.isHeard || joining.isHeard || joining.isRemoved || joining.isDisowned
+    const isOver = () => kept.isHeard || joining.isHeard || isTakenBack(joining)
     const leftOff = fail(`The joining to the group of ${host} was left off.`)
     while (!(await joining.conditions.until(isOver, enteringLookMs))) {
       if (joining.isClosed) return leftOff
     }
     if (this.#entering?.member !== joining || this.#switching !== null) return leftOff
-    if (joining.isRemoved || joining.isDisowned) {
-      log.warn(`app: ${joining.selfId} is no member of ${joining.identity.clusterId} any more`)
-      await this.abandonJoin()
-      return fail(takenBack(host))
-    }
+    if (isTakenBack(joining)) return this.#stay(joining, host)
     return this.#switch(this.#moveIn(joining, kept))
+  }
+
+  /** The group does not have this device any more, so the current membership goes on. */
+  async #stay({ selfId, identity }: Member, host: string): Promise<Outcome<null, string>> {
+    this.#ports.log.warn(`app: ${selfId} is no member of ${identity.clusterId} any more`)
+    await this.abandonJoin()
+    this.current.isLeaving = false
+    return fail(takenBack(host))
   }
 
   async #moveIn(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
@@ -278,8 +292,14 @@ export class Memberships {
     log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
     // Even if this device had no notes when it paired: the user may have written one since.
     const parent = await readParent(diskUnder(disk, joiningDir))
-    const bring = (before: Member) => bringAlong(before, joining, parent)
-    await this.#takeOver(joining, { bring, aside: this.current.selfId })
+    const bring = (before: Member) =>
+      bringAlong(before, joining, { from: this.#parent, to: parent })
+    try {
+      await this.#takeOver(joining, { bring, aside: this.current.selfId })
+    } catch (error) {
+      if (isTakenBack(joining) && !this.current.isClosed) return this.#stay(joining, kept.host)
+      throw error
+    }
     return ok(null)
   }
 
@@ -300,7 +320,7 @@ export class Memberships {
     const before = this.current
     before.isLeaving = true
     const aside = `before-recovery-${before.selfId}`
-    const recovering = async (): Promise<void> => {
+    const recovering = async (): Promise<string> => {
       await before.documents.flush()
       const at = clock.wall()
       const from = await lastStateOf(before, true)
@@ -321,14 +341,13 @@ export class Memberships {
           throw error
         }
       }
-      await this.#takeOver(founding, { bring, aside })
+      return this.#takeOver(founding, { bring, aside })
     }
     try {
-      await this.#switch(recovering())
+      return ok({ backup: await this.#switch(recovering()) })
     } catch (error) {
       return fail(await this.#goOnWith(before, error))
     }
-    return ok({ backup: asideDir(aside) })
   }
 
   /** Deletes the data of this membership and of all earlier ones, and founds an empty group of one. */
@@ -403,7 +422,10 @@ export class Memberships {
     await this.current.close()
   }
 
-  /** Blocks writes to the old membership before the first `await`, so that no edit arrives after the notes were copied. */
+  /**
+   * Blocks writes to the old membership before the first `await`, so that no edit arrives after the notes were copied. Returns
+   * where the old membership was moved to.
+   */
   async #takeOver(
     joining: Member,
     how: {
@@ -411,16 +433,18 @@ export class Memberships {
       readonly aside: string
       readonly isErasing?: boolean
     },
-  ): Promise<void> {
+  ): Promise<string> {
     const { disk, events } = this.#ports
     const before = this.current
     before.isLeaving = true
     await how.bring(before)
+    // Or the notes would stay behind in the old membership.
+    if (joining.courier.isStopped) throw new Error('The new group has stopped taking notes.')
     const handed = before.documents.handover()
     const versionFloor = before.documents.versionFloor
     await before.close()
     await joining.close()
-    await takeOver(disk, how.aside, how.isErasing)
+    const backup = await takeOver(disk, how.aside, how.isErasing)
     if (how.isErasing) this.#ports.contents.erased()
     const identity = await openIdentity(disk, this.#ports.vault)
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
@@ -433,6 +457,7 @@ export class Memberships {
     this.#switching = null
     events.replaced(before, opened.value)
     opened.value.documents.takeOver(handed)
+    return backup
   }
 
   #open(
@@ -457,6 +482,7 @@ export class Memberships {
       identity,
       addresses: () => listener.addresses,
       beginning,
+      isBeside: disk !== this.#ports.disk,
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: ownListener, channel, clock, random, log }),
       isPresenceOn: () => this.#ports.isPresenceOn(),
@@ -478,6 +504,10 @@ export class Memberships {
   #removalOf(id: DeviceId): KeptRemoval | null {
     return this.#ports.removals().find((removal) => removal.id === id) ?? null
   }
+}
+
+function isTakenBack(joining: Member): boolean {
+  return joining.isRemoved || joining.isDisowned
 }
 
 const stillMoving = 'Another device has just answered: look again how your devices stand.'

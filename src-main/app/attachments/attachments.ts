@@ -29,7 +29,11 @@ import { Holders } from './holders.ts'
 import { Naming, type NamingPorts } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 
-export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose'> {
+export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose' | 'isClosed'> {
+  /** This membership is beside the current one, and shares its contents. */
+  readonly isBeside: boolean
+  /** Why writes are refused now; null: they are allowed. */
+  refusal(): Refused | null
   /** The membership's directory. */
   readonly disk: Disk
   readonly contents: Contents
@@ -266,7 +270,10 @@ export class Attachments {
     const content = await this.store(named.path, bytes)
     if (!content.ok) return content
     try {
-      return ok(await this.naming.name({ ...named, ...content.value }))
+      const file = await this.naming.name({ ...named, ...content.value })
+      // Once this device moves to another group, a new name may stay behind.
+      const refused = this.#ports.refusal()
+      return refused === null ? ok(file) : fail(refused)
     } finally {
       this.named(content.value.hash)
     }
@@ -279,7 +286,10 @@ export class Attachments {
   /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Promise<Outcome<Content, Refused>> {
     const added = await this.#ports.contents.add(name, bytes)
-    return added.ok ? added : fail(inWords(name, added.error))
+    if (!added.ok) return fail(inWords(name, added.error))
+    const refused = this.#ports.refusal() // the bytes may have taken minutes to arrive
+    if (refused !== null) this.named(added.value.hash)
+    return refused === null ? added : fail(refused)
   }
 
   /** For an export. */
@@ -298,11 +308,12 @@ export class Attachments {
 
   /**
    * Removes the purged contents that no agreed or pending name refers to. Waits until the whole log is applied: a start replays
-   * old purges, and a later entry may name the content again.
+   * old purges, and a later entry may name the content again. A membership beside the current one frees nothing: that one may have
+   * the same content under a name.
    */
   #freePurged(): void {
-    const { contents, log, applied, logged } = this.#ports
-    if (this.#purged.size === 0 || this.#here === null || applied() < logged()) return
+    const { contents, log, applied, logged, isBeside } = this.#ports
+    if (this.#purged.size === 0 || isBeside || this.#here === null || applied() < logged()) return
     for (const { hash } of this.records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
       if (this.naming.needs(hash)) continue

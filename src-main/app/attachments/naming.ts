@@ -32,6 +32,8 @@ export interface NamingPorts {
   state(): Pick<NotesState, 'files' | 'members'>
   /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
+  /** The directory may belong to another membership by now. */
+  isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
   /** Called when `records` has changed, other than by an applied command. */
   changed(): void
@@ -197,6 +199,7 @@ export class Naming {
 
   async #give(files: readonly NamedFile[]): Promise<Pending> {
     const { disk, clock, selfId } = this.#ports
+    if (this.#ports.isClosed()) throw new Error('this device has left its group meanwhile')
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
     const entries = encodeCommand(command)
     if (!entries.ok) throw new Error('more names than one command takes')

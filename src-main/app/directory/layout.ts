@@ -76,15 +76,28 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
   })
 }
 
-/** Both memberships must be closed. The joining membership becomes current as soon as the intent file is durable. */
-export async function takeOver(disk: HostDisk, aside: string, isErasing = false): Promise<void> {
+/**
+ * Both memberships must be closed. The joining membership becomes current as soon as the intent file is durable. Returns
+ * the directory of the old one.
+ */
+export async function takeOver(disk: HostDisk, name: string, isErasing = false): Promise<string> {
   // There is only one intent file, so an incomplete wipe must be finished first.
   if ((await readSmallFile(disk, intentFile)) !== null) await wipe(disk)
+  const aside = await freeAside(disk, name)
   const outgoing = await dirsIn(disk, '', isErasing ? erasedDirs : membershipDirs)
   const incoming = await dirsIn(disk, joiningDir)
   const intent: Intent = { version: intentVersion, aside, outgoing, incoming, isErasing }
   await writeIntent(disk, intent)
   await exchange(disk, intent)
+  return asideDir(aside)
+}
+
+/** A membership that was put back from a backup is moved aside for the second time. */
+async function freeAside(disk: Disk, name: string): Promise<string> {
+  for (let number = 1; ; number++) {
+    const aside = number === 1 ? name : `${name}-${number}`
+    if ((await disk.names(asideDir(aside))).length === 0) return aside
+  }
 }
 
 function writeIntent(disk: Disk, intent: Intent): Promise<void> {
@@ -147,7 +160,7 @@ class NotWiped extends DiskFailed {}
 
 /** An identity that never had a log, or lost it, is not used again. */
 export async function setAside(disk: HostDisk, aside: string): Promise<void> {
-  const old = asideDir(aside)
+  const old = asideDir(await freeAside(disk, aside))
   await disk.close()
   await makeForGood(disk, old)
   await disk.rename('identity', `${old}/identity`)

@@ -1,6 +1,8 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -37,10 +39,11 @@ export function hasNotes({ machine, documents }: Member): boolean {
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
  */
-export async function bringAlong(before: Member, to: Member, parent: Parent | null): Promise<void> {
+export async function bringAlong(before: Member, to: Member, parents: Parents): Promise<void> {
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
-  const relink = await bringFiles(from, to)
+  const shared = sharedIndex(from, to, parents)
+  const relink = await bringFiles(from, to, shared)
   const isShared = (id: NoteId): boolean => isSameGroup && isPastOf(from, to, id)
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
@@ -52,9 +55,10 @@ export async function bringAlong(before: Member, to: Member, parent: Parent | nu
       bringing.push(setLacking(to, id, fields))
       continue
     }
-    if (awakeNote(to.machine.state, id)?.body === text) continue
-    const since = bringSince({ from, to, parent }, draft)
-    if (since === 'nothing') continue
+    const isSameText = awakeNote(to.machine.state, id)?.body === text
+    if (isSameText && !changesOnlyFacts(from.pending.get(id))) continue
+    const since = bringSince({ from, to, shared }, draft)
+    if (since === 'nothing' || (since === null && isSameText)) continue
     if (since !== null) {
       bringing.push(since)
       continue
@@ -63,6 +67,26 @@ export async function bringAlong(before: Member, to: Member, parent: Parent | nu
     bringing.push(to.documents.bring(id, note, trashed).then(() => setLacking(to, id, fields)))
   }
   await Promise.all(bringing)
+}
+
+/** The groups that the old and the new membership's groups were recovered from. */
+export interface Parents {
+  readonly from: Parent | null
+  readonly to: Parent | null
+}
+
+/** The index up to which two different groups have the same log: one was recovered from the other, or both from a third. */
+function sharedIndex({ clusterId }: LastState, to: Member, parents: Parents): number {
+  if (parents.to?.clusterId === clusterId) return parents.to.index
+  if (parents.from === null) return 0
+  if (parents.from.clusterId === to.identity.clusterId) return parents.from.index
+  const isSibling = parents.to?.clusterId === parents.from.clusterId
+  return isSibling ? Math.min(parents.from.index, parents.to?.index ?? 0) : 0
+}
+
+/** Whether there are pending edits, and none of the text: a title, tags, the trash. */
+function changesOnlyFacts(pending: PendingNote | undefined): boolean {
+  return pending !== undefined && !pending.commands.some(raisesRev)
 }
 
 /**
@@ -122,7 +146,7 @@ async function setLacking(to: Member, id: string, fields: FieldMap): Promise<voi
  * revision is known, and 'nothing' if there is nothing to bring.
  */
 function bringSince(
-  { from, to, parent }: { from: LastState; to: Member; parent: Parent | null },
+  { from, to, shared }: { from: LastState; to: Member; shared: number },
   { id, text }: BroughtNote,
 ): Promise<unknown> | 'nothing' | null {
   const mine = awakeNote(from.state, id)
@@ -131,8 +155,7 @@ function bringSince(
   const left = from.pending.get(id)
   // Our version is in the log prefix that both groups share, so their note descends from it or was deleted. The index alone
   // does not prove that: a directory restored from a backup may have gone on alone under the same group id.
-  const isOlder =
-    from.clusterId === parent?.clusterId && mine.index <= parent.index && isPastOf(from, to, id)
+  const isOlder = mine.index <= shared && isPastOf(from, to, id)
   const unsent = () => (left === undefined ? 'nothing' : to.documents.adopt(left, from.selfId))
   if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
   if (theirs === undefined) return null

@@ -1,4 +1,9 @@
-import { addressOf, type FileRecord, type NamedFile } from '../../../src-shared/files/file.ts'
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+} from '../../../src-shared/files/file.ts'
 import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
@@ -10,13 +15,13 @@ export type Relink = (text: string, origin: Origin | null) => string
 
 /**
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
- * next free name, and the returned function updates the links.
+ * next free name, and the returned function updates the links. Both groups have the same log up to `shared`.
  */
-export async function bringFiles(from: LastState, to: Member): Promise<Relink> {
+export async function bringFiles(from: LastState, to: Member, shared: number): Promise<Relink> {
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
-  for (const file of filesOf(from, to)) {
+  for (const file of filesOf(from, to, shared)) {
     const standing = naming.standing(file)
     if (standing === 'free') free.push(file)
     if (standing === 'taken' || standing === 'trashed') {
@@ -40,9 +45,19 @@ function withName(link: string, { path }: NamedFile): string {
 }
 
 /** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
-function filesOf({ clusterId, state, pendingFiles }: LastState, to: Member): readonly NamedFile[] {
+function filesOf(
+  { clusterId, state, pendingFiles }: LastState,
+  to: Member,
+  shared: number,
+): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
-  const agreed = [...state.files.values()].filter((file) => file.state !== 'purged')
+  const isKnown = (file: FileRecord): boolean => {
+    const theirs = to.machine.state.files.get(fileKey(file))
+    return theirs?.hash === file.hash && (file.changedAt <= shared || file.state === theirs.state)
+  }
+  const agreed = [...state.files.values()].filter(
+    (file) => file.state !== 'purged' && !isKnown(file),
+  )
   return [...agreed.map(nameIn), ...pendingFiles]
 }
 

@@ -29,6 +29,8 @@ export interface MemberOptions {
   readonly beginning:
     | { readonly kind: 'found' }
     | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
+  /** It is made ready beside the current membership, with which it shares `contents`. */
+  readonly isBeside?: boolean
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload

@@ -237,11 +237,12 @@ export class Member {
   }
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
-  #standStill(): void {
+  async #standStill(): Promise<void> {
     this.#health.stop(forgetful)
     this.#isSilent = true
     this.courier.stop()
     this.documents.resume(this.#files.pending)
+    await this.attachments.naming.open() // Recover and joining bring the pending names along.
     this.#options.log.error(`app: ${forgetful.message}`)
     this.#options.events.status()
   }

@@ -2,6 +2,7 @@
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { History } from '../../history/history.ts'
+import { refusalOf } from '../api/access.ts'
 import { Attachments } from '../attachments/attachments.ts'
 import { notesDir } from '../directory/recover.ts'
 import { markUnsent } from '../directory/unsent-mark.ts'
@@ -139,6 +140,9 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
       peers: member.peers,
     },
     pipes: member.network,
+    isBeside: inside.options.isBeside ?? false,
+    isClosed: () => member.isClosed,
+    refusal: () => refusalOf(member),
     state: () => member.machine.state,
     applied: () => member.machine.index,
     logged: () => inside.files.storage.lastIndex(),

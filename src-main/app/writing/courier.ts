@@ -89,6 +89,11 @@ export class Courier {
     return this.#diskRetry.isOn && document.pending.commands !== durable?.commands
   }
 
+  /** From then on `save` and `keep` write nothing. */
+  get isStopped(): boolean {
+    return this.#isStopped
+  }
+
   get pending(): Iterable<OpenNote> {
     return this.#pending.values()
   }

@@ -35,6 +35,7 @@ import {
 } from '../../../src-shared/notes/editing/window-steps.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { AppliedChange, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Steady } from '../reading/steady.ts'
@@ -235,7 +236,8 @@ export class Documents {
     const { client, state, courier } = this.#ports
     const known = this.#agreed(noteId)
     const opening = { noteId, client, version: ++this.#versionFloor }
-    const created = createDocument(opening, note)
+    // A merge can leave more tags than a new note may have.
+    const created = createDocument(opening, { ...note, tags: note.tags.slice(0, tagsMax) })
     assert(created.ok, 'a note that was taken in once can be taken in again')
     if (state().purged.has(noteId)) {
       const rescued = bury(created.value)

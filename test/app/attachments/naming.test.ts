@@ -25,6 +25,7 @@ function alone(disk: LyingDisk, files = new Map<string, FileRecord>()): Naming {
     conditions: new ConditionWaiter(clock),
     state: () => ({ files, members: new Map() }),
     isLed: () => false,
+    isClosed: () => false,
     changed: () => undefined,
     propose: () => {
       throw new Error('nobody leads')

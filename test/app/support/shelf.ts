@@ -55,6 +55,9 @@ export class Shelf {
       isLed: () => true,
       propose: (entry) => ok(void desk.sent.push(entry)),
       changed: () => undefined,
+      isBeside: false,
+      isClosed: () => false,
+      refusal: () => null,
     })
   }
 

@@ -51,8 +51,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the notes of a newcomer stay behind',
     file: memberships,
-    from: '=> bringAlong(before, joining',
-    to: '=> void (before, joining',
+    from: '  bringAlong(before, joining',
+    to: '  void (before, joining',
     tests,
   },
   {
