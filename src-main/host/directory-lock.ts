@@ -29,7 +29,7 @@ function placeAt(path: string): SharedPlace {
   const note = join(path, 'lock')
   const ask = join(path, 'lock.ask')
   return {
-    guard: () => lockByFile(path),
+    guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
     record: () => readOwnerRecord(note),
     write: (record) => writeOwnerRecord(note, record),
     remove: () => promises.rm(note, { force: true }).catch(() => undefined),
@@ -47,15 +47,23 @@ function placeAt(path: string): SharedPlace {
   }
 }
 
+/** The file system types of NFS and SMB in statfs(2). */
+const shareTypes: ReadonlySet<number> = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42])
+
+/** There Linux keeps the lock of a directory on the client, so that two machines would each get it. */
+async function isOnShare(path: string): Promise<boolean> {
+  return process.platform === 'linux' && shareTypes.has((await promises.statfs(path)).type >>> 0)
+}
+
 /** Never written to by a running device, or only read by people. */
-const resting: ReadonlySet<string> = new Set(['logs', 'old', 'set-aside', 'lock'])
+const resting: ReadonlySet<string> = new Set(['logs', 'old', 'set-aside'])
 
 async function renewFiles(path: string): Promise<void> {
   const copy = join(path, 'lock.tmp')
   const renewBelow = async (dir: string): Promise<void> => {
     for (const entry of await promises.readdir(dir, { withFileTypes: true })) {
       const file = join(dir, entry.name)
-      if (dir === path && resting.has(entry.name)) continue
+      if (dir === path && (resting.has(entry.name) || entry.name.startsWith('lock'))) continue
       if (entry.isDirectory()) await renewBelow(file)
       if (!entry.isFile()) continue
       await promises.copyFile(file, copy, constants.COPYFILE_FICLONE)

@@ -4,7 +4,7 @@ import type { OwnerRecord } from './owner-record.ts'
 
 /** Without a system lock: how long a second process waits for the owner's heartbeat, in ms. */
 export const signMsMax = 10_000
-/** Interval at which the owner checks for heartbeat requests. */
+/** Interval at which the owner reads its record, and checks for heartbeat requests. */
 const lookMs = 1_000
 /** An owner that was suspended for longer may have been presumed dead. */
 export const pausedMsMax = 2_000
@@ -64,21 +64,31 @@ export async function takeOwnership(
   const release = async (): Promise<void> => {
     if (guard !== 'none') await guard.release()
   }
+  // Unless this process holds the system lock that the last owner held, that one may only be silent.
+  const isInDoubt = before !== null && !(isLocked && before.isLocked)
   // Older versions held other locks than this one.
-  const isHeld = async (owner: OwnerRecord) =>
-    (await place.isRunning(owner)) || (await mayWrite(place, owner, isLocked))
-  if (before !== null && (await isHeld(before))) {
+  if (
+    before !== null &&
+    ((await place.isRunning(before)) || (isInDoubt && (await givesSign(place, before))))
+  ) {
     await release()
     return fail({ kind: 'in-use', pid: before.pid })
   }
   const own = await place.own(isLocked)
   await place.write(own)
-  if (!isLocked) {
-    await place.wait(settleMs)
+  if (!isLocked || isInDoubt) {
+    // An owner that woke up just before this record has seen it by then.
+    await place.wait(isInDoubt ? pausedMsMax + lookMs : settleMs)
     const now = place.record()
-    if (now !== null && now.owner !== own.owner) return fail({ kind: 'in-use', pid: now.pid })
+    if (now !== null && now.owner !== own.owner) {
+      await release()
+      return fail({ kind: 'in-use', pid: now.pid })
+    }
   }
-  return ok(held(place, own, { release, lost }))
+  const lock = held(place, own, { release, lost })
+  // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
+  if (isInDoubt) await place.renewFiles()
+  return ok(lock)
 }
 
 function held(
@@ -88,17 +98,19 @@ function held(
 ): DirectoryLock {
   let seenAt = place.now()
   let { beat } = own
-  const check = (): void => {
-    const now = place.now()
-    const wasPaused = Math.abs(now - seenAt) > pausedMsMax
-    seenAt = now
-    if (!wasPaused) return
+  const isOwner = (): boolean => {
+    seenAt = place.now()
     const record = place.record()
-    if (record !== null && record.owner !== own.owner) lost(record.pid)
+    if (record === null || record.owner === own.owner) return true
+    lost(record.pid)
+    return false
   }
+  const check = (): void => {
+    if (Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()
+  }
+  // Also without a pause: the share may have been out of reach.
   const stop = place.every(lookMs, () => {
-    check()
-    if (!place.isAsked()) return
+    if (!isOwner() || !place.isAsked()) return
     beat += 1
     void place.ask(false).then(() => place.write({ ...own, beat }))
   })
@@ -110,19 +122,6 @@ function held(
       await release()
     },
   }
-}
-
-/** Whether the previous owner is alive. If it sends no heartbeat, it is fenced off with `renewFiles`. */
-async function mayWrite(
-  place: SharedPlace,
-  before: OwnerRecord,
-  isLocked: boolean,
-): Promise<boolean> {
-  // We hold the system lock that the previous owner held, so that process has ended.
-  if (isLocked && before.isLocked) return false
-  if (await givesSign(place, before)) return true
-  await place.renewFiles()
-  return false
 }
 
 async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boolean> {

@@ -1,0 +1,46 @@
+/** The order of a takeover on a share without locks. Real processes are in directory-lock.test.ts. */
+import { expect, test } from 'vitest'
+import { type SharedPlace, signMsMax, takeOwnership } from '../../src-main/host/ownership.ts'
+import { turns } from '../app/support/desk.ts'
+import { HandClock } from '../net/hand-clock.ts'
+import { Machine } from '../sim/joining/machine.ts'
+import { Share } from '../sim/joining/share.ts'
+
+/** A share with an owner whose clock stands still until it is moved. */
+async function scene() {
+  const [share, ownersClock, clock] = [new Share(), new HandClock(), new HandClock()]
+  const did: string[] = []
+  const pass = async (ms: number, of = clock): Promise<void> => {
+    for (let passed = 0; passed < ms; passed += 250) {
+      await turns()
+      of.advance(250)
+    }
+    await turns()
+  }
+  const start = (name: string, of = clock) => {
+    const renewFiles: SharedPlace['renewFiles'] = async () => void did.push(`${name} renews`)
+    const place = { ...share.seenBy(new Machine(1), of), renewFiles }
+    return takeOwnership(place, () => did.push(`${name} ends`))
+  }
+  const owning = start('the owner', ownersClock)
+  await pass(1_000, ownersClock)
+  expect((await owning).ok).toBe(true)
+  return { did, pass, start, ownersClock }
+}
+
+test('an owner that could not reach the share for a while ends before the files are renewed', async () => {
+  const { did, pass, start, ownersClock } = await scene()
+  const taking = start('the second')
+  await pass(signMsMax + 500)
+  await pass(1_000, ownersClock)
+  await pass(signMsMax)
+  expect([(await taking).ok, did]).toEqual([true, ['the owner ends', 'the second renews']])
+})
+
+test('of two that start together one renews the files', async () => {
+  const { did, pass, start } = await scene()
+  const both = [start('one'), start('the other')]
+  await pass(2 * signMsMax)
+  expect((await Promise.all(both)).filter(({ ok }) => ok)).toHaveLength(1)
+  expect(did).toHaveLength(1)
+})
