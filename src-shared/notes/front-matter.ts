@@ -26,7 +26,8 @@ export const frontMatterLengthMax = 20_000
 const lineEnd = /\r\n?|\n/g
 const opening = /^---[ \t]*(?:\r\n?|\n)/
 const closing = /^(?:---|\.\.\.)[ \t]*$/
-const keyLine = /^(["']?)([^\s"'#:-][^:]*?)\1[ \t]*:(?:[ \t]+(.*))?$/
+/** The repetitions are bounded to avoid quadratic time on a line full of spaces. */
+const keyLine = /^(["']?)([^\s"'#:-][^:]{0,200}?)\1[ \t]{0,80}:(?:[ \t](.*))?$/s
 
 /** Null if the text has no front matter. */
 export function frontMatterOf(text: string): FrontMatter | null {

@@ -73,7 +73,7 @@ const link = /\[([^\][\n]{0,200})\](?:\([^()\n]{0,500}\))/g
 const wikiLink = /\[\[([^\][\n]{0,200}\|)?([^\][\n]{0,200})\]\]/g
 const strong = /\*\*|~~|`+/g
 const slant =
-  /(?<![\p{L}\p{N}_*])[_*]+(?=[\p{L}\p{N}\p{P}])|(?<=[\p{L}\p{N}\p{P}])[_*]+(?![\p{L}\p{N}_*])/gu
+  /(?<![\p{L}\p{N}_*])[_*]{1,8}(?=[\p{L}\p{N}\p{P}])|(?<=[\p{L}\p{N}\p{P}])[_*]{1,8}(?![\p{L}\p{N}_*])/gu
 
 /** A heuristic that is good enough for previews; it does not parse Markdown. */
 function withoutMarks(text: string): string {
