@@ -91,8 +91,10 @@ function isEndless(context: BlockContext, end: RegExp): boolean {
   return ahead.length === blockUnitsMax && !end.test(ahead)
 }
 
-/** The prefix of a line inside quotes and lists. */
-const inner = '[ \\t>]*'
+/** The pattern of what may stand before a closing fence: more inside quotes and lists. */
+function indentIn({ depth }: BlockContext): string {
+  return depth === 1 ? ' {0,3}' : '[ \\t>]*'
+}
 
 /**
  * The length of the fence that opens here, negative for tildes: a composite block can store only a number. 0 if no fence opens
@@ -102,7 +104,7 @@ function endlessFence(context: BlockContext, { text, pos }: Line): number {
   const marks = /^(?:`{3,}(?=[^`]*$)|~{3,})/.exec(text.slice(pos))?.[0] ?? ''
   const fence = marks.startsWith('~') ? -marks.length : marks.length
   if (fence === 0) return 0
-  return isEndless(context, new RegExp(`\\n${inner}${closing(fence)}\\n`)) ? fence : 0
+  return isEndless(context, new RegExp(`\\n${indentIn(context)}${closing(fence)}\\n`)) ? fence : 0
 }
 
 function closing(fence: number): string {
@@ -167,15 +169,15 @@ const longFences: MarkdownExtension = {
   ],
 }
 
-/** Start and end patterns of HTML blocks. The last pair is the default: the block ends at an empty line. */
+/** Start and end patterns of HTML blocks. Any other ends at an empty line. */
 const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<(?:script|pre|style|textarea)\b/i, /<\/(?:script|pre|style|textarea)>/i],
   [/^<!--/, /-->/],
   [/^<\?/, /\?>/],
   [/^<!\[CDATA\[/, /\]\]>/],
   [/^<![A-Z]/i, />/],
-  [/^</, /\n[ \t>]*\n/],
 ]
+const emptyLine = { outside: /\n[ \t]*\n/, inside: /\n[ \t>]*\n/ }
 /** A line that is not indented code, inside or outside a quote. */
 const notIndented = /\n(?:> ?)* {0,3}[^\s>]/
 
@@ -183,8 +185,9 @@ const notIndented = /\n(?:> ?)* {0,3}[^\s>]/
 function isEndlessBlock(context: BlockContext, line: Line): boolean {
   if (line.indent >= line.baseIndent + 4) return isEndless(context, notIndented)
   const text = line.text.slice(line.pos)
+  if (!text.startsWith('<')) return endlessFence(context, line) !== 0
   const end = markup.find(([begin]) => begin.test(text))?.[1]
-  return end === undefined ? endlessFence(context, line) !== 0 : isEndless(context, end)
+  return isEndless(context, end ?? emptyLine[context.depth === 1 ? 'outside' : 'inside'])
 }
 
 const boundedBlocks: MarkdownExtension = {
@@ -203,8 +206,7 @@ const boundedBlocks: MarkdownExtension = {
         context.addElement(context.elt('Paragraph', from, end))
         return true
       },
-      endLeaf: (_context, line, leaf) =>
-        line.text.length > lineUnitsMax || leaf.content.length > paragraphUnitsMax,
+      endLeaf: (_context, line, leaf) => leaf.content.length + line.text.length > paragraphUnitsMax,
     },
   ],
 }

@@ -54,9 +54,12 @@ const reference = /!\[([^[\]\n]{0,500})\](?:\[([^[\]\n]{0,200})\])?(?![[(])/g
 const definition =
   /^ {0,3}\[([^\]\n]{1,200})\]:[ \t]{0,9}(?:<([^<>\n]{1,2000})>|([^\s<>]{1,2000}))/gm
 
+/** In a longer note, in UTF-16 units, such a picture stays a link: finding the definitions reads the whole text at each move. */
+export const definedUnitsMax = 524_288
+
 function referencesIn(state: EditorState, from: number, text: string): readonly FoundLink[] {
   const found = [...text.matchAll(reference)]
-  if (found.length === 0) return []
+  if (found.length === 0 || state.doc.length > definedUnitsMax) return []
   const links = new Map<string, string>()
   for (const [, label = '', angled, plain = ''] of state.doc.toString().matchAll(definition)) {
     const name = label.toLowerCase()

@@ -179,13 +179,24 @@ interface SideProps {
   readonly place: Pick<ReviewPlace, 'before' | 'after'>
 }
 
+/** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
+const shownUnitsMax = 8_192
+
+function shortened(words: string): string {
+  return words.length <= shownUnitsMax ? words : `${words.slice(0, shownUnitsMax).toWellFormed()}…`
+}
+
 function Side({ name, words, place }: SideProps) {
   return (
     <span className="review-side">
       <span className="review-name">{name}</span>
       <span className="review-words">
         {place.before}
-        {`${place.before}${words}${place.after}` === '' ? <i>nothing</i> : <mark>{words}</mark>}
+        {`${place.before}${words}${place.after}` === '' ? (
+          <i>nothing</i>
+        ) : (
+          <mark>{shortened(words)}</mark>
+        )}
         {place.after}
       </span>
     </span>

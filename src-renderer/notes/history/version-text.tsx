@@ -1,7 +1,7 @@
-import { type Chunk, getChunks, getOriginalDoc, unifiedMergeView } from '@codemirror/merge'
+import { Chunk, getChunks, getOriginalDoc, unifiedMergeView } from '@codemirror/merge'
 import { type ChangeSet, type ChangeSpec, EditorState, type Text } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { useEffect, useRef } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
 import { longLines } from '../editor/long-lines.ts'
 import { shortenedLines } from '../editor/shortened-lines.ts'
 import { difference, textOf } from '../session/difference.ts'
@@ -15,6 +15,16 @@ interface VersionTextProps {
   readonly onPart?: ((shown: Text, part: ChangeSet) => void) | null
 }
 
+/** Deleted text is drawn whole, long lines too. So a version that deletes more UTF-16 units is shown without its differences. */
+export const deletedUnitsMax = 65_536
+const diffConfig = { scanLimit: 2_000, timeout: 40 }
+
+export function isComparable(before: string, after: string): boolean {
+  if (before.length <= deletedUnitsMax) return true
+  const chunks = Chunk.build(textOf(before), textOf(after), diffConfig)
+  return chunks.reduce((sum, { fromA, endA }) => sum + endA - fromA, 0) <= deletedUnitsMax
+}
+
 /** A read-only diff view that can be navigated by keyboard. */
 export function VersionText({ before, after, nonce, onPart = null }: VersionTextProps) {
   const place = useRef<HTMLDivElement>(null)
@@ -22,6 +32,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   const take = useRef(onPart)
   take.current = onPart
   const hasParts = onPart !== null
+  const isCompared = useMemo(() => isComparable(before, after), [before, after])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the comparison is not rebuilt each time the current text changes.
   useEffect(() => {
     if (place.current === null) return
@@ -35,15 +46,17 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
         EditorView.lineWrapping,
         longLines,
         shortenedLines(),
-        unifiedMergeView({
-          original: textOf(before),
-          mergeControls: hasParts
-            ? (type) => partButton(type, (at) => takePart(shown.current, at, take.current))
-            : false,
-          gutter: false,
-          diffConfig: { scanLimit: 2_000, timeout: 40 },
-          collapseUnchanged: { margin: 2, minSize: 8 },
-        }),
+        !isCompared
+          ? []
+          : unifiedMergeView({
+              original: textOf(before),
+              mergeControls: hasParts
+                ? (type) => partButton(type, (at) => takePart(shown.current, at, take.current))
+                : false,
+              gutter: false,
+              diffConfig,
+              collapseUnchanged: { margin: 2, minSize: 8 },
+            }),
         EditorView.contentAttributes.of({
           'aria-label': 'Text of this version',
           'aria-readonly': 'true',
@@ -57,14 +70,21 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
       shown.current = null
       view.destroy()
     }
-  }, [before, nonce, hasParts])
+  }, [before, nonce, hasParts, isCompared])
   useEffect(() => {
     const view = shown.current
     const wanted = textOf(after)
     if (view === null || view.state.doc.eq(wanted)) return
     view.dispatch({ changes: difference(view.state.doc, wanted) })
   }, [after])
-  return <div className="version-text" ref={place} />
+  return (
+    <>
+      {isCompared ? null : (
+        <p className="history-aside">Too much differs to mark it, so this is the text alone.</p>
+      )}
+      <div className="version-text" ref={place} />
+    </>
+  )
 }
 
 /** The library requests an accept and a reject button per chunk; only reject is needed. */

@@ -8,6 +8,7 @@ import {
   colouredUnitsMax,
   lineUnitsMax,
   nestingMax,
+  paragraphUnitsMax,
 } from '../../../../src-renderer/notes/editor/bounded-markdown.ts'
 
 /** Names of the nodes around a place, from the inside out. */
@@ -33,6 +34,12 @@ test('a line above the limit is plain, and what stands around it is still Markdo
   expect(around(doc, 1_000)).toEqual(['Paragraph', 'Document'])
   expect(around(doc, doc.indexOf('*b*') + 1)).toContain('Emphasis')
   expect(around(doc, doc.indexOf('Two'))).toContain('ATXHeading2')
+})
+
+test('a paragraph ends before the line that would take it beyond the limit', () => {
+  const withLine = (units: number) => `*a\n${'x'.repeat(units)}*`
+  expect(around(withLine(paragraphUnitsMax - 3), 10)).toContain('Emphasis')
+  expect(around(withLine(paragraphUnitsMax - 2), 10)).not.toContain('Emphasis')
 })
 
 test('what is nested too deeply is plain from there on', () => {
@@ -67,6 +74,8 @@ test.each([
   ['indented code', many.replaceAll('a line', '    a line')],
   ['a comment', `<!--\n${many}-->\n`],
   ['HTML', `<div>\n${many}`],
+  ['HTML with a line that only looks empty', `<div>\n>\n${many}`],
+  ['a fence with an indented fence in it', `\`\`\`\n    \`\`\`\n${many}`],
   ['a paragraph', many],
   ['a table', `| a |\n|---|\n${'| one |\n'.repeat(many.length / 8)}`],
 ])('%s of any length is taken in steps', (_, doc) => {

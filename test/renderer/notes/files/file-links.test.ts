@@ -2,6 +2,7 @@ import { markdown } from '@codemirror/lang-markdown'
 import { EditorState } from '@codemirror/state'
 import { expect, test } from 'vitest'
 import {
+  definedUnitsMax,
   linksShownIn,
   relinking,
   sizedTo,
@@ -36,4 +37,12 @@ test('a picture may name its file at another place of the text', () => {
     ['my photo.png', 'Red'],
     ['d.png', 'Door'],
   ])
+})
+
+test('a picture by reference is shown in a note of up to `definedUnitsMax` units', () => {
+  const shownIn = (units: number) => {
+    const doc = '![cat]\n\n[cat]: cat.png\n'.padEnd(units, '\n')
+    return linksShownIn(EditorState.create({ doc }), 0, 6).length
+  }
+  expect([shownIn(definedUnitsMax), shownIn(definedUnitsMax + 1)]).toEqual([1, 0])
 })
