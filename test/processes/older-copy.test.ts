@@ -1,5 +1,5 @@
 /** Real devices, one of which comes back with the files of yesterday. */
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -79,4 +79,15 @@ test('of two devices one is restored from a backup: the other one says to recove
   expect(await textAt(first, id)).toBe(newest)
   const { body } = await first.call<{ notes: unknown[] }>('GET', '/v1/notes')
   expect(body.notes).toHaveLength(1)
+})
+
+test('a restored device knows after a restart that it was refused, and so does the device that refused it', async () => {
+  const { first, last } = await restored('Laptop', 'Desktop')
+  const refusal = 'came back with an older copy'
+  await until('it is refused', async () => (await statusOf(first)).sentence.includes(refusal))
+  for (const each of [first, last]) await each.end('SIGTERM')
+  await last.start()
+  expect((await statusOf(last)).trouble).toContain('Add it again with a new code')
+  const met = JSON.parse(readFileSync(join(first.dataDir, 'identity/met.json'), 'utf8')).met
+  expect(met[last.ready.deviceId][0]).toBe(Number.MAX_SAFE_INTEGER)
 })

@@ -131,6 +131,11 @@ export class Attachments {
     return this.#holders.isAnyLacking
   }
 
+  /** It is not known of some device which files it has. */
+  get isInDoubt(): boolean {
+    return this.#holders.isAnyUnreported
+  }
+
   /** Returns a test for whether a member holds every file that the note links to; null if the note links to none. */
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
     const files = this.links.filesOf(note)
@@ -274,9 +279,20 @@ export class Attachments {
       // Once this device moves to another group, a new name may stay behind.
       const refused = this.#ports.refusal()
       return refused === null ? ok(file) : fail(refused)
+    } catch (error) {
+      const refused = this.#ports.isClosed() ? this.#ports.refusal() : null
+      if (refused === null) throw error
+      return fail(refused)
     } finally {
       this.named(content.value.hash)
     }
+  }
+
+  /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
+  async nameAll(files: readonly NamedFile[]): Promise<void> {
+    await this.naming.giveAll(files)
+    const refused = files.length === 0 ? null : this.#ports.refusal()
+    if (refused?.kind === 'not-now') throw new Error(refused.message)
   }
 
   named(hash: string): void {

@@ -102,6 +102,12 @@ export class Holders {
     return false
   }
 
+  /** There are files, and a member has said nothing of them since this device started. */
+  get isAnyUnreported(): boolean {
+    const { memberIds, selfId } = this.#ports
+    return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#told.has(id))
+  }
+
   #isLacking(id: DeviceId): boolean {
     const told = this.#told.get(id)
     if (told === undefined) return false

@@ -29,6 +29,8 @@ export interface GroupView {
   readonly isWaiting?: boolean
   /** Some device lacks the bytes of a picture or another file. */
   readonly isFileOnItsWay?: boolean
+  /** It is not known of some device which files it has. */
+  readonly isFileInDoubt?: boolean
   readonly trouble: string | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: { readonly by: string | null; readonly hasLeft?: boolean } | null
@@ -56,12 +58,18 @@ function apartWords(members: readonly MemberView[]): string {
   return ` ${nameList(apart)} ${are(apart)} awake, but a firewall keeps ${it} apart: Devices says how to open it.`
 }
 
-function safetySentence({ members, pending, isWaiting, isFileOnItsWay }: GroupView): string {
+function safetySentence({
+  members,
+  pending,
+  isWaiting,
+  isFileOnItsWay,
+  isFileInDoubt,
+}: GroupView): string {
   if (isWaiting) return 'Your last edits are saved on this device, and on the way to the others.'
   if (pending > 0) return `${edits(pending)} on the way to the others; saved on this device.`
   const total = members.length
   const holding = members.filter((member) => member.holdsAll === true).length
-  const all = isFileOnItsWay ? 'All texts' : 'All notes'
+  const all = isFileOnItsWay || isFileInDoubt ? 'All texts' : 'All notes'
   if (holding === total) return `${all} are on all ${total} devices.`
   if (holding >= 2) return `${all} are safe (${holding} of ${total}).`
   const catching = members.filter((member) => member.holdsAll === false && member.online !== false)
@@ -82,9 +90,18 @@ function leaderlessSentence(group: GroupView): string {
   const disowned = others.filter(({ isDisowned }) => isDisowned)
   if (disowned.length > 0) {
     const [does, it] = disowned.length === 1 ? ['does', 'it'] : ['do', 'them']
-    return `${nameList(disowned)} came back with an older copy of the notes and ${does} not count any more. ${kept}. Use Recover with this copy, then add ${it} again with a new code.`
+    const came = `${nameList(disowned)} came back with an older copy of the notes and ${does} not count any more.`
+    const sleeping = others.filter(({ isDisowned }) => !isDisowned)
+    if (sleeping.length >= Math.max(1, needed)) {
+      return `${came} ${leaderlessAsleep(sleeping, needed, kept)}`
+    }
+    return `${came} ${kept}. Use Recover with this copy, then add ${it} again with a new code.`
   }
   if (others.some(({ isApart }) => isApart)) return `${kept}.${apartWords(others)}`
+  return leaderlessAsleep(others, needed, kept)
+}
+
+function leaderlessAsleep(others: readonly MemberView[], needed: number, kept: string): string {
   if (needed <= 0) {
     return `${asleep(others)}. ${kept} for a moment, until another device leads.`
   }

@@ -183,6 +183,12 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
     isMember: (id) => member.roster.memberIds().includes(id),
     remove: (id) => member.group.remove(id, null),
     lost: (id) => {
+      // No later start of it counts as newer, so it stays refused also when this device restarts.
+      inside.files.peerRecords.set(id, {
+        boot: Number.MAX_SAFE_INTEGER,
+        session: '',
+        acknowledged: 0,
+      })
       member.holdings.lost(id)
       events.notes(member.machine.state.notes.keys())
       events.status()
@@ -266,7 +272,8 @@ function stopsForkedLeader(member: Member, inside: Inside, message: Message): bo
 }
 
 function standStill(inside: Inside, from: DeviceId): void {
-  inside.refused({ reason: 'forgetful', from, index: null, by: null }, true)
+  inside.options.log.warn(`app: the log of ${from} shows that this one has lost entries`)
+  inside.standStill()
 }
 
 async function receiveSnapshot(

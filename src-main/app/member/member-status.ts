@@ -95,6 +95,7 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
     })),
     leaderId: member.leaderId,
     isFileOnItsWay: member.attachments.isOnTheWay,
+    isFileInDoubt: member.attachments.isInDoubt,
     pending,
     trouble: member.trouble?.message ?? null,
     removed: member.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,

@@ -16,6 +16,7 @@ import { ConditionWaiter } from '../condition-waiter.ts'
 import type { Recovery } from '../directory/recover.ts'
 import { CommitExchange } from '../group/commit-exchange.ts'
 import { isAloneIn, othersIn, removalIn } from '../group/conf-state.ts'
+import { type Disowned, keepDisowned, readDisowned } from '../group/disowned-file.ts'
 import type { Group } from '../group/group.ts'
 import type { GroupChanges } from '../group/group-changes.ts'
 import type { OutdatedMembers } from '../group/outdated-members.ts'
@@ -134,6 +135,7 @@ export class Member {
   #isStoreBased = false
   #isJoint = false
   #isClosed = false
+  #keepingDisowned: Promise<void> | null = null
 
   constructor(options: MemberOptions, { machine, files, raw }: MemberParts) {
     this.#options = options
@@ -168,6 +170,7 @@ export class Member {
       handOver: () => this.#handOver(),
       removalInLog: () => this.#removalInLog(),
       refused: (bye, known) => this.#refused(bye, known),
+      standStill: () => this.#disown('forgetful'),
     }
     this.#inside = inside
     this.machineEvents = machineEvents(this, inside)
@@ -229,6 +232,8 @@ export class Member {
     await this.attachments.start()
     if (this.isRemoved) this.courier.stop()
     if (this.#isSilent) return
+    const disowned = await readDisowned(this.#options.disk)
+    if (disowned !== null) return this.#disown(disowned)
     this.network.start()
     this.ticker.start()
     this.fetcher.begin()
@@ -371,6 +376,7 @@ export class Member {
     await this.network.close()
     this.fetcher.close()
     this.attachments.close()
+    await this.#keepingDisowned
     await closeFiles(this, this.#inside)
   }
 
@@ -445,7 +451,15 @@ export class Member {
     if (!known) return
     if (bye.reason === 'removed') this.retire({ index: bye.index ?? 0, by: bye.by })
     if (bye.reason !== 'clone' && bye.reason !== 'forgetful') return
-    this.#health.stop(bye.reason === 'clone' ? clone : forgetful)
+    this.#disown(bye.reason)
+    const { disk, log } = this.#options
+    this.#keepingDisowned ??= keepDisowned(disk, bye.reason).catch((error: unknown) =>
+      log.warn(`app: ${error}`),
+    )
+  }
+
+  #disown(as: Disowned): void {
+    this.#health.stop(as === 'clone' ? clone : forgetful)
     this.#leader = null
     this.#fallSilent()
     this.#options.events.status()

@@ -86,12 +86,21 @@ test('whoever has no vote is not waited for', () => {
   )
   const old = copy('Old', { ...unknown, isDisowned: true })
   expect(leaderless(...three, old)).not.toContain('Recover')
+  const restored = other('Desktop', { ...unknown, isDisowned: true })
+  expect(leaderless(self, restored, other('NAS', unknown))).toBe(
+    `Desktop came back with an older copy of the notes and does not count any more. NAS is asleep. ${kept} and will be shared when it wakes. If it never will, use Recover with this copy.`,
+  )
 })
 
 test('a copy holds what is written, and counts where that is said', () => {
   const members = [self, other('Desktop', away), other('NAS', away), copy('Old'), copy('Tablet')]
   expect(sentence(group(members))).toContain('All notes are safe (3 of 5).')
   expect(sentence(group([self, other('NAS'), copy('Old')]))).toBe('All notes are on all 3 devices.')
+})
+
+test('nothing is said of files that a device may lack', () => {
+  const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
+  expect(sentence(view)).toBe('All texts are on all 2 devices.')
 })
 
 test('nobody has caught up yet', () => {
