@@ -332,14 +332,9 @@ export class Memberships {
         await copyFiles(this.#ports.disk, 'history', `${joiningDir}/history`)
       })
       const bring = async (): Promise<void> => {
-        try {
-          await bringPending(from, founding)
-          // An entry committed meanwhile would be missing from both the copy and the pending commands.
-          if (!isStillLast(from, before)) throw new Error(stillMoving)
-        } catch (error) {
-          await founding.close()
-          throw error
-        }
+        await bringPending(from, founding)
+        // An entry committed meanwhile would be missing from both the copy and the pending commands.
+        if (!isStillLast(from, before)) throw new Error(stillMoving)
       }
       return this.#takeOver(founding, { bring, aside })
     }
@@ -437,9 +432,14 @@ export class Memberships {
     const { disk, events } = this.#ports
     const before = this.current
     before.isLeaving = true
-    await how.bring(before)
-    // Or the notes would stay behind in the old membership.
-    if (joining.courier.isStopped) throw new Error('The new group has stopped taking notes.')
+    try {
+      await how.bring(before)
+      // Or the notes would stay behind in the old membership.
+      if (joining.courier.isStopped) throw new Error('The new group has stopped taking notes.')
+    } catch (error) {
+      if (joining !== this.#entering?.member) await joining.close() // a founding is given up
+      throw error
+    }
     const handed = before.documents.handover()
     const versionFloor = before.documents.versionFloor
     await before.close()

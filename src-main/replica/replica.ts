@@ -8,8 +8,15 @@
 
 import { assert } from '../../src-shared/base/assert.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type { ConfChangeV2, ConfState, Entry, HardState, NodeId, Snapshot } from '../raft/entry.ts'
-import { nobody } from '../raft/entry.ts'
+import {
+  type ConfChangeV2,
+  type ConfState,
+  type Entry,
+  type HardState,
+  type NodeId,
+  nobody,
+  type Snapshot,
+} from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { isPlainHeartbeat, type Message, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'

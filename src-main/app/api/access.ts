@@ -17,7 +17,8 @@ export function refusalOf(member: Member): Refused | null {
   if (member.isLeaving) {
     return {
       kind: 'not-now',
-      message: 'This device is moving to another group at this moment. Try again.',
+      message:
+        'This device is moving to another group at this moment. Try again; if it stays so, start Quire again.',
     }
   }
   if (member.isRemoved) {

@@ -61,6 +61,7 @@ export class PairingApi {
       member,
       hasNotes: () => hasNotes(member()),
       isAdding: () => this.#adding > 0,
+      addsAnother: () => this.#adding > 1,
       isGuessedAt: ports.isGuessedAt,
       guessedAt: ports.guessedAt,
       join: (joining) => memberships.join(joining),

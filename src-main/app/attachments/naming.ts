@@ -199,7 +199,8 @@ export class Naming {
 
   async #give(files: readonly NamedFile[]): Promise<Pending> {
     const { disk, clock, selfId } = this.#ports
-    if (this.#ports.isClosed()) throw new Error('this device has left its group meanwhile')
+    if (this.#ports.isClosed())
+      throw new Error('Quire is closing, or this device has moved to another group.')
     const command: AddFiles = { kind: 'files.add', client: selfId, at: clock.wall(), files }
     const entries = encodeCommand(command)
     if (!entries.ok) throw new Error('more names than one command takes')

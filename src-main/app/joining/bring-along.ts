@@ -3,8 +3,7 @@ import { type Document, draftOfDocument } from '../../../src-shared/notes/editin
 import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
-import { wish } from '../../../src-shared/notes/editing/wishes.ts'
-import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
+import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Member } from '../member/member.ts'
@@ -34,7 +33,7 @@ export function hasNotes({ machine, documents }: Member): boolean {
 }
 
 /**
- * Proposes the old membership's notes to the new group, keeping their ids. A note with the same id and text is skipped. For a
+ * Proposes the old membership's notes to the new group, keeping their ids. The same text is not brought twice. For a
  * note with shared history (a recovered group), only the missing edits are brought; when the device rejoins the same group, only
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
@@ -43,28 +42,36 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
   const shared = sharedIndex(from, to, parents)
-  const relink = await bringFiles(from, to, shared)
+  const isNewer = (id: NoteId): boolean => (awakeNote(from.state, id)?.index ?? 0) > shared
+  const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
+  const notes = written.map(({ text, origin }) => ({ body: text, origin }))
+  const relink = await bringFiles(from, to, { index: shared, notes })
   const isShared = (id: NoteId): boolean => isSameGroup && isPastOf(from, to, id)
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
     .map((draft) => bringLeft(from, to, draft))
   for (const draft of draftsOf(from)) {
-    const { id, title, text, tags, fields, origin, createdAt, trashed } = draft
+    const { id, title, text, tags, origin, createdAt, trashed } = draft
     if (isShared(id) || (title === null && text === '')) continue
-    if (wasBrought(to, id)) {
-      bringing.push(setLacking(to, id, fields))
-      continue
+    const bringText = (): Promise<unknown> | 'nothing' => {
+      if (wasBrought(to, id)) return 'nothing'
+      const isSameText = awakeNote(to.machine.state, id)?.body === text
+      if (isSameText && !changesOnlyFacts(from.pending.get(id))) return 'nothing'
+      const note = () => ({
+        title,
+        body: relink(text, origin),
+        tags,
+        fields: {},
+        origin,
+        at: createdAt,
+      })
+      const since = bringSince({ from, to, shared }, draft)
+      return since ?? (isSameText ? 'nothing' : to.documents.bring(id, note(), trashed))
     }
-    const isSameText = awakeNote(to.machine.state, id)?.body === text
-    if (isSameText && !changesOnlyFacts(from.pending.get(id))) continue
-    const since = bringSince({ from, to, shared }, draft)
-    if (since === 'nothing' || (since === null && isSameText)) continue
-    if (since !== null) {
-      bringing.push(since)
-      continue
-    }
-    const note = { title, body: relink(text, origin), tags, fields: {}, origin, at: createdAt }
-    bringing.push(to.documents.bring(id, note, trashed).then(() => setLacking(to, id, fields)))
+    const isNew = isNewer(id) || !from.state.notes.has(id)
+    bringing.push(
+      Promise.resolve(bringText()).then(() => (isNew ? setLacking(to, draft) : undefined)),
+    )
   }
   await Promise.all(bringing)
 }
@@ -115,30 +122,35 @@ export async function bringPending(from: LastState, to: Member): Promise<void> {
 
 /** Brings a note's unsent edits from the old membership. */
 async function bringLeft(from: LastState, to: Member, draft: BroughtNote): Promise<void> {
-  const { id, title, text, tags, fields, origin, createdAt, trashed, purged } = draft
+  const { id, title, text, tags, origin, createdAt, trashed, purged } = draft
   const left = from.pending.get(id)
   if (wasBrought(to, id)) return
   if (left === undefined || (await to.documents.adopt(left, from.selfId)) || purged) return
   const note = { title, body: text, tags, fields: {}, origin, at: createdAt }
   await to.documents.bring(id, note, trashed)
-  await setLacking(to, id, fields)
+  await setLacking(to, draft)
 }
 
-/** Sets only the fields that the note does not have yet in the new group. */
-async function setLacking(to: Member, id: string, fields: FieldMap): Promise<void> {
+/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
+async function setLacking(to: Member, { id, title, tags, fields }: BroughtNote): Promise<void> {
   await to.texts.wake(id)
-  const open = Object.keys(fields).length === 0 ? null : to.documents.find(id)
-  if (open === null) return
-  const known = draftOfDocument(open.document)?.fields ?? fields
+  const open = to.documents.find(id)
+  const known = open === null ? null : draftOfDocument(open.document)
+  if (open === null || known === null) return
+  const lacking = Object.entries(fields).filter(([field]) => !Object.hasOwn(known.fields, field))
+  const wishes: Wish[] = [
+    { kind: 'title', title: known.title ?? title },
+    { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
+    ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
+  ]
   const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
   let { document } = open
-  for (const [field, value] of Object.entries(fields)) {
-    const set = Object.hasOwn(known, field)
-      ? null
-      : wish(document, { kind: 'set', field, value }, at)
-    if (set?.ok) document = set.value
+  for (const wanted of wishes) {
+    const wished = wish(document, wanted, at)
+    if (wished.ok) document = wished.value
   }
-  if (document !== open.document) await to.documents.edit(open, document)
+  if (document === open.document) to.documents.letGo(open)
+  else await to.documents.edit(open, document)
 }
 
 /**

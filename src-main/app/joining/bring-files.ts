@@ -8,20 +8,27 @@ import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
 import type { Member } from '../member/member.ts'
+import { filesShownIn } from '../transfer/export-files.ts'
 import type { LastState } from './last-state.ts'
 
 /** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (text: string, origin: Origin | null) => string
 
+/** Both groups have the same log up to `index`; `notes` were written here after it. */
+interface Since {
+  readonly index: number
+  readonly notes: Parameters<typeof filesShownIn>[0]
+}
+
 /**
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
- * next free name, and the returned function updates the links. Both groups have the same log up to `shared`.
+ * next free name, and the returned function updates the links.
  */
-export async function bringFiles(from: LastState, to: Member, shared: number): Promise<Relink> {
+export async function bringFiles(from: LastState, to: Member, since: Since): Promise<Relink> {
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
-  for (const file of filesOf(from, to, shared)) {
+  for (const file of filesOf(from, to, since)) {
     const standing = naming.standing(file)
     if (standing === 'free') free.push(file)
     if (standing === 'taken' || standing === 'trashed') {
@@ -48,12 +55,14 @@ function withName(link: string, { path }: NamedFile): string {
 function filesOf(
   { clusterId, state, pendingFiles }: LastState,
   to: Member,
-  shared: number,
+  since: Since,
 ): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles
+  const linked = new Set(filesShownIn(since.notes, state.files.values()))
   const isKnown = (file: FileRecord): boolean => {
     const theirs = to.machine.state.files.get(fileKey(file))
-    return theirs?.hash === file.hash && (file.changedAt <= shared || file.state === theirs.state)
+    if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false
+    return file.changedAt <= since.index || file.state === theirs.state
   }
   const agreed = [...state.files.values()].filter(
     (file) => file.state !== 'purged' && !isKnown(file),

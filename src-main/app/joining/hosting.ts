@@ -28,7 +28,7 @@ export interface HostingPorts {
   tell(state: PairingState): void
   /** Called when this device starts or stops showing a code. */
   changed(): void
-  /** Whether somebody guessed at the last code. It outlasts a restart. */
+  /** Whether somebody guessed at the last code of either kind. It outlasts a restart. */
   isGuessedAt(): boolean
   guessedAt(isGuessedAt: boolean): void
 }

@@ -42,6 +42,8 @@ export interface NewcomerPorts {
   hasNotes(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
+  /** Another code is being tried here, besides the one that turned out to be a member's. */
+  addsAnother(): boolean
   /**
    * Starts the new membership beside the old one. Resolves once the addition is committed and the new membership has taken over,
    * or with an error message.
@@ -157,7 +159,7 @@ export class Newcomer {
   async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const { paired, credential, addresses, bring } = entry
     const { id: hostId, name: host } = paired.newcomer
-    const refused = this.#refusal()
+    const refused = this.#ports.addsAnother() ? alsoAdding : this.#refusal()
     const card = this.#card(newDeviceId(this.#ports.random), credential.pin)
     if (refused !== null || (card.hasNotes && !bring && card.present === undefined)) {
       paired.abandon()
@@ -329,3 +331,5 @@ export class Newcomer {
     }
   }
 }
+
+const alsoAdding = 'This device is adding another one at this moment, and joins none. Try again.'

@@ -51,7 +51,7 @@ export class AttachmentIntake {
   async settle(): Promise<void> {
     const files = [...this.#waiting.values()]
     this.#waiting.clear()
-    await this.#attachments.naming.giveAll(files)
+    await this.#attachments.nameAll(files)
     for (const { hash } of files) this.#attachments.named(hash)
   }
 }

@@ -4,7 +4,13 @@ import { folded } from '../../../src-shared/files/fold.ts'
 import { FileNames, joinedPath, linksIn, pathIn } from '../../../src-shared/files/links.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
-import { type ExportedNote, type ExportPath, originPath, portablePath } from './export-paths.ts'
+import {
+  type ExportedNote,
+  type ExportPath,
+  foldersOf,
+  originPath,
+  portablePath,
+} from './export-paths.ts'
 
 export interface ExportedFile {
   /** Path inside the export. */
@@ -45,7 +51,7 @@ export function exportFiles(
 
 /** The files that these notes link to, for a partial export. */
 export function filesShownIn(
-  notes: readonly ExportedNote[],
+  notes: readonly Linking[],
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {
   const names = new FileNames([...records].filter(({ state }) => state === 'kept'))
@@ -62,8 +68,10 @@ export function isAsBrought(path: string, note: ExportedNote, file: FileRecord):
   return originPath(note) === path && file.source === source && isBrought(file)
 }
 
+type Linking = Pick<ExportedNote, 'body' | 'origin'>
+
 function* filesIn(
-  note: ExportedNote,
+  note: Linking,
   names: FileNames,
 ): Generator<{ readonly said: string; readonly file: FileRecord }> {
   const home = homeOfNote(note.origin)
@@ -130,10 +138,4 @@ class Places {
 
 function byAddress(a: FileRecord, b: FileRecord): number {
   return addressOf(a) < addressOf(b) ? -1 : 1
-}
-
-/** "a/b/c" lies in "a" and "a/b". */
-function foldersOf(path: string): readonly string[] {
-  const names = path.split('/').slice(0, -1)
-  return names.map((_, at) => names.slice(0, at + 1).join('/'))
 }

@@ -136,7 +136,7 @@ function compared(a: NoteId, b: NoteId): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-function foldersOf(path: string): string[] {
+export function foldersOf(path: string): string[] {
   const names = path.split('/').slice(0, -1)
   return names.map((_, at) => names.slice(0, at + 1).join('/'))
 }

@@ -199,3 +199,38 @@ test('a note that merging gave more than `tagsMax` tags keeps no device from joi
   await house.pair(host, a, true)
   await until('Z has it', async () => (await textOf(host, id)) === 'one')
 })
+
+test('a title and a file that were given alone come along, though the group has deleted that file meanwhile', async () => {
+  const { a, b, dirOfB } = await two()
+  value(await a.files.put('scan.txt', [toUtf8('scan')], wait))
+  const { id } = applied(await a.notes.create({ body: 'one' }, wait))
+  await until(
+    'B has both',
+    async () => (await textOf(b, id)) !== null && (await filesOf(b)).join() === 'scan.txt',
+  )
+  value(await a.group.remove(b.id))
+  await house.stop(b)
+  value(await a.files.mark('scan.txt', 'trashed'))
+  value(await a.files.mark('scan.txt', 'purged'))
+  const back = await house.start('B', dirOfB, { isKeyLost: true })
+  applied(await back.notes.edit(id, { title: 'Mine', tags: ['work'] }, wait))
+  applied(await back.notes.create({ body: '[scan](scan.txt)' }, wait))
+  await house.pair(a, back, true)
+  await allSent(back)
+  expect((await back.notes.all()).find((note) => note.id === id)).toMatchObject({
+    title: 'Mine',
+    tags: ['work'],
+  })
+  await until('A has the file again', async () => (await filesOf(a)).join() === 'scan.txt')
+})
+
+test('a device that types the code of a member while it adds another does one of the two', async () => {
+  const [host] = (await house.group('H', 'G')) as [Device]
+  const [a, b] = [await house.start('A'), await house.start('B')]
+  const codes = [value(await host.pairing.host()), value(await b.pairing.open())]
+  const [joined, added] = codes.map(({ code, address }) =>
+    a.pairing.add({ ref: null, address, code: code ?? '', bring: true }),
+  )
+  expect(await joined).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  expect((await added)?.ok).toBe(true)
+})
