@@ -1,5 +1,6 @@
 import { useId, useState } from 'react'
 import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
+import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
@@ -183,7 +184,8 @@ interface SideProps {
 const shownUnitsMax = 8_192
 
 function shortened(words: string): string {
-  return words.length <= shownUnitsMax ? words : `${words.slice(0, shownUnitsMax).toWellFormed()}…`
+  if (words.length <= shownUnitsMax) return words
+  return `${words.slice(0, shownUnitsMax - Number(isInsidePair(words, shownUnitsMax)))}…`
 }
 
 function Side({ name, words, place }: SideProps) {
