@@ -59,7 +59,7 @@ async function isOnShare(path: string): Promise<boolean> {
 const resting: ReadonlySet<string> = new Set(['logs', 'old', 'set-aside'])
 
 async function renewFiles(path: string): Promise<void> {
-  const copy = join(path, 'lock.tmp')
+  const copy = join(path, 'lock.copy')
   const renewBelow = async (dir: string): Promise<void> => {
     for (const entry of await promises.readdir(dir, { withFileTypes: true })) {
       const file = join(dir, entry.name)

@@ -36,7 +36,8 @@ export interface SharedPlace {
   guard(): Promise<LockAttempt>
   /** Null if the record is missing or unreadable. */
   record(): OwnerRecord | null
-  write(record: OwnerRecord): Promise<unknown>
+  /** False if the disk refuses it. */
+  write(record: OwnerRecord): Promise<boolean>
   remove(): Promise<void>
   /** Whether another process is waiting for the owner's heartbeat. */
   isAsked(): boolean
@@ -75,7 +76,9 @@ export async function takeOwnership(
     return fail({ kind: 'in-use', pid: before.pid })
   }
   const own = await place.own(isLocked)
-  await place.write(own)
+  // On a full or read-only disk the last record stays, and the notes can still be read.
+  const written = (await place.write(own)) ? own : before
+  const isOurs = ({ owner }: OwnerRecord) => owner === own.owner || owner === written?.owner
   if (!isLocked || isInDoubt) {
     // An owner that woke up just before this record has seen it by then.
     await place.wait(isInDoubt ? pausedMsMax + lookMs : settleMs)
@@ -85,23 +88,34 @@ export async function takeOwnership(
       return fail({ kind: 'in-use', pid: now.pid })
     }
   }
-  const lock = held(place, own, { release, lost })
+  const lock = held(place, own, { release, lost, isOurs })
   // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
-  if (isInDoubt) await place.renewFiles()
+  if (isInDoubt) {
+    await place.renewFiles().catch(async (error: unknown) => {
+      await lock.release()
+      throw error
+    })
+  }
   return ok(lock)
+}
+
+interface Holding {
+  release(): Promise<void>
+  lost(pid: number): void
+  isOurs(record: OwnerRecord): boolean
 }
 
 function held(
   place: SharedPlace,
   own: OwnerRecord,
-  { release, lost }: { release: () => Promise<void>; lost: (pid: number) => void },
+  { release, lost, isOurs }: Holding,
 ): DirectoryLock {
   let seenAt = place.now()
   let { beat } = own
   const isOwner = (): boolean => {
     seenAt = place.now()
     const record = place.record()
-    if (record === null || record.owner === own.owner) return true
+    if (record === null || isOurs(record)) return true
     lost(record.pid)
     return false
   }

@@ -129,3 +129,15 @@ test('who takes over from an owner that gives no sign has files of its own: a la
   expect(readFileSync(file, 'utf8')).toBe('as it was')
   if (locked.ok) await locked.value.release()
 })
+
+test('heartbeats during a takeover get into no data file', async () => {
+  const path = fresh()
+  mkdirSync(join(path, 'notes'), { recursive: true })
+  const names = Array.from({ length: 1_500 }, (_, at) => String(at))
+  for (const name of names) writeFileSync(join(path, 'notes', name), name)
+  writeFileSync(join(path, 'lock'), '999999999 - before none 0\n')
+  const asking = setInterval(() => writeFileSync(join(path, 'lock.ask'), ''), 100)
+  const locked = await lockDirectory(path).finally(() => clearInterval(asking))
+  if (locked.ok) await locked.value.release()
+  expect(names.map((name) => readFileSync(join(path, 'notes', name), 'utf8'))).toEqual(names)
+})

@@ -44,3 +44,18 @@ test('of two that start together one renews the files', async () => {
   expect((await Promise.all(both)).filter(({ ok }) => ok)).toHaveLength(1)
   expect(did).toHaveLength(1)
 })
+
+test('a process that has the system lock and cannot write its record is not ended by the record of a dead one', async () => {
+  const clock = new HandClock()
+  const dead = { pid: 9, mark: '-', owner: 'dead', isLocked: true, beat: 0 }
+  const place: SharedPlace = {
+    ...new Share().seenBy(new Machine(1), clock),
+    guard: async () => ({ release: async () => undefined }),
+    record: () => dead,
+    write: async () => false,
+  }
+  const lost: number[] = []
+  const owned = await takeOwnership(place, (pid) => lost.push(pid))
+  clock.advance(signMsMax)
+  expect([owned.ok, lost]).toEqual([true, []])
+})

@@ -3,7 +3,7 @@ import { type Disk, DiskFailed } from '../../disk/disk.ts'
 /** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
   /^import-\d+\.zip$/,
-  /^lock\.(tmp|ask)$/,
+  /^lock\.(tmp|ask|copy)$/,
   /^(api|settings|switch)\.json\.tmp$/,
 ] as const
 

@@ -16,6 +16,7 @@ export class Share {
       record: () => this.#record,
       write: async (record) => {
         this.#record = record
+        return true
       },
       remove: async () => {
         this.#record = null
