@@ -51,7 +51,11 @@ export class PeerLink {
       this.#handlers?.heard()
       if (data.length > 0) this.#handlers?.marked?.(Number(data.toString('latin1')))
     })
-    this.#socket.on('ping', () => this.#handlers?.heard())
+    // Not by the library, which would answer first: `heard` may find that another process owns the directory by now.
+    this.#socket.on('ping', (data) => {
+      this.#handlers?.heard()
+      if (this.isOpen) this.#socket.pong(data)
+    })
     this.#socket.on('error', (error: NodeJS.ErrnoException) =>
       this.#explain(error.code ?? error.message),
     )
