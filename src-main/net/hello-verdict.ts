@@ -15,6 +15,8 @@ export interface Life {
 /** A member's last known run, and the highest committed index that the member has acknowledged. */
 export interface PastLife extends Life {
   readonly acknowledged: number
+  /** An older copy has come since. */
+  readonly isDisowned?: boolean
 }
 
 export interface Judging {

@@ -1,5 +1,5 @@
 /** Real devices, one of which comes back with the files of yesterday. */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -88,6 +88,6 @@ test('a restored device knows after a restart that it was refused, and so does t
   for (const each of [first, last]) await each.end('SIGTERM')
   await last.start()
   expect((await statusOf(last)).trouble).toContain('Add it again with a new code')
-  const met = JSON.parse(readFileSync(join(first.dataDir, 'identity/met.json'), 'utf8')).met
-  expect(met[last.ready.deviceId][0]).toBe(Number.MAX_SAFE_INTEGER)
+  await first.start()
+  await until('it says so again', async () => (await statusOf(first)).sentence.includes(refusal))
 })

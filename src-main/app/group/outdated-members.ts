@@ -45,6 +45,13 @@ export class OutdatedMembers {
     this.#isClosed = true
   }
 
+  /** Call at startup for a member that an earlier run had disowned. It stays if its original is here after all. */
+  async resume(id: DeviceId): Promise<void> {
+    const { conditions, isOnline } = this.#ports
+    if (!(await conditions.until(() => isOnline(id), aliveMs)) && !this.#isClosed)
+      await this.add(id)
+  }
+
   async add(id: DeviceId): Promise<void> {
     const { peers, conditions, isOnline, isMember, remove, lost } = this.#ports
     if (this.#all.has(id)) return

@@ -26,7 +26,7 @@ export interface PeerRecordsPorts {
  * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
  * from a backup, or cloned) is thus detected, even after this device has restarted.
  *
- * {"version": 1, "met": {ID: [boot, session, acknowledged]}, "crc32": of the JSON of `met`}
+ * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is disowned]}, "crc32": of the JSON of `met`}
  */
 export class PeerRecords {
   readonly #ports: PeerRecordsPorts
@@ -68,6 +68,14 @@ export class PeerRecords {
     if (before?.boot !== life.boot || before.session !== life.session) this.#write()
   }
 
+  /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
+  disown(id: DeviceId): void {
+    const life = this.#lives.get(id)
+    if (life === undefined || life.isDisowned) return
+    this.#lives.set(id, { ...life, isDisowned: true })
+    this.#write()
+  }
+
   /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
   heard({ commit, rows }: StatusTable): void {
     for (const { id, match, boot } of rows) {
@@ -101,7 +109,10 @@ export class PeerRecords {
 
 function encode(lives: ReadonlyMap<DeviceId, PastLife>): Uint8Array {
   const met = Object.fromEntries(
-    [...lives].map(([id, { boot, session, acknowledged }]) => [id, [boot, session, acknowledged]]),
+    [...lives].map(([id, { boot, session, acknowledged, isDisowned }]) => [
+      id,
+      [boot, session, acknowledged, ...(isDisowned ? [true] : [])],
+    ]),
   )
   return writeJson({ version, met, crc32: crc32(writeJson(met)) })
 }
@@ -116,9 +127,9 @@ function parse(bytes: Uint8Array): Map<DeviceId, PastLife> | 'newer' | null {
   const lives = new Map<DeviceId, PastLife>()
   for (const [id, life] of Object.entries(met)) {
     if (!isDeviceId(id) || !Array.isArray(life)) return null
-    const [boot, session, acknowledged] = life as unknown[]
+    const [boot, session, acknowledged, isDisowned] = life as unknown[]
     if (!isCount(boot) || typeof session !== 'string' || !isCount(acknowledged)) return null
-    lives.set(id, { boot, session, acknowledged })
+    lives.set(id, { boot, session, acknowledged, ...(isDisowned === true && { isDisowned }) })
   }
   return lives
 }

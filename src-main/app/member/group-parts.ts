@@ -183,12 +183,7 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
     isMember: (id) => member.roster.memberIds().includes(id),
     remove: (id) => member.group.remove(id, null),
     lost: (id) => {
-      // No later start of it counts as newer, so it stays refused also when this device restarts.
-      inside.files.peerRecords.set(id, {
-        boot: Number.MAX_SAFE_INTEGER,
-        session: '',
-        acknowledged: 0,
-      })
+      inside.files.peerRecords.disown(id)
       member.holdings.lost(id)
       events.notes(member.machine.state.notes.keys())
       events.status()

@@ -238,6 +238,9 @@ export class Member {
     this.ticker.start()
     this.fetcher.begin()
     this.attachments.meet()
+    for (const id of this.others()) {
+      if (this.#files.peerRecords.get(id)?.isDisowned) void this.outdatedMembers.resume(id)
+    }
     this.#lookAround()
   }
 

@@ -37,7 +37,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'Recover leaves out what was never sent',
     file: memberships,
-    from: '          await bringPending(from, founding)\n',
+    from: '        await bringPending(from, founding)\n',
     to: '',
     tests,
   },
