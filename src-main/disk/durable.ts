@@ -40,6 +40,17 @@ export async function syncFound(disk: Disk, dir: string, name?: string): Promise
   await finalIfFailed(disk.syncDir(dir).catch(unlessNothing))
 }
 
+/**
+ * Writes the bytes in [from, to) again, durably. The last process may have stopped because an fsync failed. Linux then keeps the
+ * bytes in its cache and never writes them, and the next fsync succeeds (Rebello et al., "Can Applications Recover from fsync
+ * Failures?", 2020).
+ */
+export async function rewrite(disk: Disk, name: string, from: number, to: number): Promise<void> {
+  if (from === to) return
+  await writeAll(disk, name, from, await disk.read(name, from, to))
+  await syncOrFail(disk, name)
+}
+
 /** Always `broken`. */
 export class SyncFailed extends DiskFailed {}
 

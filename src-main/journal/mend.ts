@@ -3,9 +3,9 @@ import {
   isTransient,
   removeIfThere,
   replaceFile,
+  rewrite,
   syncDirOrFail,
   syncOrFail,
-  writeAll,
 } from '../disk/durable.ts'
 import { reserveBytes, setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
@@ -60,7 +60,7 @@ function cleanedNotice(file: string): JournalNotice {
  */
 export async function mendDirectory(disk: Disk, survey: Survey): Promise<void> {
   await syncRecovered(disk, survey)
-  await rewriteUnmarked(disk, survey)
+  await rewrite(disk, survey.log.last.name, survey.log.markedEnd, survey.log.end)
   await clean(disk, [...survey.leftovers, ...survey.orphans])
   if (survey.tornBytes > 0) await cutTail(disk, survey)
   for (const { file } of survey.spoiled) await setAsideSnapshot(disk, file)
@@ -94,17 +94,6 @@ async function syncRecovered(disk: Disk, { log }: Survey): Promise<void> {
     }
     throw cause
   }
-}
-
-/**
- * The last process may have stopped because an fsync failed. Linux then keeps the bytes in its cache and never writes them, and
- * the next fsync succeeds (Rebello et al., "Can Applications Recover from fsync Failures?", 2020). Writing them again helps.
- */
-async function rewriteUnmarked(disk: Disk, { log }: Survey): Promise<void> {
-  const { last, markedEnd, end } = log
-  if (markedEnd === end) return
-  await writeAll(disk, last.name, markedEnd, await disk.read(last.name, markedEnd, end))
-  await syncOrFail(disk, last.name)
 }
 
 /** The reserve is optional: the journal also works if there is no space for it. */

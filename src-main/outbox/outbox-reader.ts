@@ -27,6 +27,8 @@ export interface OutboxRead {
   readonly state: Before
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
+  /** The bytes of the last frame that was taken, the only one whose fsync can have failed. */
+  readonly lastFrame: readonly [from: number, to: number]
   /** Notes with a delta that could not be applied, because its base update is lost. */
   readonly behind: readonly NoteId[]
   /** The state of the previous file, from this file's header. */
@@ -50,6 +52,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   const isWhole = header !== null && header.generation === file.generation
   const said: Said = { notes: new Map(), agreed: nowhere, behind: new Set() }
   const end: End = { isDamaged: !isWhole, bad: isWhole ? null : 0, sequence: 0 }
+  let lastFrame: OutboxRead['lastFrame'] = [0, 0]
   let at = headerBytes
   while (at < file.size) {
     const frame = await readFrame(bytes, file.generation, at)
@@ -65,6 +68,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
       for (const update of frame.updates) take(said, update, frame.sequence)
       said.agreed = frame.updates.at(-1)?.agreed ?? said.agreed
       end.sequence = frame.sequence
+      lastFrame = [at, at + frameHeaderBytes + frame.length]
     }
     at += frameHeaderBytes + frame.length
   }
@@ -73,6 +77,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     agreed: said.agreed,
     state: end.isDamaged ? 'damaged' : end.bad === null ? 'sound' : 'torn',
     offset: end.bad ?? file.size,
+    lastFrame,
     behind: [...said.behind].sort(),
     before: isWhole ? header.before : 'damaged',
   }

@@ -29,7 +29,7 @@ export interface FoundLogs {
 }
 
 /**
- * Appends frames to the log file and replaces the file with a new one. The file found at startup is never written to: the first
+ * Appends frames to the log file and replaces the file with a new one. The file found at startup is never appended to: the first
  * write of a run creates a new file. So opening changes nothing and needs no disk space.
  *
  * Rejects with `DiskFailed`; `full` and `read-only` may be retried.

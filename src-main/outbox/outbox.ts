@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { syncFound } from '../disk/durable.ts'
+import { isTransient, rewrite, syncFound } from '../disk/durable.ts'
 import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox.ts'
 import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
@@ -69,7 +69,7 @@ export type OutboxRefused =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
 
-/** Reads what is pending. Writes nothing, so that it works on a full or read-only disk. */
+/** Reads what is pending. Needs to write nothing, so that it works on a full or read-only disk. */
 export async function openOutbox(
   disk: Disk,
   options: OutboxOptions,
@@ -104,6 +104,11 @@ async function open(
   const read = await readLog(disk, newest)
   if ('version' in read) return fail({ kind: 'newer', file: newest.name, version: read.version })
   const { pending, agreed, state } = read
+  if (place.isSynced && pending.length > 0) {
+    await rewrite(disk, newest.name, ...read.lastFrame).catch((cause: unknown) => {
+      if (!isTransient(cause)) throw cause // a full or read-only disk must open
+    })
+  }
   const outbox = new LoggedOutbox(disk, place, {
     current: { name: newest.name, state },
     size: newest.size,

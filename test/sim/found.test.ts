@@ -169,12 +169,15 @@ test('seed 806400903: the end of the log is spared by a misdirected write also w
   expect(growingSegment(['wal/0000000019-0000000000001730', last, next, 'wal/mark'])).toBe(last)
 })
 
-test('an edit that a killed process had not synced is durable before the next life calls it saved', async () => {
-  const world = await openStory()
+test.each([
+  ['whose process was killed before its fsync', null],
+  ['whose fsync failed (seed 807000355)', { kind: 'fail', failure: 'broken' }],
+] as const)('an edit %s is durable before the next life calls it saved', async (_how, fault) => {
+  const world = await openStory({ brokenVerb: 1, killPercent: 100 })
   const leader = await leaderOf(world)
   await writeThrough(world, leader)
   isolate(world, leader)
-  onSync(leader, null)
+  onSync(leader, fault)
   void typeAt(world, leader, ' unsynced')
   await world.run(100)
   const pending = async () => {
