@@ -195,6 +195,7 @@ test('35 (canonical/raft#264): what a killed process had written and not synced 
   const { last } = killed.durable.log
   onSync(killed, null)
   await writeThrough(world, leader)
+  await world.run(50) // The other follower may have been quicker.
   expect(killed.durable.log.last).toBe(last)
   isolate(world, killed)
   // The system goes on: what was written is there, and in its memory only.
