@@ -6,7 +6,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 
 /** RFC 6762 §17 allows no larger packet. */
 export const packetBytesMax = 9_000
-/** Per socket. Several times what a talkative home network sends. */
+/** Per socket. Packets beyond it are dropped unread. */
 export const bytesPerSecondMax = 64 * 1024
 /** Of one packet. A device answers for itself, and a repeater for a whole group at most. */
 export const pointersMax = 32

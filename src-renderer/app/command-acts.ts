@@ -169,7 +169,7 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
 
 /** Picked notes are among the hits that are loaded. */
 async function isListedKnown(notes: Notes): Promise<boolean> {
-  return notes.organise.picked.get().size > 0 || notes.hasWholeList()
+  return notes.organise.picked.get().size > 0 || notes.ensureWholeList()
 }
 
 async function exportList(parts: WindowParts): Promise<void> {

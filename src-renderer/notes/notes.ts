@@ -76,7 +76,7 @@ export interface Notes {
   focusText(): void
   trash(id: NoteId): Promise<void>
   /** Call before acting on the whole list. Loads all hits of a search; if that fails, it says so and resolves to false. */
-  hasWholeList(): Promise<boolean>
+  ensureWholeList(): Promise<boolean>
   /** The selected notes, or all notes in the list if none is selected. */
   listed(): readonly NoteId[]
   /** `listed`, without trashed notes. */
@@ -190,7 +190,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
         },
       })
     },
-    hasWholeList: async () => {
+    ensureWholeList: async () => {
       const isWhole = await browse.whole()
       if (!isWhole) notices.say('Nothing was done, because the search was interrupted.')
       return isWhole

@@ -268,7 +268,7 @@ function stopsForkedLeader(member: Member, inside: Inside, message: Message): bo
 
 function standStill(inside: Inside, from: DeviceId): void {
   inside.options.log.warn(`app: the log of ${from} shows that this one has lost entries`)
-  inside.standStill()
+  inside.markForgetful()
 }
 
 async function receiveSnapshot(

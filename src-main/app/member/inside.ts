@@ -31,5 +31,5 @@ export interface Inside {
   removalInLog(): Removal | null
   refused(bye: Bye, known: boolean): void
   /** This member's log looks forked. Not stored, because a stale leader can look so too: the next start decides anew. */
-  standStill(): void
+  markForgetful(): void
 }

@@ -170,7 +170,7 @@ export class Member {
       handOver: () => this.#handOver(),
       removalInLog: () => this.#removalInLog(),
       refused: (bye, known) => this.#refused(bye, known),
-      standStill: () => this.#disown('forgetful'),
+      markForgetful: () => this.#disown('forgetful'),
     }
     this.#inside = inside
     this.machineEvents = machineEvents(this, inside)

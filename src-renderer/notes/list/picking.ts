@@ -38,8 +38,8 @@ export function usePicking(onChosen: () => void) {
   return { picked, click, key }
 }
 
-async function pickAll({ store, browse, organise, hasWholeList }: Notes): Promise<void> {
-  if (await hasWholeList()) organise.picked.set(new Set(idsInList(store, browse)))
+async function pickAll({ store, browse, organise, ensureWholeList }: Notes): Promise<void> {
+  if (await ensureWholeList()) organise.picked.set(new Set(idsInList(store, browse)))
 }
 
 function toggled({ browse, organise }: Notes, id: NoteId): ReadonlySet<NoteId> {
