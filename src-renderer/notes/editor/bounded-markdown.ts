@@ -28,6 +28,8 @@ export const blockUnitsMax = 65_536
 export const colouredUnitsMax = 524_288
 /** Maximum length of a line that closes a fence. */
 const fenceUnitsMax = 256
+/** The parser skips any number of blank lines in one step, so after this many it is shown a line of text. */
+const blankLinesMax = 1_000
 /** Maximum depth of quotes and lists; deeper content is plain text. */
 export const nestingMax = 24
 
@@ -62,8 +64,27 @@ class WholeLines extends Parser {
       if (end === to) return [fragment]
       return end <= from ? [] : [new TreeFragment(from, end, tree, offset, openStart, openEnd)]
     })
-    return this.#parser.createParse(input, whole, ranges)
+    return this.#parser.createParse(withFewBlankLines(input), whole, ranges)
   }
+}
+
+/** A line with nothing but the marks of quotes is blank too. */
+const blankLine = /^[\s>]*$/
+
+/** Expects an input whose chunks are lines, as the editor's are. Positions stay the same. */
+function withFewBlankLines(input: Input): Input {
+  let blanks = 0
+  const chunk = (from: number): string => {
+    const line = input.chunk(from)
+    blanks = blankLine.test(line) ? blanks + 1 : 0
+    // An empty line has no room for text: its own line end becomes the text, and that of the next empty line ends it.
+    if (blanks <= blankLinesMax || (line === '\n' && input.read(from, from + 2) !== '\n\n'))
+      return line
+    blanks = 0
+    return 'x'.repeat(line.length)
+  }
+  const { length, lineChunks } = input
+  return { length, lineChunks, chunk, read: (from, to) => input.read(from, to) }
 }
 
 function lineStartBefore(input: Input, to: number): number {

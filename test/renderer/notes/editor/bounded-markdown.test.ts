@@ -48,6 +48,12 @@ test('what is nested too deeply is plain from there on', () => {
   expect(around(doc, doc.indexOf('After'))).toContain('ATXHeading1')
 })
 
+test('what follows thousands of empty lines is Markdown, in its right place', () => {
+  const doc = `${'\n'.repeat(5_000)}a *b* c\n`
+  expect(around(doc, doc.indexOf('*'))).toContain('Emphasis')
+  expect(around(doc, doc.indexOf('*') - 1)).not.toContain('Emphasis')
+})
+
 test('code in a fence is code, with a long line in it too', () => {
   const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineUnitsMax)}\n# b\n\`\`\`\n\n# c\n`
   expect(around(doc, doc.indexOf('# b') + 1)).toContain('FencedCode')
@@ -77,6 +83,9 @@ test.each([
   ['HTML with a line that only looks empty', `<div>\n>\n${many}`],
   ['a fence with an indented fence in it', `\`\`\`\n    \`\`\`\n${many}`],
   ['a paragraph', many],
+  ['a run of empty lines', '\n'.repeat(many.length)],
+  ['a run of blank lines in a list', `- a\n${' \n\n'.repeat(many.length / 3)}`],
+  ['a run of blank lines in a quote', '>\n'.repeat(many.length / 2)],
   ['a table', `| a |\n|---|\n${'| one |\n'.repeat(many.length / 8)}`],
 ])('%s of any length is taken in steps', (_, doc) => {
   const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
