@@ -136,15 +136,24 @@ export class History {
 
   /** The note's history, as far as this device has it. */
   async read(note: Note): Promise<NotePast> {
+    return pastOf(note, await this.#frames(note.id))
+  }
+
+  /** The commands that changed the note, oldest first, as far as this device has them. */
+  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
+    return (await this.#frames(id)).flatMap((frame) => (frame.kind === 'step' ? frame.command : []))
+  }
+
+  async #frames(id: NoteId): Promise<readonly HistoryFrame[]> {
     await this.flush()
     const frames: HistoryFrame[] = []
     try {
-      await this.#inTurn(() => this.#files.scan(note.id, (frame) => frames.push(frame)))
+      await this.#inTurn(() => this.#files.scan(id, (frame) => frames.push(frame)))
     } catch (error) {
       if (!(error instanceof DiskFailed) && !(error instanceof NewerHistory)) throw error
       frames.length = 0 // the note's record still has the recent versions
     }
-    return pastOf(note, frames)
+    return frames
   }
 
   /** A piece of the note's file for another device; null when it is not complete here. */

@@ -4,6 +4,7 @@ import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Member } from '../member/member.ts'
@@ -47,9 +48,15 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
   const relink = await bringFiles(from, to, { index: shared, notes })
   const isShared = (id: NoteId): boolean => isSameGroup && isPastOf(from, to, id)
+  const histories = await historiesFor(from, to)
+  const older = await olderVersions(
+    written.filter(({ id }) => !isShared(id)),
+    to,
+  )
+  const move = { from, to, histories }
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
-    .map((draft) => bringLeft(from, to, draft))
+    .map((draft) => bringLeft(move, draft))
   for (const draft of draftsOf(from)) {
     const { id, title, text, tags, origin, createdAt, trashed } = draft
     if (isShared(id) || (title === null && text === '')) continue
@@ -65,8 +72,9 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
         origin,
         at: createdAt,
       })
-      const since = bringSince({ from, to, shared }, draft)
-      return since ?? (isSameText ? 'nothing' : to.documents.bring(id, note(), trashed))
+      const since = bringSince({ ...move, shared }, draft)
+      const isKnown = isSameText || older.has(id)
+      return since ?? (isKnown ? 'nothing' : to.documents.bring(id, note(), trashed))
     }
     const isNew = isNewer(id) || !from.state.notes.has(id)
     bringing.push(
@@ -74,6 +82,33 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
     )
   }
   await Promise.all(bringing)
+}
+
+interface Move {
+  readonly from: LastState
+  readonly to: Member
+  /** See `historiesFor`. */
+  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
+}
+
+/** The histories of notes whose pending commands may be from a backup: the group has applied commands with their numbers. */
+async function historiesFor(from: LastState, to: Member): Promise<Move['histories']> {
+  const histories = new Map<NoteId, readonly NoteCommand[]>()
+  for (const [id, { commands }] of from.pending) {
+    const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
+    if (commands.some(({ seq }) => seq < used)) histories.set(id, await to.past.commands(id))
+  }
+  return histories
+}
+
+/** The notes whose text is an older version of the group's, as in a backup from before the pairing. */
+async function olderVersions(drafts: readonly BroughtNote[], to: Member): Promise<Set<NoteId>> {
+  const older = new Set<NoteId>()
+  for (const { id, text } of drafts) {
+    const isOther = to.machine.state.notes.has(id) && to.machine.state.notes.get(id)?.body !== text
+    if (isOther && (await to.past.hadText(id, text))) older.add(id)
+  }
+  return older
 }
 
 /** The groups that the old and the new membership's groups were recovered from. */
@@ -117,18 +152,25 @@ function isPastOf(from: LastState, to: Member, id: NoteId): boolean {
 export async function bringPending(from: LastState, to: Member): Promise<void> {
   await to.texts.wakeAll()
   await to.attachments.naming.giveAll(from.pendingFiles)
-  await Promise.all([...pendingOf(from)].map((draft) => bringLeft(from, to, draft)))
+  const move = { from, to, histories: new Map() }
+  await Promise.all([...pendingOf(from)].map((draft) => bringLeft(move, draft)))
 }
 
 /** Brings a note's unsent edits from the old membership. */
-async function bringLeft(from: LastState, to: Member, draft: BroughtNote): Promise<void> {
+async function bringLeft(move: Move, draft: BroughtNote): Promise<void> {
+  const { from, to } = move
   const { id, title, text, tags, origin, createdAt, trashed, purged } = draft
   const left = from.pending.get(id)
   if (wasBrought(to, id)) return
-  if (left === undefined || (await to.documents.adopt(left, from.selfId)) || purged) return
+  if (left === undefined || (await adopt(move, left)) || purged) return
   const note = { title, body: text, tags, fields: {}, origin, at: createdAt }
   await to.documents.bring(id, note, trashed)
   await setLacking(to, draft)
+}
+
+function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolean> {
+  const history = histories.get(left.noteId) ?? []
+  return to.documents.adopt(left, { before: from.selfId, history })
 }
 
 /** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
@@ -158,9 +200,10 @@ async function setLacking(to: Member, { id, title, tags, fields }: BroughtNote):
  * revision is known, and 'nothing' if there is nothing to bring.
  */
 function bringSince(
-  { from, to, shared }: { from: LastState; to: Member; shared: number },
+  move: Move & { readonly shared: number },
   { id, text }: BroughtNote,
 ): Promise<unknown> | 'nothing' | null {
+  const { from, to, shared } = move
   const mine = awakeNote(from.state, id)
   const theirs = awakeNote(to.machine.state, id)
   if (mine === undefined) return null
@@ -168,7 +211,7 @@ function bringSince(
   // Our version is in the log prefix that both groups share, so their note descends from it or was deleted. The index alone
   // does not prove that: a directory restored from a backup may have gone on alone under the same group id.
   const isOlder = mine.index <= shared && isPastOf(from, to, id)
-  const unsent = () => (left === undefined ? 'nothing' : to.documents.adopt(left, from.selfId))
+  const unsent = () => (left === undefined ? 'nothing' : adopt(move, left))
   if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
   if (theirs === undefined) return null
   const baseRev = commonRev(mine, theirs)

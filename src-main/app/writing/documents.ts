@@ -19,7 +19,7 @@ import {
   unknownAuthor,
   withSteps,
 } from '../../../src-shared/notes/editing/document.ts'
-import { inherited } from '../../../src-shared/notes/editing/inherit.ts'
+import { type Former, inherited } from '../../../src-shared/notes/editing/inherit.ts'
 import {
   type Creation,
   createDocument,
@@ -259,12 +259,12 @@ export class Documents {
    * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
    * the group has no such note.
    */
-  async adopt(left: PendingNote, before: DeviceId): Promise<boolean> {
+  async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
     const { client, courier } = this.#ports
     const { noteId } = left
     const note = this.#agreed(noteId)
     if (note === null) return false
-    const pending = inherited(left, note, { before, now: client })
+    const pending = inherited(left, note, { ...former, now: client })
     if (pending.commands.length === 0) return true
     const document = openDocument({ noteId, client, note, pending, version: ++this.#versionFloor })
     const open = this.#add(document, { ...pending, commands: [] })

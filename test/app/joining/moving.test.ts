@@ -115,6 +115,64 @@ test('a device that lost its key brings back neither an old text nor a deleted n
   expect(await textOf(back, id)).toBe(`Cancelled ${recentChangesMax}\n`)
 })
 
+/** Stops the device and copies its directory. Returns the function that starts the copy in its place. */
+async function backedUp(device: Device, dir: string): Promise<() => Promise<Device>> {
+  await house.stop(device)
+  const backup = await house.newDir()
+  await cp(dir, backup, { recursive: true })
+  return () => house.start('B', backup)
+}
+
+test.each([1, recentChangesMax + 1])(
+  'what was unsent in a backup, sent later and undone by %i edits is not made again',
+  async (edits) => {
+    let { a, b, dirOfA, dirOfB } = await two()
+    const { id } = applied(await b.notes.create({ body: 'list\n' }, wait))
+    await house.stop(a)
+    await alone(b)
+    value(await b.notes.putText(id, { baseRev: null, body: 'list\nmilk\n' }, now))
+    value(await b.notes.trash(id, now))
+    const restore = await backedUp(b, dirOfB)
+    ;[a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
+    applied(await b.notes.restore(id, wait))
+    for (let n = 1; n <= edits; n++) {
+      applied(await b.notes.putText(id, { baseRev: null, body: `list ${n}\n` }, wait))
+    }
+    value(await a.group.remove(b.id))
+    await house.stop(b)
+    b = await restore()
+    expect((await b.status()).outbox.pending).toBe(2)
+    await until('B stands still', async () => {
+      const { trouble, device } = await b.status()
+      return trouble !== null || device.role === 'removed'
+    })
+    await house.pair(a, b, true)
+    await allSent(b)
+    expect(await textOf(b, id)).toBe(`list ${edits}\n`)
+    expect(await b.notes.all()).toMatchObject([{ trashed: false }])
+  },
+)
+
+test('a backup from before the pairing brings no older version of a text, but what is new', async () => {
+  const [a, dir] = [await house.start('A'), await house.newDir()]
+  let b = await house.start('B', dir)
+  const { id } = applied(await b.notes.create({ body: 'draft' }, wait))
+  applied(await b.notes.putText(id, { baseRev: null, body: 'Monday\n' }, wait))
+  const other = applied(await b.notes.create({ body: 'one\n' }, wait))
+  const restore = await backedUp(b, dir)
+  b = await house.start('B', dir)
+  await house.pair(a, b, true)
+  await allSent(b)
+  applied(await b.notes.putText(id, { baseRev: null, body: 'Friday\n' }, wait))
+  value(await a.group.remove(b.id))
+  await house.stop(b)
+  b = await restore()
+  applied(await b.notes.putText(other.id, { baseRev: null, body: 'one\ntwo\n' }, wait))
+  await house.pair(a, b, true)
+  await allSent(b)
+  expect([await textOf(b, id), await textOf(b, other.id)]).toEqual(['Friday\n', 'one\ntwo\n'])
+})
+
 test('who returns to a recovered group brings its titles and tags, and no file that is deleted there', async () => {
   const { a, b, dirOfA, dirOfB } = await two()
   for (const name of ['bin.txt', 'gone.txt']) value(await a.files.put(name, [toUtf8(name)], wait))
