@@ -4,13 +4,17 @@ import type { StagedSnapshot } from './ports.ts'
 export class StagedSnapshots {
   readonly #byIndex = new Map<number, StagedSnapshot>()
   readonly #failed: (error: unknown) => void
+  #installed = 0
 
   constructor(failed: (error: unknown) => void) {
     this.#failed = failed
   }
 
+  /** The leader sends a snapshot again while a slow or full disk holds up its installation. The first copy is the one to use. */
   add(staged: StagedSnapshot): void {
-    this.#byIndex.set(staged.metadata.index, staged)
+    const { index } = staged.metadata
+    if (index === this.#installed || this.#byIndex.has(index)) staged.discard().catch(this.#failed)
+    else this.#byIndex.set(index, staged)
   }
 
   get(index: number): StagedSnapshot | undefined {
@@ -18,6 +22,7 @@ export class StagedSnapshots {
   }
 
   installed(index: number): void {
+    this.#installed = index
     this.#byIndex.delete(index)
   }
 

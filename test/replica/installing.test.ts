@@ -122,6 +122,19 @@ test('33 (etcd#2819): one that a full disk interrupts is finished when there is 
   expect([member.replica.applied, member.machine.restores]).toEqual([5, 1])
 })
 
+test('[J4] one that comes again while a full disk interrupts it is not installed twice', async () => {
+  const world = new ReplicaWorld(3)
+  const { offer, thrownAway } = offering(world)
+  const member = world.member(3)
+  member.journal.failWith = diskFull
+  await offer(5)
+  await offer(5)
+  member.journal.failWith = null
+  world.isolate(3)
+  await world.run(fullDiskRetryTicks)
+  expect([member.halted, thrownAway, member.replica.applied]).toEqual([null, [5], 5])
+})
+
 test('one counts when the disk has its hard state and the machine has all of it', async () => {
   const world = new ReplicaWorld(3)
   const { machine, journal, replica } = world.member(3)
