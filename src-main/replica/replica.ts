@@ -234,6 +234,11 @@ export class Replica {
     return this.#applied
   }
 
+  /** A restart applies the log up to this index without hearing from anybody. */
+  get savedCommit(): number {
+    return this.#saved.commit
+  }
+
   /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
   async snapshot(): Promise<void> {
     // During an apply, the state may be ahead of the applied index.

@@ -29,7 +29,8 @@ import { Holders } from './holders.ts'
 import { Naming, type NamingPorts } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 
-export interface AttachmentsPorts extends Pick<NamingPorts, 'isLed' | 'propose' | 'isClosed'> {
+export interface AttachmentsPorts
+  extends Pick<NamingPorts, 'isLed' | 'propose' | 'isClosed' | 'savedCommit'> {
   /** This membership is beside the current one, and shares its contents. */
   readonly isBeside: boolean
   /** Why writes are refused now; null: they are allowed. */

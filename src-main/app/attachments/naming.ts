@@ -30,6 +30,8 @@ export interface NamingPorts {
   readonly log: Log
   readonly conditions: ConditionWaiter
   state(): Pick<NotesState, 'files' | 'members'>
+  /** The log index up to which a restart applies entries without hearing from another device. */
+  savedCommit(): number
   /** Whether a proposal from this device could be committed now. */
   isLed(): boolean
   /** The directory may belong to another membership by now. */
@@ -69,6 +71,8 @@ export class Naming {
   readonly #pending = new Map<string, Pending>()
   /** Commands that are over, while the files that lost their name get another. */
   readonly #settling = new Set<Pending>()
+  /** Files of applied commands, each with its log index. They stay until a restart would apply the command too. */
+  readonly #spent = new Map<string, number>()
   #next = 1
 
   constructor(ports: NamingPorts) {
@@ -175,6 +179,11 @@ export class Naming {
   /** Call once per tick. */
   tick(): void {
     const now = this.#ports.clock.now()
+    for (const [file, index] of this.#spent) {
+      if (index > this.#ports.savedCommit()) continue
+      this.#spent.delete(file)
+      removeForGood(this.#ports.disk, file).catch((error) => this.#leftBehind(file, error))
+    }
     for (const pending of this.#pending.values()) {
       if (this.#isOver(pending.command)) void this.#settle(pending)
       else if (now - pending.proposedAt >= proposeAgainMs && this.#ports.isLed()) {
@@ -254,15 +263,21 @@ export class Naming {
         log.warn(`files: ${addressOf(file)} was named on another device first; now ${next.path}`)
         await this.#give([next])
       }
-      await removeForGood(this.#ports.disk, pending.file)
+      await this.#forget(pending)
       this.#settling.delete(pending)
     } catch (error) {
-      log.error(`files: ${pending.file}: ${String(error)}; the next start looks at it again`)
+      this.#leftBehind(pending.file, error)
     }
   }
 
-  async #forget(pending: Pending): Promise<void> {
-    this.#pending.delete(pending.file)
-    await removeForGood(this.#ports.disk, pending.file)
+  async #forget({ file, command }: Pending): Promise<void> {
+    this.#pending.delete(file)
+    const index = Math.max(...command.files.map((named) => this.#recordOf(named)?.changedAt ?? 0))
+    if (index > this.#ports.savedCommit()) this.#spent.set(file, index)
+    else await removeForGood(this.#ports.disk, file)
+  }
+
+  #leftBehind(file: string, error: unknown): void {
+    this.#ports.log.error(`files: ${file}: ${String(error)}; the next start looks at it again`)
   }
 }

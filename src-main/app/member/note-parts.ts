@@ -145,6 +145,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     refusal: () => refusalOf(member),
     state: () => member.machine.state,
     applied: () => member.machine.index,
+    savedCommit: () => member.replica.savedCommit,
     logged: () => inside.files.storage.lastIndex(),
     memberIds: () => member.roster.memberIds(),
     isLed: () => inside.mayPropose() && !member.isRemoved,

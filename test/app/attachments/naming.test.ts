@@ -15,7 +15,11 @@ const soup: NamedFile = {
 }
 
 /** A device that can agree with nobody; the names are what others gave meanwhile. */
-function alone(disk: LyingDisk, files = new Map<string, FileRecord>()): Naming {
+function alone(
+  disk: LyingDisk,
+  files = new Map<string, FileRecord>(),
+  saved = { commit: 0 },
+): Naming {
   const clock = new HandClock()
   return new Naming({
     disk,
@@ -24,6 +28,7 @@ function alone(disk: LyingDisk, files = new Map<string, FileRecord>()): Naming {
     log: quiet,
     conditions: new ConditionWaiter(clock),
     state: () => ({ files, members: new Map() }),
+    savedCommit: () => saved.commit,
     isLed: () => false,
     isClosed: () => false,
     changed: () => undefined,
@@ -39,6 +44,23 @@ test('a name that nobody has agreed to yet is given again after a start', async 
   const next = alone(disk.crash(() => false))
   await next.open()
   expect(next.pending).toEqual([soup])
+})
+
+test('an agreed name stays on the disk until the log there knows it to be agreed', async () => {
+  const [disk, files, saved] = [new LyingDisk(), new Map<string, FileRecord>(), { commit: 6 }]
+  const naming = alone(disk, files, saved)
+  const afterTickAndCrash = async () => {
+    naming.tick()
+    await new Promise(setImmediate)
+    const next = alone(disk.crash(() => false))
+    await next.open()
+    return next.pending
+  }
+  await naming.giveAll([soup])
+  files.set(fileKey(soup), { ...soup, state: 'kept', client: '1', at: '', changedAt: 7 })
+  expect(await afterTickAndCrash()).toEqual([soup])
+  saved.commit = 7
+  expect(await afterTickAndCrash()).toEqual([])
 })
 
 test('whose name was taken meanwhile gets the next one', async () => {

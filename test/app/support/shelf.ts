@@ -50,6 +50,7 @@ export class Shelf {
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
       state: () => machine.state,
       applied: () => machine.index,
+      savedCommit: () => Number.POSITIVE_INFINITY,
       logged: () => machine.index,
       memberIds: () => ['7'],
       isLed: () => true,
