@@ -1,7 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
+import type { AgreedPlace } from './update.ts'
 import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
 
 /** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
@@ -48,7 +48,7 @@ export class KnownNotes {
   }
 
   /** Null if the log needs no update. */
-  updateTo(pending: PendingNote, agreed: LogPlace): OutboxChange | null {
+  updateTo(pending: PendingNote, agreed: AgreedPlace): OutboxChange | null {
     const { noteId, commands } = pending
     if (commands.length === 0 && !this.#pending.has(noteId)) return null
     const known = this.#get(noteId)

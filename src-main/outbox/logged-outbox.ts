@@ -3,12 +3,12 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { writeJson } from '../../src-shared/base/json.ts'
 import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
+import type { AgreedPlace } from './update.ts'
 import { noneOf, type OutboxChange, pendingUnits, updateFrom, updateUnits } from './update.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
@@ -30,7 +30,7 @@ export interface OutboxSizes {
 export class LoggedOutbox {
   readonly #writer: OutboxWriter
   #known = new KnownNotes()
-  #agreed: LogPlace
+  #agreed: AgreedPlace
   /** At most one state per note. The note's document holds the same state, so this costs little memory. */
   #queue = new Map<NoteId, Waiting>()
   /** Removals of agreed commands, deferred to the next write. Safe, because a repeated command is recognized by its number. */
@@ -81,8 +81,8 @@ export class LoggedOutbox {
     if (this.#owed.size > 0) this.#draining ??= this.#drain()
   }
 
-  applied({ index, term }: LogPlace): void {
-    if (index > this.#agreed.index) this.#agreed = { index, term }
+  applied(at: AgreedPlace): void {
+    if (at.index > this.#agreed.index) this.#agreed = at
   }
 
   sizes(): OutboxSizes {
@@ -177,7 +177,7 @@ export class LoggedOutbox {
   }
 
   /** Encodes lazily, to limit memory use. */
-  async *#wholes(notes: readonly PendingNote[], agreed: LogPlace) {
+  async *#wholes(notes: readonly PendingNote[], agreed: AgreedPlace) {
     for (const pending of notes) {
       const update = { ...updateFrom(noneOf(pending.noteId), pending), after: 0, agreed }
       yield { pending, bytes: await this.#encoded(update) }
@@ -193,7 +193,7 @@ export class LoggedOutbox {
 
 interface FoundPending extends FoundLogs {
   readonly pending: readonly PendingNote[]
-  readonly agreed: LogPlace
+  readonly agreed: AgreedPlace
 }
 
 interface Waiting {

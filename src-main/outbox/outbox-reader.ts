@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   type Before,
@@ -12,6 +11,7 @@ import {
   frameHeaderBytes,
   headerBytes,
 } from './frame.ts'
+import type { AgreedPlace } from './update.ts'
 import { noneOf, type OutboxChange, updated } from './update.ts'
 
 export interface LogFile {
@@ -23,7 +23,7 @@ export interface LogFile {
 export interface OutboxRead {
   readonly pending: readonly PendingNote[]
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: LogPlace
+  readonly agreed: AgreedPlace
   readonly state: Before
   /** Offset of the first unreadable byte; the file's size if it is intact. */
   readonly offset: number
@@ -83,11 +83,11 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   }
 }
 
-export const nowhere: LogPlace = { index: 0, term: 0 }
+export const nowhere: AgreedPlace = { index: 0, term: 0 }
 
 interface Said {
   readonly notes: Map<NoteId, History>
-  agreed: LogPlace
+  agreed: AgreedPlace
   readonly behind: Set<NoteId>
 }
 

@@ -2,13 +2,13 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
-import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient, rewrite, syncFound } from '../disk/durable.ts'
 import { garbageBytesMax, LoggedOutbox, type OutboxSizes } from './logged-outbox.ts'
 import { type LogFiles, listLogs } from './outbox-files.ts'
 import { nowhere, type OutboxRead, readLog } from './outbox-reader.ts'
 import type { Leftover } from './outbox-writer.ts'
+import type { AgreedPlace } from './update.ts'
 
 /** This device's edits that the group has not agreed to yet. Survives a restart. One per data directory. */
 export interface Outbox {
@@ -24,7 +24,7 @@ export interface Outbox {
   /** Call when typing pauses: removes agreed commands from the log, unless another write has done so. */
   settle(): void
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
-  applied(at: LogPlace): void
+  applied(at: AgreedPlace): void
   sizes(): OutboxSizes
   /** Waits for earlier puts. A put after closing is a bug. */
   close(): Promise<void>
@@ -46,7 +46,7 @@ export interface OutboxOpened {
   /** In the order in which the notes became pending. */
   readonly pending: readonly PendingNote[]
   /** The raft log is committed up to this entry. The journal stores the commit index slightly later than the outbox. */
-  readonly agreed: LogPlace
+  readonly agreed: AgreedPlace
   /** Problems to show to the user; empty after a clean stop and after most crashes. */
   readonly notices: readonly OutboxNotice[]
 }

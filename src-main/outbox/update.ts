@@ -5,13 +5,19 @@ import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { type Changes, splice, weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
+/** An entry that is known to be committed. */
+export interface AgreedPlace extends LogPlace {
+  /** This member's term when it applied the entry, which the journal may not have stored yet. */
+  readonly reporterTerm?: number
+}
+
 /** One note's update: a delta from its last logged state, or from the empty state. */
 export interface OutboxChange {
   readonly noteId: NoteId
   /** Sequence number of the frame with the base state; 0 for the empty state. */
   readonly after: number
   /** The raft log is known to be committed up to this entry. */
-  readonly agreed: LogPlace
+  readonly agreed: AgreedPlace
   readonly base: number
   readonly sentCount: number
   /** Replaces base text; then the agreed `changes` are applied to it. */

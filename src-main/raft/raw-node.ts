@@ -137,11 +137,11 @@ export class RawNode {
   }
 
   /**
-   * Marks an entry as committed, as reported by any current or former member. Returns false on a leader, if our log lacks the
-   * entry, or if it was committed already.
+   * Marks an entry as committed, as reported by any current or former member that was in `reporterTerm`. Returns false on a
+   * leader, if our log lacks the entry, or if it was committed already.
    */
-  learnCommitted(term: number, index: number): boolean {
-    return learnCommitted(this.#raft, { term, index })
+  learnCommitted(term: number, index: number, reporterTerm: number): boolean {
+    return learnCommitted(this.#raft, { term, index }, reporterTerm)
   }
 
   /** Requests a ReadState with this context. The request may be lost, so the caller must retry. */

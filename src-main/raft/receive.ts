@@ -41,12 +41,17 @@ export function receiveAppend(raft: Raft, message: MessageOf<'MsgApp'>): void {
  * Any member can report an entry as committed. If our log has that entry, it also has all earlier ones (§5.3). The remaining
  * members may need this from a removed member: they may lack a quorum until they apply its removal, and it cannot vote for them
  * if its log is longer (etcd#7625).
+ *
+ * The entry may have been committed as late as `reporterTerm`, and only leaders from then on are sure to have it (§5.4.2). So we
+ * move to that term: `receiveAppend` would acknowledge the entry to an earlier leader that has another one at its index.
  */
-export function learnCommitted(raft: Raft, id: EntryId): boolean {
+export function learnCommitted(raft: Raft, id: EntryId, reporterTerm: number): boolean {
   const { log, role } = raft
   if (role.kind === 'leader' || !log.maybeCommit(id)) return false
   // The new commits may include a configuration change, and a member must not campaign before it has applied that.
-  if (role.kind === 'candidate') becomeFollower(raft, raft.term, nobody)
+  if (role.kind === 'candidate' || reporterTerm > raft.term) {
+    becomeFollower(raft, Math.max(raft.term, reporterTerm), nobody)
+  }
   return true
 }
 

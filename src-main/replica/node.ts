@@ -108,9 +108,9 @@ export class Node {
     return confState
   }
 
-  learnCommitted(term: number, index: number): void {
+  learnCommitted(term: number, index: number, reporterTerm: number): void {
     this.#do(() => {
-      this.#raw.learnCommitted(term, index)
+      this.#raw.learnCommitted(term, index, reporterTerm)
       return ok(undefined)
     })
   }

@@ -40,4 +40,6 @@ export interface ReplicaOptions {
 export interface Agreed {
   readonly index: number
   readonly term: number
+  /** The term of the member that knew it to be committed [R2]. Absent: the entry's own. */
+  readonly reporterTerm?: number | undefined
 }

@@ -61,6 +61,7 @@ export class Replica {
   #applying: Promise<void> | null = null
   #confState: ConfState
   #applied: number
+  #term: number
   #stopped = false
   #isHolding = false
   /** The state machine may be ahead of `#applied`. */
@@ -84,6 +85,7 @@ export class Replica {
     this.#confState = options.confState
     this.#applied = options.applied
     this.#saved = options.storage.initialState().hardState
+    this.#term = this.#saved.term
     this.#reads = new Reads(options.nonce, options.applied, (context) =>
       this.#node.readIndex(context),
     )
@@ -164,7 +166,13 @@ export class Replica {
   /** The last applied entry, which is certainly committed. Null if there is none. */
   agreed(): Agreed | null {
     const term = this.#storage.term(this.#applied)
-    return this.#applied === 0 || !term.ok ? null : { index: this.#applied, term: term.value }
+    if (this.#applied === 0 || !term.ok) return null
+    return { index: this.#applied, term: term.value, reporterTerm: this.#term }
+  }
+
+  /** The current term, durable or not. No applied entry was committed in a later one. */
+  get term(): number {
+    return this.#term
   }
 
   /** The last entry on disk, committed or not. */
@@ -178,8 +186,8 @@ export class Replica {
   }
 
   /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
-  learnAgreed({ index, term }: Agreed): void {
-    this.#node.learnCommitted(term, index)
+  learnAgreed({ index, term, reporterTerm = term }: Agreed): void {
+    this.#node.learnCommitted(term, index, reporterTerm)
   }
 
   proposeConfChange(
@@ -283,6 +291,7 @@ export class Replica {
   }
 
   #route(ready: Ready): void {
+    this.#term = ready.hardState?.term ?? this.#term
     for (const message of batched(ready.messages)) {
       if (message.type === 'MsgStorageAppend') this.#appends.push(message)
       else if (message.type === 'MsgStorageApply') this.#applies.push(message)

@@ -101,12 +101,20 @@ test.each(['follower', 'candidate', 'leader'])(
     const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
     if (role !== 'follower') member.campaign()
     if (role === 'leader') member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
-    expect(member.node.learnCommitted(2, 2)).toBe(false) // no such entry
-    expect(member.node.learnCommitted(1, 2)).toBe(role !== 'leader')
-    expect(member.node.learnCommitted(1, 2)).toBe(false) // no news
+    expect(member.node.learnCommitted(2, 2, 2)).toBe(false) // no such entry
+    expect(member.node.learnCommitted(1, 2, 1)).toBe(role !== 'leader')
+    expect(member.node.learnCommitted(1, 2, 1)).toBe(false) // no news
     expect([member.commit, member.role]).toEqual(role === 'leader' ? [0, role] : [2, 'follower'])
   },
 )
+
+test('who is told of a commit in a later term acknowledges nothing to the leader of an earlier one', () => {
+  const member = follower([1, 2])
+  expect(member.node.learnCommitted(2, 2, 6)).toBe(true)
+  // The leader of term 5 was elected without entry 2, and has its own in that place.
+  const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 5) })
+  expect(member.hear(heard).filter(({ term, index }) => term === 5 || index > 0)).toEqual([])
+})
 
 test('[B69] an empty snapshot beside any other message is as good as none', () => {
   const empty = snapshotOf(0, 0, votersAlone())

@@ -216,20 +216,20 @@ test('[R1] a snapshot that waits for such a change has its commit index written'
   expect([machine.restores, replica.applied, world.member(2).halted]).toEqual([1, last + 50, null])
 })
 
-test('[R2] what is told to be agreed bears the term of its entry, whatever came since', async () => {
+test('[R2] what is told to be agreed bears the term of its entry, and that of who tells it', async () => {
   const world = new ReplicaWorld(3)
-  expect(world.member(1).replica.agreed()).toEqual({ index: 1, term: 1 })
+  expect(world.member(1).replica.agreed()).toEqual({ index: 1, term: 1, reporterTerm: 1 })
   const leader = await world.elect(1)
   await world.run(1)
   const agreed = leader.replica.agreed()
   const { index = 0, term = 0 } = leader.journal.entries.at(-1) ?? {}
-  expect(agreed).toEqual({ index, term })
+  expect(agreed).toEqual({ index, term, reporterTerm: term })
   world.isolate(2)
   const { replica } = world.member(2)
   replica.receive(newMessage('MsgAppResp', { to: 2n, from: 3n, term: term + 5 }))
   await world.settle()
   expect(replica.basicStatus()?.hardState.term).toBe(term + 5)
-  expect(replica.agreed()).toEqual(agreed)
+  expect(replica.agreed()).toEqual({ index, term, reporterTerm: term + 5 })
 })
 
 test('[R1] a change that waits for its commit takes back none that was written meanwhile', async () => {

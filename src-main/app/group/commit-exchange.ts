@@ -14,6 +14,7 @@ export const agreedAgainTicks = 50
 const shape = z.strictObject({
   index: z.int().min(1).max(logIndexMax),
   term: z.int().min(1).max(logIndexMax),
+  reporterTerm: z.int().min(1).max(logIndexMax).optional(),
 })
 
 export interface CommitExchangePorts {

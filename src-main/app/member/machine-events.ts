@@ -57,7 +57,7 @@ function tellOf(applied: Applied, at: LogPlace, member: Member, inside: Inside):
   const { events } = inside.options
   const { outbox, store } = inside.files
   const { attachments, byIndex, documents, history } = member
-  outbox.applied(at)
+  outbox.applied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
   documents.applied(applied)
   if (applied.kind === 'device') events.status()
   if (applied.kind === 'files') attachments.applied(applied.result)
