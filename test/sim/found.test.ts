@@ -5,6 +5,7 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
 import { awake, isAwake } from '../../src-shared/notes/resting.ts'
 import { mayLose } from './copies.ts'
+import { History } from './history.ts'
 import type { Member } from './member.ts'
 import { rest } from './run.ts'
 import {
@@ -213,4 +214,13 @@ test('seed 806500831: what a failed fsync left in the cache is written again bef
   await world.run(3_000)
   world.crash(member, 1)
   await endWell(world)
+})
+
+test('seed 808100840: a deleted word of a purged note may be rescued twice, though its writer never heard of that note', () => {
+  const history = new History()
+  const { character = '' } = history.next(1, 0) ?? {}
+  history.take('note', character)
+  expect(history.faults([character, character], () => false)).toHaveLength(1)
+  history.purge('note', '')
+  expect(history.faults([character, character], () => false)).toEqual([])
 })

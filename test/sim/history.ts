@@ -63,6 +63,16 @@ export class History {
     return words
   }
 
+  /** Somebody deletes this text from a note. Its writer may never have heard which note it made. */
+  take(noteId: string, text: string): readonly Word[] {
+    const words = this.in(text)
+    for (const word of words) {
+      word.noteId ??= noteId
+      if (word.taken === 'not') word.taken = 'asked'
+    }
+    return words
+  }
+
   purge(noteId: string, text: string): void {
     this.#purged.add(noteId)
     for (const word of this.in(text)) word.noteId = noteId

@@ -57,8 +57,7 @@ function put(
   // People delete what they see, and there is more in it than the group has while something is on its way from here.
   const isSettled = !process.documents.get(note.id)?.pending.commands.length
   const changes = changeOf(world, note, text, isSettled ? world.profile.deletePercent : 0)
-  const taken = world.history.in(removedBy(note.body, changes))
-  for (const each of taken) if (each.taken === 'not') each.taken = 'asked'
+  const taken = world.history.take(note.id, removedBy(note.body, changes))
   const written = process.writes.changeText(note.id, { baseRev: note.rev, changes }, wait)
   hear(world, member, { word, taken, written })
   return word
