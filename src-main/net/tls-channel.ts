@@ -49,6 +49,8 @@ function settings({ keyPem, certificatePem }: Credential) {
     maxVersion: 'TLSv1.3',
     // Pins are checked by us; there is no authority that Node could ask.
     rejectUnauthorized: false,
+    // Without this Node parses all its root certificates, which takes a sixth of a start.
+    ca: [] as string[],
     // A resumed session presents no certificate, and its proof may predate a change of the member table.
     secureOptions: constants.SSL_OP_NO_TICKET,
   } as const
