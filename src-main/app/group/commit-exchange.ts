@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
-import { logIndexMax } from '../../net/limits.ts'
+import { logIndexMax, termLeapMax } from '../../net/limits.ts'
 import type { Replica } from '../../replica/replica.ts'
 import type { Peers } from '../member/peers.ts'
 
@@ -18,7 +18,7 @@ const shape = z.strictObject({
 })
 
 export interface CommitExchangePorts {
-  readonly replica: Pick<Replica, 'agreed' | 'learnAgreed'>
+  readonly replica: Pick<Replica, 'agreed' | 'learnAgreed' | 'term'>
   readonly peers: Peers
 }
 
@@ -33,7 +33,8 @@ export class CommitExchange {
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
     ports.peers.on(agreedAsk, shape, (agreed) => {
-      ports.replica.learnAgreed(agreed)
+      const isPossible = (agreed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
+      if (isPossible) ports.replica.learnAgreed(agreed)
       return ok(null)
     })
   }

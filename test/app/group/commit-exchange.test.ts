@@ -5,6 +5,7 @@ import {
   CommitExchange,
 } from '../../../src-main/app/group/commit-exchange.ts'
 import { Peers } from '../../../src-main/app/member/peers.ts'
+import { termLeapMax } from '../../../src-main/net/limits.ts'
 
 function agreement() {
   const told: string[] = []
@@ -18,6 +19,7 @@ function agreement() {
   })
   const subject = new CommitExchange({
     replica: {
+      term: 2,
       agreed: () => ({ index: 7, term: 2 }),
       learnAgreed: (agreed) => learned.push(agreed),
     },
@@ -44,4 +46,12 @@ test('[R2] what is told is learnt, and what is no place in a log is refused', as
   expect((await peers.answer('2', agreedAsk, { index: 0, term: 2 })).ok).toBe(false)
   expect((await peers.answer('2', agreedAsk, { index: 7.5, term: 2 })).ok).toBe(false)
   expect(learned).toEqual([{ index: 7, term: 2 }])
+})
+
+test('[R2] a report from a term that no election leads to is ignored', async () => {
+  const { peers, learned } = agreement()
+  const atLimit = { index: 7, term: 2, reporterTerm: 2 + termLeapMax }
+  await peers.answer('2', agreedAsk, atLimit)
+  await peers.answer('2', agreedAsk, { ...atLimit, reporterTerm: 3 + termLeapMax })
+  expect(learned).toEqual([atLimit])
 })
