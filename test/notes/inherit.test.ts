@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { inherited } from '../../src-shared/notes/editing/inherit.ts'
+import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
+import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { change, create, Log, one, two } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -27,3 +29,29 @@ test('what the group took in from the former name is not said again', () => {
   for (const each of left.send()) log.apply(each)
   expect(inherited(left.pending, log.note, names).commands).toEqual([])
 })
+
+test.each([1, recentChangesMax + 1])(
+  'commands of a backup that a merge folded into one, and %i changes undid, are not said again',
+  (changes) => {
+    const log = new Log()
+    log.apply(create({ client: two, body: 'head\n\nlist\n' }))
+    const { id: noteId, body: baseText } = log.note
+    const said = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
+    const commands: NoteCommand[] = [
+      change({ ...said(1), base: 1, changes: [11, [0, 'a', '']] }),
+      change({ ...said(2), base: 2, changes: [13, [0, 'milk', '']] }),
+      { kind: 'note.tags', noteId, ...said(3), add: ['x'], remove: [] },
+      change({ ...said(4), base: 3, changes: [18, [0, 'eggs', '']] }),
+    ]
+    const left = { noteId, base: 1, baseText, commands, sentCount: 1 }
+    log.apply(change({ client: two, seq: 2, base: 1, changes: [[4, 'HEAD'], 7] }))
+    const history = Desk.open(log, one, left).pending.commands
+    expect(history).toHaveLength(3)
+    for (const each of history) log.apply(each)
+    for (let n = 0; n < changes; n++) {
+      const { rev: base, body } = log.note
+      log.apply(change({ client: one, seq: 4 + n, base, changes: [[body.length, `${n}`]] }))
+    }
+    expect(inherited(left, log.note, { ...names, history }).commands).toEqual([])
+  },
+)

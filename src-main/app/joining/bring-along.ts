@@ -4,12 +4,12 @@ import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import type { Member } from '../member/member.ts'
 import { planText, textAt } from '../writing/based-edit.ts'
 import { bringFiles } from './bring-files.ts'
+import { type Known, lookUp } from './known-to-group.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import type { Parent } from './parent-file.ts'
 
@@ -48,11 +48,9 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
   const relink = await bringFiles(from, to, { index: shared, notes })
   const isShared = (id: NoteId): boolean => isSameGroup && isPastOf(from, to, id)
-  const histories = await historiesFor(from, to)
-  const older = await olderVersions(
-    written.filter(({ id }) => !isShared(id)),
-    to,
-  )
+  // After a known split, an older text is a deliberate return to it.
+  const unrelated = shared > 0 ? [] : written.filter(({ id }) => !isShared(id))
+  const { histories, older } = await lookUp(from, to, unrelated)
   const move = { from, to, histories }
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
@@ -84,31 +82,9 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   await Promise.all(bringing)
 }
 
-interface Move {
+interface Move extends Pick<Known, 'histories'> {
   readonly from: LastState
   readonly to: Member
-  /** See `historiesFor`. */
-  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
-}
-
-/** The histories of notes whose pending commands may be from a backup: the group has applied commands with their numbers. */
-async function historiesFor(from: LastState, to: Member): Promise<Move['histories']> {
-  const histories = new Map<NoteId, readonly NoteCommand[]>()
-  for (const [id, { commands }] of from.pending) {
-    const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
-    if (commands.some(({ seq }) => seq < used)) histories.set(id, await to.past.commands(id))
-  }
-  return histories
-}
-
-/** The notes whose text is an older version of the group's, as in a backup from before the pairing. */
-async function olderVersions(drafts: readonly BroughtNote[], to: Member): Promise<Set<NoteId>> {
-  const older = new Set<NoteId>()
-  for (const { id, text } of drafts) {
-    const isOther = to.machine.state.notes.has(id) && to.machine.state.notes.get(id)?.body !== text
-    if (isOther && (await to.past.hadText(id, text))) older.add(id)
-  }
-  return older
 }
 
 /** The groups that the old and the new membership's groups were recovered from. */

@@ -3,6 +3,7 @@
  * keep the whole life cycle in one place. group-parts.ts and note-parts.ts create the parts.
  */
 
+import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { hasSpoken } from '../../../src-shared/members/table.ts'
@@ -103,6 +104,7 @@ export class Member {
   readonly progress: ProgressReports
   readonly steady: Steady
   readonly contact: GroupContact
+  readonly clock: Clock
   readonly offload: Offload
   readonly courier: Courier
   readonly ticker: Ticker
@@ -139,6 +141,7 @@ export class Member {
 
   constructor(options: MemberOptions, { machine, files, raw }: MemberParts) {
     this.#options = options
+    this.clock = options.clock
     this.offload = options.offload
     this.#tickMs = options.limits?.tickMs ?? tickMs
     this.#files = files
