@@ -25,9 +25,6 @@ class Block {
   /** Its length is a power of two. */
   readonly words: Int32Array
   used = 0
-  /** The last question, and the bits of the texts that pass it. */
-  #runs: Runs | null = null
-  #passing = 0
 
   constructor(length: number) {
     this.words = new Int32Array(length)
@@ -41,18 +38,15 @@ class Block {
       words[at] = (words[at] as number) | bit
     }
     for (const text of texts) forEachRun(text, set)
-    this.#runs = null
     return { block: this, bit }
   }
 
+  /** The bits of the texts that may hold all these runs. */
   passing(runs: Runs): number {
-    if (runs === this.#runs) return this.#passing
     let bits = -1
     for (let at = 0; at < runs.length && bits !== 0; at++) {
       bits &= this.words[(runs[at] as number) & (this.words.length - 1)] as number
     }
-    this.#runs = runs
-    this.#passing = bits
     return bits
   }
 }
@@ -79,9 +73,40 @@ export function runsOf(words: readonly string[]): Runs {
   return [...hashes].reverse()
 }
 
-/** False positives are possible; false negatives are not. Without a signature, anything is possible. */
-export function mayHold(signature: Signature | null, runs: Runs): boolean {
-  return signature === null || (signature.block.passing(runs) & signature.bit) !== 0
+/** The signatures of a list of texts, in flat arrays: a search of ten thousand touches no object of a text that it rules out. */
+export class SignatureList {
+  readonly #blocks: readonly Block[]
+  /** By position in the list: the number of the block, and the bit in it; bit 0 for a text without a signature. */
+  readonly #numbers: Int32Array
+  readonly #bits: Int32Array
+
+  constructor(signatures: readonly (Signature | null)[]) {
+    const numbers = new Map<Block, number>()
+    this.#numbers = new Int32Array(signatures.length)
+    this.#bits = new Int32Array(signatures.length)
+    signatures.forEach((signature, at) => {
+      if (signature === null) return
+      const { block, bit } = signature
+      const number = numbers.get(block) ?? numbers.size
+      numbers.set(block, number)
+      this.#numbers[at] = number
+      this.#bits[at] = bit
+    })
+    this.#blocks = [...numbers.keys()]
+  }
+
+  /** The positions of the texts that may hold the runs, ascending. False positives are possible; false negatives are not. */
+  mayHold(runs: Runs): Int32Array {
+    const passing = this.#blocks.map((block) => block.passing(runs))
+    const [numbers, bits] = [this.#numbers, this.#bits]
+    const found = new Int32Array(bits.length)
+    let count = 0
+    for (let at = 0; at < bits.length; at++) {
+      const bit = bits[at] as number
+      if (bit === 0 || ((passing[numbers[at] as number] as number) & bit) !== 0) found[count++] = at
+    }
+    return found.subarray(0, count)
+  }
 }
 
 /** Cache of `plainLetters`, by UTF-16 unit. */

@@ -4,7 +4,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { copyString } from '../../../src-shared/notes/resting.ts'
 import { type Signature, Signer } from '../../../src-shared/notes/signature.ts'
-import { type SearchCandidate, searchSliceMs } from './search.ts'
+import { Candidates, type SearchCandidate, searchSliceMs } from './search.ts'
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedUnitsMax = 256 * 1024
@@ -27,6 +27,8 @@ export class SearchIndex {
   readonly #ports: SearchIndexPorts
   /** Null: nobody has searched yet. */
   #rows: readonly Row[] | null = null
+  /** Null: the rows or their signatures have changed since. */
+  #candidates: Candidates | null = null
   readonly #changed = new Set<NoteId>()
   #unsigned: Row[] = []
   readonly #signer = new Signer()
@@ -43,12 +45,20 @@ export class SearchIndex {
   /** The whole state was replaced. */
   replaced(): void {
     this.#rows = null
+    this.#candidates = null
     this.#stopSigning()
   }
 
   /** Every note as it is now, newest first. */
-  candidates(): readonly SearchCandidate[] {
+  candidates(): Candidates {
+    const rows = this.#currentRows()
+    this.#candidates ??= new Candidates(rows)
+    return this.#candidates
+  }
+
+  #currentRows(): readonly Row[] {
     if (this.#rows !== null && this.#changed.size === 0) return this.#rows
+    this.#candidates = null
     const { ids, summary, text } = this.#ports
     const rows = this.#rows?.filter(({ id }) => !this.#changed.has(id)) ?? []
     for (const id of this.#rows === null ? ids() : this.#changed) {
@@ -69,6 +79,7 @@ export class SearchIndex {
       const end = clock.now() + searchSliceMs
       do this.#unsigned.pop()?.sign(this.#signer)
       while (this.#unsigned.length > 0 && clock.now() < end)
+      this.#candidates = null
       if (this.#unsigned.length > 0) this.#signSoon()
     })
   }

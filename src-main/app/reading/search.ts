@@ -14,7 +14,7 @@ import {
 } from '../../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
-import { mayHold, runsOf, type Signature } from '../../../src-shared/notes/signature.ts'
+import { runsOf, type Signature, SignatureList } from '../../../src-shared/notes/signature.ts'
 import {
   onOneLine,
   plainWords,
@@ -29,6 +29,19 @@ export interface SearchCandidate extends Searchable {
   readonly signature: Signature | null
   /** Covers the title alone. */
   readonly titleSignature: Signature | null
+}
+
+/** The notes to search, in list order, with the signatures that they had when this was made. */
+export class Candidates {
+  readonly notes: readonly SearchCandidate[]
+  readonly texts: SignatureList
+  readonly titles: SignatureList
+
+  constructor(notes: readonly SearchCandidate[]) {
+    this.notes = notes
+    this.texts = new SignatureList(notes.map(({ signature }) => signature))
+    this.titles = new SignatureList(notes.map(({ titleSignature }) => titleSignature))
+  }
 }
 
 /** A search yields after each slice, and returns partial results when the budget is spent, unless all hits are wanted; in ms. */
@@ -58,13 +71,15 @@ export interface SearchAsk {
  * slices, so that it does not block typing.
  */
 export async function search(
-  notes: readonly SearchCandidate[],
+  candidates: Candidates,
   { query, limit, within = { kind: 'all' }, isCounted = false }: SearchAsk,
   clock: Clock,
 ): Promise<SearchAnswer> {
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
   const words = wantedWords(conditions)
+  // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
+  const inOrder = conditions.toSorted((a, b) => Number(a.isWanted) - Number(b.isWanted))
   const found: SearchCandidate[] = []
   let [elsewhere, isComplete] = [0, true]
   const started = clock.now()
@@ -74,10 +89,10 @@ export async function search(
     sliceStarted = clock.now()
   }
   let read = 0
-  for (const note of worthReading(notes, conditions, within)) {
+  for (const note of worthReading(candidates, conditions, within)) {
     isComplete = isCounted || found.length < limit
     if (!isComplete) break
-    if (isFound(note, conditions)) {
+    if (isFound(note, inOrder)) {
       if (isInScope(note, within)) found.push(note)
       else elsewhere++
     }
@@ -97,7 +112,7 @@ export async function search(
 
 /** The notes that their signatures do not rule out, those with all words in the title first. Reads no text. */
 function* worthReading(
-  notes: readonly SearchCandidate[],
+  { notes, texts, titles }: Candidates,
   conditions: readonly Condition[],
   within: Scope,
 ): Iterable<SearchCandidate> {
@@ -106,11 +121,16 @@ function* worthReading(
     conditions.flatMap((each) => ('words' in each && each.isWanted ? each.words : [])),
   )
   const isSearched = ({ trashed }: SearchCandidate) => !trashed || within.kind === 'trash'
-  const isNamed = ({ title, titleSignature }: SearchCandidate) =>
-    mayHold(titleSignature, runs) && words.every((word) => word.test(title))
-  for (const note of notes) if (isNamed(note) && isSearched(note)) yield note
-  for (const note of notes) {
-    if (mayHold(note.signature, runs) && !isNamed(note) && isSearched(note)) yield note
+  const named = new Set<number>()
+  for (const at of titles.mayHold(runs)) {
+    const note = notes[at] as SearchCandidate
+    if (!words.every((word) => word.test(note.title))) continue
+    named.add(at)
+    if (isSearched(note)) yield note
+  }
+  for (const at of texts.mayHold(runs)) {
+    const note = notes[at] as SearchCandidate
+    if (!named.has(at) && isSearched(note)) yield note
   }
 }
 

@@ -4,7 +4,7 @@ import { search } from '../../../src-main/app/reading/search.ts'
 import { SearchIndex, signedUnitsMax } from '../../../src-main/app/reading/search-index.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { plainLetters, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
-import { mayHold, runsOf, Signer } from '../../../src-shared/notes/signature.ts'
+import { runsOf, SignatureList, Signer } from '../../../src-shared/notes/signature.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { applied, Household, wait } from '../support/devices.ts'
 
@@ -75,7 +75,8 @@ test('a typed accent rules out no text that it finds, and those without it', () 
   const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
   const all = letters.flatMap((letter) => [letter, letter.normalize('NFD')]).join('\n')
   const signer = new Signer()
-  const passes = (word: string, text: string) => mayHold(signer.sign([text]), runsOf([word]))
+  const passes = (word: string, text: string) =>
+    new SignatureList([signer.sign([text])]).mayHold(runsOf([word])).length === 1
   const missed = letters.flatMap((letter) =>
     wantedWords(readQuery(letter))
       .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
@@ -89,8 +90,8 @@ test('each of many texts of one size keeps its own signature', () => {
   const signer = new Signer()
   const runs = runsOf(['milk'])
   const texts = Array.from({ length: 100 }, (_, n) => (n % 3 === 1 ? 'milk' : 'oats'))
-  const passing = texts.map((text) => mayHold(signer.sign([text]), runs))
-  expect(passing).toEqual(texts.map((text) => text === 'milk'))
+  const passing = new SignatureList(texts.map((text) => signer.sign([text]))).mayHold(runs)
+  expect([...passing]).toEqual(texts.flatMap((text, at) => (text === 'milk' ? at : [])))
 })
 
 test('a text that cannot hold the word is not read, unless it is too long for a signature', async () => {

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import {
+  Candidates,
+  type SearchAsk,
   type SearchCandidate,
+  search as searchAmong,
   searchBudgetMs,
-  search as searchIn,
   searchSliceMs,
 } from '../../../src-main/app/reading/search.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -47,6 +49,8 @@ const note = (
   }
   return { id, title, text, ...facts, ...part }
 }
+const searchIn = (notes: readonly SearchCandidate[], ask: SearchAsk, clock: Clock) =>
+  searchAmong(new Candidates(notes), ask, clock)
 const search = async (...ask: Parameters<typeof searchIn>) => (await searchIn(...ask)).hits
 const ids = (hits: readonly { id: string }[]): readonly string[] => hits.map((hit) => hit.id)
 

@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import { search } from '../../../src-main/app/reading/search.ts'
+import { Candidates, search } from '../../../src-main/app/reading/search.ts'
 import { systemClock } from '../../../src-main/host/system-clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -175,7 +175,7 @@ export class FakeNotes {
         titleSignature: null,
       }
     })
-    return search(candidates, ask, systemClock)
+    return search(new Candidates(candidates), ask, systemClock)
   }
 
   setDurability(id: NoteId, durability: Durability, pending = 0): void {
