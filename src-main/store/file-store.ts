@@ -257,8 +257,9 @@ export class NoteFileStore {
   async #round(directory: StoreDirectory, ids: readonly NoteId[]): Promise<void> {
     for (const id of ids) {
       const waiting = this.#waiting.take(id)
-      if (waiting === undefined || directory.holds(id, waiting.note)) continue
-      this.#underWay.set(id, waiting)
+      if (waiting === undefined) continue
+      if (!directory.holds(id, waiting.note)) this.#underWay.set(id, waiting)
+      else if (waiting.note !== null) directory.shareStrings(waiting.note)
     }
     if (this.#underWay.size > 0) await directory.write(this.#underWay)
     this.#underWay.clear()

@@ -49,6 +49,14 @@ export class StoreDirectory {
     return isImprintOf(imprint, note)
   }
 
+  /** Call for a note that its file holds: keeps the note's id and chain in place of the copies that were read from the file. */
+  shareStrings({ id, chain }: Note): void {
+    const imprint = this.#files.get(id)
+    if (imprint === undefined) return
+    this.#files.delete(id)
+    this.#files.set(id, Object.assign(imprint, { chain }))
+  }
+
   async read(noteId: NoteId): Promise<StoredNote | null> {
     const imprint = this.#files.get(noteId)
     if (imprint === undefined) return null

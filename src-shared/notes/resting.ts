@@ -37,9 +37,20 @@ export function awake(note: HeldNote): Note {
 export function rested(note: Note): RestingNote {
   const { title, preview } = headOf(note)
   const head = { title: copyString(title), preview: copyString(preview) }
-  const { body, recent } = note
-  return { ...note, body: { length: body.length, head }, recent: { length: recent.length } }
+  const { body, recent, tags, fields, receipts } = note
+  return {
+    ...note,
+    body: { length: body.length, head },
+    recent: { length: recent.length },
+    tags: tags.length === 0 ? none : tags,
+    fields: Object.keys(fields).length === 0 ? noFields : fields,
+    receipts: receipts.length === 0 ? none : receipts,
+  }
 }
+
+/** Shared by all resting notes: most have none of these, and each empty value of its own takes 32 to 56 bytes. */
+const none: readonly never[] = []
+const noFields = {}
 
 /** The note with the evicted fields of a stored copy; null if the copy is of another version. */
 export function wokenFrom(note: RestingNote, copy: Evicted & Pick<Note, 'chain'>): Note | null {
