@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vite'
+import { defineConfig, type Plugin } from 'vite'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
@@ -8,7 +8,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react()],
+  plugins: [react(), markdownApart()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
@@ -22,3 +22,20 @@ export default defineConfig({
     reportCompressedSize: false,
   },
 })
+
+/**
+ * The table of languages loads the whole Markdown package on demand, which needs the grammars of HTML, CSS and JavaScript. The
+ * editor needs only a part of it, at once. With a copy for the table, those grammars stay out of the start.
+ */
+function markdownApart(): Plugin {
+  return {
+    name: 'markdown-apart',
+    enforce: 'pre',
+    apply: 'build',
+    async resolveId(name, importer) {
+      if (name !== '@codemirror/lang-markdown' || !importer?.includes('language-data')) return null
+      const found = await this.resolve(name, importer)
+      return found && { ...found, id: `${found.id}?whole` }
+    },
+  }
+}
