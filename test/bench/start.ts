@@ -1,19 +1,22 @@
-/** From the start of the process until the list is drawn in a page of a browser that runs already. */
+/**
+ * From the start of the process until the list is drawn in a page of a browser that runs already: one that has had the page
+ * before, and one that has not.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Browser, chromium } from '@playwright/test'
-import { findChromium } from '../e2e/support/chromium.ts'
+import { setTimeout as wait } from 'node:timers/promises'
 import { fillDirectory } from '../support/filled-directory.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
+import { type BareBrowser, bareBrowser, type Tab } from './speed/bare-browser.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
 
 const sizes = { '10,000 notes': 10_000, '50,000 notes': 50_000 }
 
 export async function benchStart(print: (line: object) => void): Promise<void> {
-  const browser = await chromium.launch({ executablePath: findChromium() })
+  const browser = await bareBrowser()
   try {
     print({
       ...(await forEachOf(sizes, (notes) => startsWith(notes, browser))),
@@ -24,7 +27,7 @@ export async function benchStart(print: (line: object) => void): Promise<void> {
   }
 }
 
-async function startsWith(notes: number, browser: Browser): Promise<object> {
+async function startsWith(notes: number, browser: BareBrowser): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-start-'))
   try {
     await fillDirectory(dir, { notes, entries: notes * 1.1, unitsPerNote: 500 })
@@ -38,7 +41,7 @@ async function startsWith(notes: number, browser: Browser): Promise<object> {
   }
 }
 
-function start(device: HeadlessDevice, browser: Browser, end: NodeJS.Signals) {
+function start(device: HeadlessDevice, browser: BareBrowser, end: NodeJS.Signals) {
   const begin = async () => {
     await device.start()
     return { url: device.ready.open, end: () => device.end(end) }
@@ -63,24 +66,20 @@ async function floor(): Promise<Started> {
   return { url: `http://127.0.0.1:${Number(String(port))}/`, end: () => child.kill() }
 }
 
-async function timed(begin: () => Promise<Started>, browser: Browser) {
-  const page = await browser.newPage()
-  await page.waitForTimeout(1_000) // A new page keeps the browser busy for a while.
+async function timed(begin: () => Promise<Started>, browser: BareBrowser) {
+  const { listMs: firstVisitMs } = await visit(begin, await browser.tab(true))
+  return { ...(await visit(begin, await browser.tab(false))), firstVisitMs }
+}
+
+async function visit(begin: () => Promise<Started>, tab: Tab) {
+  await wait(1_000) // A new tab keeps the browser busy for a while.
   const began = Date.now()
   const { url, end } = await begin()
   try {
     const deviceMs = Date.now() - began
-    // A device that reads a long log meanwhile may take long to hand out its page.
-    await page.goto(url, { timeout: 0, waitUntil: 'commit' })
-    // Looked for in every frame: a locator looks ever more seldom, at last twice a second.
-    const drawn = await page.waitForFunction(
-      () => document.querySelector('.note-row') && Date.now(),
-      null,
-      { timeout: 0 },
-    )
-    return { deviceMs, listMs: Number(await drawn.jsonValue()) - began }
+    return { deviceMs, listMs: (await tab.drawn(url, '.note-row')) - began }
   } finally {
-    await page.close()
+    await tab.close()
     await end()
   }
 }

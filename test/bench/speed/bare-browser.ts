@@ -1,0 +1,87 @@
+/**
+ * Chromium with nothing that watches its pages. Playwright records where each request comes from, which makes V8 parse the
+ * page's program a second time: a tenth of a start.
+ */
+import { spawn } from 'node:child_process'
+import { on, once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { WebSocket } from 'ws'
+import { findChromium } from '../../e2e/support/chromium.ts'
+
+export interface BareBrowser {
+  /** An empty tab. With `isFirstVisit` it has a cache of its own, which is empty. */
+  tab(isFirstVisit: boolean): Promise<Tab>
+  close(): Promise<void>
+}
+
+export interface Tab {
+  /** Loads the address. Resolves to the wall time, in ms, of the frame that first has an element like this. */
+  drawn(url: string, selector: string): Promise<number>
+  close(): Promise<unknown>
+}
+
+export async function bareBrowser(): Promise<BareBrowser> {
+  const dir = await mkdtemp(join(tmpdir(), 'quire-bench-browser-'))
+  const args = [
+    ...['--headless', '--no-first-run', '--window-size=1280,720', '--remote-debugging-port=0'],
+    ...['--disable-background-networking', '--disable-component-update', '--disable-sync'],
+    ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+    `--user-data-dir=${dir}`,
+  ]
+  const child = spawn(findChromium(), args, { stdio: ['ignore', 'ignore', 'pipe'] })
+  let address: string | undefined
+  for await (const [data] of on(child.stderr, 'data', { close: ['end'] })) {
+    address = /ws:\S+/.exec(String(data))?.[0]
+    if (address !== undefined) break
+  }
+  if (address === undefined) throw new Error('Chromium did not start')
+  const ask = await protocolAt(address)
+  return {
+    tab: (isFirstVisit) => newTab(ask, isFirstVisit),
+    close: async () => {
+      await Promise.all([ask('Browser.close'), once(child, 'exit')])
+      await rm(dir, { recursive: true, force: true, maxRetries: 5 })
+    },
+  }
+}
+
+/** A call of the Chrome DevTools Protocol; to a tab, if its session is given. */
+type Ask = <T = object>(method: string, params?: object, sessionId?: string) => Promise<T>
+
+async function protocolAt(address: string): Promise<Ask> {
+  const socket = new WebSocket(address)
+  await once(socket, 'open')
+  let asked = 0
+  return async (method, params, sessionId) => {
+    const own = ++asked
+    socket.send(JSON.stringify({ id: own, method, params, sessionId }))
+    for await (const [data] of on(socket, 'message')) {
+      const { id, result, error } = JSON.parse(String(data))
+      if (id !== own) continue
+      if (error !== undefined) throw new Error(`${method}: ${error.message}`)
+      return result
+    }
+  }
+}
+
+async function newTab(ask: Ask, isFirstVisit: boolean): Promise<Tab> {
+  const context = isFirstVisit ? await ask('Target.createBrowserContext') : {}
+  const target = await ask('Target.createTarget', { url: 'about:blank', ...context })
+  const attach = { ...target, flatten: true }
+  const { sessionId } = await ask<{ sessionId: string }>('Target.attachToTarget', attach)
+  const drawn = async (url: string, selector: string): Promise<number> => {
+    await ask('Page.navigate', { url }, sessionId)
+    const expression = `new Promise((found) => {
+      const look = () => document.querySelector('${selector}') ? found(Date.now()) : requestAnimationFrame(look)
+      look()
+    })`
+    type Answer = { result: { value: number } }
+    const params = { expression, awaitPromise: true }
+    return (await ask<Answer>('Runtime.evaluate', params, sessionId)).result.value
+  }
+  const close = () =>
+    isFirstVisit ? ask('Target.disposeBrowserContext', context) : ask('Target.closeTarget', target)
+  return { drawn, close }
+}
