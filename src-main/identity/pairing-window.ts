@@ -283,8 +283,8 @@ function hostOf({ link: { address } }: Conversation): string {
 const words: Record<PairingRefusedKind, string> = {
   'wrong-code': 'This is not the code that the new device shows.',
   burnt:
-    'Wrong codes were tried three times, by you or by somebody else in this network, so the code is void. Show a new one on the new device: it has ten digits, and wrong tries do not use it up.',
-  expired: 'The code has expired. Show a new one on the new device.',
+    'Wrong codes were tried three times, by you or by somebody else in this network, so the code is void. Show a new one on the device that showed it: it has ten digits, and wrong tries do not use it up.',
+  expired: 'The code has expired. Show a new one on the device that showed it.',
   closed: 'The new device does not show a code any more.',
   busy: 'Other codes are being tried on it at this moment, or it is being added. Try again.',
   'not-allowed': 'This is not possible from here.',

@@ -13,6 +13,7 @@ import { openPairing, type PairingWindow } from '../../identity/pairing-window.t
 import type { PeerListener } from '../../net/listener.ts'
 import type { Refused } from '../api/device-api.ts'
 import type { Member } from '../member/member.ts'
+import { burnt } from './ending-words.ts'
 import { type InvitingPorts, isLost, letIn } from './inviting.ts'
 
 export interface HostingPorts {
@@ -176,6 +177,8 @@ export class Hosting {
         break
       }
       case 'burnt':
+        this.#show({ ...closed, state: 'burnt', detail: burnt(state.hosts) })
+        break
       case 'expired':
         this.#show({ ...closed, state: state.kind })
         break

@@ -2,6 +2,7 @@
  * The joining side of pairing, with a code shown either by this device or by a member. Over 300 lines, because both flows share
  * the state that the user sees.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
@@ -21,10 +22,10 @@ import { openPairing, type PairingWindow } from '../../identity/pairing-window.t
 import type { PeerListener } from '../../net/listener.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Refused } from '../api/device-api.ts'
-import { listed, nameList } from '../group/status-sentence.ts'
+import { nameList } from '../group/status-sentence.ts'
 import type { Member } from '../member/member.ts'
 import type { Entering, Joining } from '../memberships.ts'
-import { notAnswered } from './ending-words.ts'
+import { burnt, notAnswered } from './ending-words.ts'
 import { asRefused, type EntryByCode } from './inviting.ts'
 
 export interface NewcomerPorts {
@@ -317,10 +318,7 @@ export class Newcomer {
       case 'linked':
         return { ...shown, detail: linkedWith(state.host.name) }
       case 'burnt':
-        return {
-          ...shown,
-          detail: `Wrong codes were tried three times, from ${listed(state.hosts)}. If that was not you, somebody in this network is guessing. This code is void; the next one has ten digits, and wrong tries do not use it up.`,
-        }
+        return { ...shown, detail: burnt(state.hosts) }
       case 'expired':
         return { ...shown, detail: 'The code has expired. Show a new one.' }
       case 'failed':

@@ -76,6 +76,7 @@ test('a code of a member that wrong tries have used up says so, and the next one
   const type = (typed: string) => n.pairing.add({ ref: null, address, code: typed, bring: false })
   for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
   await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
+  expect((await a.pairing.state()).detail).toContain('from 127.0.0.1. If that was not you')
   expect(refusal(await type(code ?? '')).message).toContain('Wrong codes were tried')
   await house.stop(a)
   const again = await house.start('A', dir)
