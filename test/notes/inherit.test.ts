@@ -30,9 +30,11 @@ test('what the group took in from the former name is not said again', () => {
   expect(inherited(left.pending, log.note, names).commands).toEqual([])
 })
 
-test.each([1, recentChangesMax + 1])(
-  'commands of a backup that a merge folded into one, and %i changes undid, are not said again',
-  (changes) => {
+test.each(
+  [1, recentChangesMax + 1].flatMap((count) => [one, two].map((by) => [count, by] as const)),
+)(
+  'commands of a backup that a merge folded into one, and %i changes by %s undid, are not said again',
+  (changes, client) => {
     const log = new Log()
     log.apply(create({ client: two, body: 'head\n\nlist\n' }))
     const { id: noteId, body: baseText } = log.note
@@ -50,8 +52,32 @@ test.each([1, recentChangesMax + 1])(
     for (const each of history) log.apply(each)
     for (let n = 0; n < changes; n++) {
       const { rev: base, body } = log.note
-      log.apply(change({ client: one, seq: 4 + n, base, changes: [[body.length, `${n}`]] }))
+      log.apply(
+        change({
+          client,
+          seq: (log.note.seqs[client]?.seq ?? 0) + 1,
+          base,
+          changes: [[body.length, `${n}`]],
+        }),
+      )
     }
     expect(inherited(left, log.note, { ...names, history }).commands).toEqual([])
   },
 )
+
+test('of two changes in one millisecond, the one that was not sent is said again', () => {
+  const log = new Log()
+  log.apply(create({ client: two, body: 'x' }))
+  const first = change({ client: one, seq: 1, base: 1, changes: [1, [0, 'a']] })
+  const second = { ...first, seq: 2, base: 2, changes: [2, [0, 'b']] } as NoteCommand
+  const left = {
+    noteId: log.note.id,
+    base: 1,
+    baseText: 'x',
+    commands: [first, second],
+    sentCount: 1,
+  }
+  log.apply(first)
+  Desk.open(log, names.now, inherited(left, log.note, names)).settle()
+  expect(log.note.body).toBe('xab')
+})

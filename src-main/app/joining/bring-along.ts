@@ -4,12 +4,14 @@ import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { awake } from '../../../src-shared/notes/resting.ts'
 import type { Member } from '../member/member.ts'
 import { planText, textAt } from '../writing/based-edit.ts'
 import { bringFiles } from './bring-files.ts'
-import { type Known, lookUp } from './known-to-group.ts'
+import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import type { Parent } from './parent-file.ts'
 
@@ -43,15 +45,26 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
   const shared = sharedIndex(from, to, parents)
-  const isNewer = (id: NoteId): boolean => (awakeNote(from.state, id)?.index ?? 0) > shared
+  const known = new KnownToGroup(to)
+  // Only the sole voter of a backup can have committed something that a related group has not.
+  const mayBeForked = before.isAlone() && (isSameGroup || shared > 0)
+  const forked = mayBeForked ? await forkedNotes(from, to, known) : new Set()
+  const isPast = (id: NoteId): boolean => !forked.has(id) && isPastOf(from, to, id)
+  const isShared = (id: NoteId): boolean => isSameGroup && isPast(id)
+  // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
+  const isNewer = (id: NoteId): boolean =>
+    (awakeNote(from.state, id)?.index ?? 0) > shared || !isPast(id)
   const written = [...draftsOf(from)].filter(({ id }) => isNewer(id) || from.pending.has(id))
   const notes = written.map(({ text, origin }) => ({ body: text, origin }))
   const relink = await bringFiles(from, to, { index: shared, notes })
-  const isShared = (id: NoteId): boolean => isSameGroup && isPastOf(from, to, id)
-  // After a known split, an older text is a deliberate return to it.
-  const unrelated = shared > 0 ? [] : written.filter(({ id }) => !isShared(id))
-  const { histories, older } = await lookUp(from, to, unrelated)
-  const move = { from, to, histories }
+  const older = new Set<NoteId>()
+  for (const { id, text } of written) {
+    // After a known split, an edit that gives an older text is a deliberate return to it.
+    if (isShared(id) || (shared > 0 && from.state.notes.has(id))) continue
+    const isOther = (to.machine.state.notes.get(id)?.body ?? text) !== text
+    if (isOther && (await known.hadText(id, text))) older.add(id)
+  }
+  const move = { from, to, histories: await historiesFor(from, to, known) }
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
     .map((draft) => bringLeft(move, draft))
@@ -70,7 +83,7 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
         origin,
         at: createdAt,
       })
-      const since = bringSince({ ...move, shared }, draft)
+      const since = bringSince(move, draft, !isNewer(id))
       const isKnown = isSameText || older.has(id)
       return since ?? (isKnown ? 'nothing' : to.documents.bring(id, note(), trashed))
     }
@@ -82,9 +95,31 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   await Promise.all(bringing)
 }
 
-interface Move extends Pick<Known, 'histories'> {
+interface Move {
   readonly from: LastState
   readonly to: Member
+  /** The commands of the notes for which the group has applied later numbers than the pending ones. */
+  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
+}
+
+async function historiesFor(from: LastState, to: Member, known: KnownToGroup) {
+  const histories = new Map<NoteId, readonly NoteCommand[]>()
+  for (const [id, { commands }] of from.pending) {
+    const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
+    if (commands.some(({ seq }) => seq < used)) histories.set(id, await known.commands(id))
+  }
+  return histories
+}
+
+/** The notes that `isPastOf` cannot judge, because the group has changed them too often since, and whose text the group never had. */
+async function forkedNotes(from: LastState, to: Member, known: KnownToGroup): Promise<Set<NoteId>> {
+  const forked = new Set<NoteId>()
+  for (const mine of Array.from(from.state.notes.values(), awake)) {
+    const theirs = awakeNote(to.machine.state, mine.id)
+    if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
+    if (!(await known.hadVersion(mine))) forked.add(mine.id)
+  }
+  return forked
 }
 
 /** The groups that the old and the new membership's groups were recovered from. */
@@ -173,20 +208,18 @@ async function setLacking(to: Member, { id, title, tags, fields }: BroughtNote):
 
 /**
  * For a note with a common ancestor in both groups: merges the edits made since the groups diverged. Returns null if no common
- * revision is known, and 'nothing' if there is nothing to bring.
+ * revision is known, and 'nothing' if there is nothing to bring. `isOlder`: the group's note descends from ours, or was deleted.
  */
 function bringSince(
-  move: Move & { readonly shared: number },
+  move: Move,
   { id, text }: BroughtNote,
+  isOlder: boolean,
 ): Promise<unknown> | 'nothing' | null {
-  const { from, to, shared } = move
+  const { from, to } = move
   const mine = awakeNote(from.state, id)
   const theirs = awakeNote(to.machine.state, id)
   if (mine === undefined) return null
   const left = from.pending.get(id)
-  // Our version is in the log prefix that both groups share, so their note descends from it or was deleted. The index alone
-  // does not prove that: a directory restored from a backup may have gone on alone under the same group id.
-  const isOlder = mine.index <= shared && isPastOf(from, to, id)
   const unsent = () => (left === undefined ? 'nothing' : adopt(move, left))
   if (isOlder && (left === undefined || theirs !== undefined)) return unsent()
   if (theirs === undefined) return null

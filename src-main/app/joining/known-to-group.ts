@@ -1,36 +1,57 @@
-/** A device that was restored from a backup has old things that look new. The histories of the group's notes tell which. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { type NotePast, textAt, textsBefore } from '../../history/past.ts'
 import type { Member } from '../member/member.ts'
-import type { LastState } from './last-state.ts'
 
-/** The user's writes wait meanwhile. What is not looked up in this time, in ms, counts as new. */
-const lookUpMsMax = 20_000
+/** For all fetches together, in ms, because the user's writes wait meanwhile. */
+const fetchingMsMax = 20_000
 
-export interface Known {
-  /** The commands of the notes for which the group has applied later numbers than the pending ones. */
-  readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
-  /** Those of the given texts that are an older version of the group's. */
-  readonly older: ReadonlySet<NoteId>
-}
+/**
+ * A device that was restored from a backup has old things that look new, and new things that look old. The histories of the
+ * group's notes tell which. They are fetched from the other members where needed; what stays unknown counts as new.
+ */
+export class KnownToGroup {
+  readonly #member: Member
+  readonly #end: number
 
-/** Fetches histories from the other members where needed. */
-export async function lookUp(
-  from: LastState,
-  { machine, past, clock }: Member,
-  texts: readonly { readonly id: NoteId; readonly text: string }[],
-): Promise<Known> {
-  const end = clock.now() + lookUpMsMax
-  const histories = new Map<NoteId, readonly NoteCommand[]>()
-  for (const [id, { commands }] of from.pending) {
-    const used = machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
-    const isOvertaken = commands.some(({ seq }) => seq < used)
-    if (isOvertaken && clock.now() < end) histories.set(id, await past.commands(id))
+  constructor(member: Member) {
+    this.#member = member
+    this.#end = member.clock.now() + fetchingMsMax
   }
-  const older = new Set<NoteId>()
-  for (const { id, text } of texts) {
-    const isOther = (machine.state.notes.get(id)?.body ?? text) !== text
-    if (isOther && clock.now() < end && (await past.hadText(id, text))) older.add(id)
+
+  /** Whether the group's note had this text at this revision. */
+  async hadVersion({ id, rev, body }: Note): Promise<boolean> {
+    const past = await this.#past(id)
+    return past !== null && textAt(past, rev) === body
   }
-  return { histories, older }
+
+  /** Whether any older version of the group's note had this text. */
+  async hadText(id: NoteId, text: string): Promise<boolean> {
+    const past = await this.#past(id)
+    for (const older of past === null ? [] : textsBefore(past)) if (older === text) return true
+    return false
+  }
+
+  /** The commands that changed the group's note. */
+  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
+    await this.#past(id)
+    return this.#member.history.commands(id)
+  }
+
+  async #past(id: NoteId): Promise<NotePast | null> {
+    const { texts, history, fetcher, clock } = this.#member
+    const read = async () => {
+      const note = await texts.note(id)
+      return note === undefined ? null : history.read(note)
+    }
+    const past = await read()
+    const leftMs = this.#end - clock.now()
+    if (past === null || past.isComplete || leftMs <= 0) return past
+    await new Promise((resolve, reject) => {
+      const stopClock = clock.after(leftMs, () => resolve(false))
+      fetcher.fetch(id).then(resolve, reject).finally(stopClock)
+    })
+    return read()
+  }
 }

@@ -2,7 +2,6 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { HistoryPage, KeptPast, PastText, Review } from '../../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import {
   isNeededByReview,
   keptFrom,
@@ -10,7 +9,7 @@ import {
 } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { History } from '../../history/history.ts'
-import { type NotePast, textAt, textsBefore, versionsOf } from '../../history/past.ts'
+import { type NotePast, textAt, versionsOf } from '../../history/past.ts'
 import { type ListVersions, noSuchNote, type Refused } from '../api/device-api.ts'
 import type { Documents } from '../writing/documents.ts'
 import type { PastFetcher } from './past-fetcher.ts'
@@ -94,19 +93,6 @@ export class PastView {
       (receipt) => receipt.kind === 'title' || textAt(past, receipt.base) !== null,
     )
     return isKnown ? past : ((await this.#whole(note.id)) ?? past)
-  }
-
-  /** Whether an older version of the note had this text, as far as this device or a connected member knows. */
-  async hadText(id: NoteId, text: string): Promise<boolean> {
-    const past = await this.#whole(id)
-    for (const older of past === null ? [] : textsBefore(past)) if (older === text) return true
-    return false
-  }
-
-  /** The commands that changed the note, as far as this device or a connected member has them. */
-  async commands(id: NoteId): Promise<readonly NoteCommand[]> {
-    await this.#whole(id)
-    return this.#ports.history.commands(id)
   }
 
   async #whole(id: NoteId): Promise<NotePast | null> {

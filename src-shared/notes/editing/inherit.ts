@@ -1,6 +1,6 @@
 import type { DeviceId } from '../../base/ids.ts'
 import type { NoteCommand } from '../replicated/command.ts'
-import type { LastSeq, Note } from '../replicated/note.ts'
+import type { Note } from '../replicated/note.ts'
 import { unknownAuthor } from './document.ts'
 import { openDocument } from './opening.ts'
 import type { PendingNote } from './pending.ts'
@@ -20,42 +20,53 @@ export interface Former {
  */
 export function inherited(left: PendingNote, note: Note, former: Former): PendingNote {
   const { before, now } = former
-  const last = note.seqs[before]
-  const isUpToDate = last === undefined || left.commands.some((own) => became(own, last))
-  const pending = isUpToDate ? rebased(left, note, before) : fromBackup(left, note, last, former)
-  const commands = pending.commands.map((command) => ({ ...command, client: now }))
+  const sent = sentOf(left, note, former)
+  const opening = { noteId: note.id, client: before, pending: left, version: 0 }
+  const { pending } = openDocument({ ...opening, note: asKnownTo(left, note, { before, sent }) })
+  // After a merge has folded two changes, what stood between them is still in the queue.
+  const done = new Set(sent.filter(({ kind }) => kind !== 'note.change').map(withoutSeq))
+  const commands = pending.commands
+    .filter((command) => command.kind === 'note.change' || !done.has(withoutSeq(command)))
+    .map((command) => ({ ...command, client: now }))
   return withCommands({ ...pending, sentCount: 0 }, commands, (note.seqs[now]?.seq ?? 0) + 1)
 }
 
-function rebased(pending: PendingNote, note: Note, client: DeviceId): PendingNote {
-  return openDocument({ noteId: note.id, client, note, pending, version: 0 }).pending
+/** The pending commands that the group is known to have applied, in their order. */
+function sentOf(left: PendingNote, note: Note, { before, history = [] }: Former): NoteCommand[] {
+  const own = [...note.recent, ...history].filter(({ client }) => client === before)
+  const last = note.seqs[before]
+  const stamps: readonly Stamp[] = last === undefined ? own : [...own, last]
+  const sent = new Set(stamps.map((stamp) => pendingAs(left, stamp)))
+  return left.commands.filter((command) => sent.has(command))
+}
+
+interface Sent {
+  readonly before: DeviceId
+  readonly sent: readonly Stamp[]
 }
 
 /**
  * A queue from a backup is older than what its device sent afterwards. A note names only the last command of each device, so it
- * does not show that the queue's commands were applied. They are rebased as if another device had sent the later ones.
+ * does not show that the queue's commands were applied. This returns the note as if another device had sent the later ones.
  */
-function fromBackup(left: PendingNote, note: Note, last: LastSeq, former: Former): PendingNote {
-  const { before, history = [] } = former
-  const sent = [...note.recent, ...history].filter(({ client }) => client === before)
-  const { seq, at } =
-    left.commands.findLast((own) => sent.some((each) => became(own, each))) ?? last
-  const seqs = { ...note.seqs, [before]: { ...last, seq, at } }
+function asKnownTo(left: PendingNote, note: Note, { before, sent }: Sent): Note {
+  const last = note.seqs[before]
+  if (last === undefined) return note
+  const { seq, at } = sent.at(-1) ?? last
   const recent = note.recent.map((change) => {
-    const isLater = change.client === before && !left.commands.some((own) => became(own, change))
+    const isLater = change.client === before && pendingAs(left, change) === undefined
     return isLater ? { ...change, client: unknownAuthor } : change
   })
-  const pending = rebased(left, { ...note, recent, seqs }, before)
-  // After a merge has folded two changes, what stood between them is still in the queue.
-  const isNew = (own: NoteCommand): boolean =>
-    own.kind === 'note.change' ||
-    !history.some((each) => each.client === before && each.kind === own.kind && became(own, each))
-  return { ...pending, commands: pending.commands.filter(isNew) }
+  return { ...note, recent, seqs: { ...note.seqs, [before]: { ...last, seq, at } } }
 }
 
 type Stamp = Pick<NoteCommand, 'seq' | 'at'>
 
-/** A merge may fold a command into an earlier one, which keeps its own seq and takes the later time. */
-function became(pending: Stamp, sent: Stamp): boolean {
-  return pending.at === sent.at && pending.seq >= sent.seq
+/** The pending command that was sent with this stamp. A merge may have folded it into an earlier one, whose seq it then has. */
+function pendingAs({ commands }: PendingNote, { seq, at }: Stamp): NoteCommand | undefined {
+  return commands.find((command) => command.at === at && command.seq >= seq)
+}
+
+function withoutSeq(command: NoteCommand): string {
+  return JSON.stringify({ ...command, seq: 0 })
 }

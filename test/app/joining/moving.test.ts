@@ -173,6 +173,62 @@ test('a backup from before the pairing brings no older version of a text, but wh
   expect([await textOf(b, id), await textOf(b, other.id)]).toEqual(['Friday\n', 'one\ntwo\n'])
 })
 
+test.each(['goes on', 'is recovered'])(
+  'what a backup of the only device wrote comes along, long after, to a group that %s',
+  async (fate) => {
+    const dir = await house.newDir()
+    let b = await house.start('B', dir)
+    const { id } = applied(await b.notes.create({ body: 'list\n' }, wait))
+    const idle = applied(await b.notes.create({ body: 'old\n' }, wait))
+    const restore = await backedUp(b, dir)
+    const a = await house.start('A')
+    b = await house.start('B', dir)
+    await house.pair(b, a)
+    for (let n = 0; n <= recentChangesMax + 1; n++) {
+      for (const note of [id, idle.id]) {
+        applied(await b.notes.putText(note, { baseRev: null, body: `${n}\n` }, wait))
+      }
+    }
+    await until('A has the history', async () => {
+      const pages = [id, idle.id].map((note) => a.versions.list(note, { limit: 1, cursor: null }))
+      const isAll = (await Promise.all(pages)).every((page) => value(page).isComplete)
+      return isAll && (await textOf(a, idle.id)) === `${recentChangesMax + 1}\n`
+    })
+    if (fate === 'goes on') value(await a.group.remove(b.id))
+    await house.stop(b)
+    if (fate === 'is recovered') {
+      await until('A may', async () => (await a.group.recovering()).allowed)
+      value(await a.group.recover('A'))
+    }
+    b = await restore()
+    applied(await b.notes.putText(id, { baseRev: null, body: 'list\nmilk\n' }, wait))
+    const fresh = applied(await b.notes.create({ body: 'new', notebook: 'Work' }, wait))
+    await house.pair(a, b, true)
+    await allSent(b)
+    expect(await textOf(b, id)).toContain('milk')
+    expect(await textOf(b, idle.id)).toBe(`${recentChangesMax + 1}\n`)
+    expect((await b.notes.all()).find((note) => note.id === fresh.id)?.notebook).toBe('Work')
+  },
+)
+
+test('a note whose creation was unsent in a backup does not come back to a recovered group', async () => {
+  let { a, b, dirOfA, dirOfB } = await two()
+  await house.stop(a)
+  await alone(b)
+  const { id } = value(await b.notes.create({ body: 'call Bob\n' }, now))
+  const restore = await backedUp(b, dirOfB)
+  ;[a, b] = [await house.start('A', dirOfA), await house.start('B', dirOfB)]
+  await until('A has it', () => textOf(a, id))
+  applied(await a.notes.putText(id, { baseRev: null, body: 'bread\n' }, wait))
+  await house.stop(b)
+  await until('A may', async () => (await a.group.recovering()).allowed)
+  value(await a.group.recover('A'))
+  b = await restore()
+  await house.pair(a, b, true)
+  await allSent(b)
+  expect(await textOf(b, id)).toBe('bread\n')
+})
+
 test('who returns to a recovered group brings its titles and tags, and no file that is deleted there', async () => {
   const { a, b, dirOfA, dirOfB } = await two()
   for (const name of ['bin.txt', 'gone.txt']) value(await a.files.put(name, [toUtf8(name)], wait))
