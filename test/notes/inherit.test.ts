@@ -81,3 +81,22 @@ test('of two changes in one millisecond, the one that was not sent is said again
   Desk.open(log, names.now, inherited(left, log.note, names)).settle()
   expect(log.note.body).toBe('xab')
 })
+
+test('the tags of a write whose text was confirmed are said again', () => {
+  const log = new Log()
+  log.apply(create({ client: two, body: 'x' }))
+  const text = change({ client: one, seq: 1, base: 1, changes: [1, [0, 'a']] })
+  log.apply(text)
+  const { noteId, client, at } = text
+  const tags: NoteCommand = {
+    kind: 'note.tags',
+    noteId,
+    client,
+    at,
+    seq: 2,
+    add: ['t'],
+    remove: [],
+  }
+  const left = { noteId, base: 2, baseText: 'xa', commands: [tags], sentCount: 0 }
+  expect(inherited(left, log.note, names).commands).toMatchObject([{ add: ['t'] }])
+})

@@ -46,10 +46,12 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
   const shared = sharedIndex(from, to, parents)
   const known = new KnownToGroup(to)
-  // Only the sole voter of a backup can have committed something that a related group has not.
-  const mayBeForked = before.isAlone() && (isSameGroup || shared > 0)
-  const forked = mayBeForked ? await forkedNotes(from, to, known) : new Set()
-  const isPast = (id: NoteId): boolean => !forked.has(id) && isPastOf(from, to, id)
+  // Only a sole voter can have committed something that a related group has not. One that still has the id of that group, or of
+  // its parent, is a restored backup. Any other has recovered, and is probably just behind.
+  const isBackup = isSameGroup || parents.to?.clusterId === from.clusterId
+  const mayBeForked = before.isAlone() && (isBackup || shared > 0)
+  const forked = mayBeForked ? await forkedNotes({ from, to }, known, isBackup) : new Set()
+  const isPast = (id: NoteId): boolean => !forked.has(id) && isPastOf({ from, to }, id, shared)
   const isShared = (id: NoteId): boolean => isSameGroup && isPast(id)
   // An index in the shared part of the log proves nothing alone: a restored directory may have gone on by itself.
   const isNewer = (id: NoteId): boolean =>
@@ -64,7 +66,7 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
     const isOther = (to.machine.state.notes.get(id)?.body ?? text) !== text
     if (isOther && (await known.hadText(id, text))) older.add(id)
   }
-  const move = { from, to, histories: await historiesFor(from, to, known) }
+  const move = { from, to, histories: await historiesFor({ from, to }, known) }
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
     .map((draft) => bringLeft(move, draft))
@@ -95,14 +97,17 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   await Promise.all(bringing)
 }
 
-interface Move {
+interface Sides {
   readonly from: LastState
   readonly to: Member
+}
+
+interface Move extends Sides {
   /** The commands of the notes for which the group has applied later numbers than the pending ones. */
   readonly histories: ReadonlyMap<NoteId, readonly NoteCommand[]>
 }
 
-async function historiesFor(from: LastState, to: Member, known: KnownToGroup) {
+async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
   const histories = new Map<NoteId, readonly NoteCommand[]>()
   for (const [id, { commands }] of from.pending) {
     const used = to.machine.state.notes.get(id)?.seqs[from.selfId]?.seq ?? 0
@@ -112,12 +117,17 @@ async function historiesFor(from: LastState, to: Member, known: KnownToGroup) {
 }
 
 /** The notes that `isPastOf` cannot judge, because the group has changed them too often since, and whose text the group never had. */
-async function forkedNotes(from: LastState, to: Member, known: KnownToGroup): Promise<Set<NoteId>> {
+async function forkedNotes(
+  { from, to }: Sides,
+  known: KnownToGroup,
+  ifUnknown: boolean,
+): Promise<Set<NoteId>> {
   const forked = new Set<NoteId>()
   for (const mine of Array.from(from.state.notes.values(), awake)) {
     const theirs = awakeNote(to.machine.state, mine.id)
     if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
-    if (!(await known.hadVersion(mine))) forked.add(mine.id)
+    const then = await known.textAt(mine.id, mine.rev)
+    if (then === null ? ifUnknown : then !== mine.body) forked.add(mine.id)
   }
   return forked
 }
@@ -146,12 +156,13 @@ function changesOnlyFacts(pending: PendingNote | undefined): boolean {
  * True if the group has every committed change of this note that the old membership has, or has purged the note. May be false
  * for a cloned directory: both clones commit on their own under the same group id.
  */
-function isPastOf(from: LastState, to: Member, id: NoteId): boolean {
+function isPastOf({ from, to }: Sides, id: NoteId, shared: number): boolean {
   const mine = awakeNote(from.state, id)
   if (mine === undefined || to.machine.state.purged.has(id)) return true
   const theirs = awakeNote(to.machine.state, id)
   if (theirs === undefined) return false
-  const isKnown = ([client, { seq, at }]: [string, LastSeq]): boolean => {
+  const isKnown = ([client, { seq, at, index }]: [string, LastSeq]): boolean => {
+    if (mine.index <= shared && index > shared) return true // a command after the split that changed nothing
     const last = theirs.seqs[client]
     return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
   }

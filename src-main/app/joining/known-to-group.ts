@@ -1,6 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type NotePast, textAt, textsBefore } from '../../history/past.ts'
 import type { Member } from '../member/member.ts'
 
@@ -9,7 +8,7 @@ const fetchingMsMax = 20_000
 
 /**
  * A device that was restored from a backup has old things that look new, and new things that look old. The histories of the
- * group's notes tell which. They are fetched from the other members where needed; what stays unknown counts as new.
+ * group's notes tell which. They are fetched from the other members where needed.
  */
 export class KnownToGroup {
   readonly #member: Member
@@ -20,10 +19,10 @@ export class KnownToGroup {
     this.#end = member.clock.now() + fetchingMsMax
   }
 
-  /** Whether the group's note had this text at this revision. */
-  async hadVersion({ id, rev, body }: Note): Promise<boolean> {
+  /** The text that the group's note had at this revision; null: unknown or forgotten. */
+  async textAt(id: NoteId, rev: number): Promise<string | null> {
     const past = await this.#past(id)
-    return past !== null && textAt(past, rev) === body
+    return past === null ? null : textAt(past, rev)
   }
 
   /** Whether any older version of the group's note had this text. */

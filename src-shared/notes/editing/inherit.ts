@@ -64,6 +64,8 @@ type Stamp = Pick<NoteCommand, 'seq' | 'at'>
 
 /** The pending command that was sent with this stamp. A merge may have folded it into an earlier one, whose seq it then has. */
 function pendingAs({ commands }: PendingNote, { seq, at }: Stamp): NoteCommand | undefined {
+  // An earlier command, which has left the queue, may have the same time: one write gives it to all its commands.
+  if (seq < (commands[0]?.seq ?? 0)) return undefined
   return commands.find((command) => command.at === at && command.seq >= seq)
 }
 

@@ -115,6 +115,19 @@ test('a device that lost its key brings back neither an old text nor a deleted n
   expect(await textOf(back, id)).toBe(`Cancelled ${recentChangesMax}\n`)
 })
 
+test('a device that lost its key does not bring back a text that the group has forgotten', async () => {
+  const { a, b, dirOfB } = await two()
+  const { id } = applied(await b.notes.create({ body: 'secret\n' }, wait))
+  value(await a.group.remove(b.id))
+  await house.stop(b)
+  applied(await a.notes.putText(id, { baseRev: null, body: 'public\n' }, wait))
+  applied(await a.versions.forget(id, 2, wait))
+  const back = await house.start('B', dirOfB, { isKeyLost: true })
+  await house.pair(a, back, true)
+  await allSent(back)
+  expect(await textOf(back, id)).toBe('public\n')
+})
+
 /** Stops the device and copies its directory. Returns the function that starts the copy in its place. */
 async function backedUp(device: Device, dir: string): Promise<() => Promise<Device>> {
   await house.stop(device)
