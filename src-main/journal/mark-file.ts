@@ -69,6 +69,8 @@ export async function createMark(disk: Disk, mark: JournalMark): Promise<void> {
 export class JournalMarkFile {
   readonly #disk: Disk
   #working: Promise<boolean> | null = null
+  /** False at first, and after a failed write. */
+  #isSteadyChecked = false
 
   constructor(disk: Disk) {
     this.#disk = disk
@@ -77,18 +79,32 @@ export class JournalMarkFile {
   /** Writes the riding slot without a sync; null if a write is in progress. A full or read-only disk resolves to false. */
   ride(mark: JournalMark): Promise<boolean> | null {
     if (this.#working !== null) return null
-    return this.#work(() => this.#put(ridingSlot, mark))
+    return this.#work(() => this.#putRiding(mark))
   }
 
   /** True: both slots are durable. False: the disk is full or read-only. */
   async settle(mark: JournalMark): Promise<boolean> {
     while (this.#working !== null) await this.#working
     return this.#work(async () => {
-      await this.#put(ridingSlot, mark)
-      await syncOrFail(this.#disk, markName)
-      await this.#put(steadySlot, mark)
-      await syncOrFail(this.#disk, markName)
+      await this.#putRiding(mark)
+      await this.#putSteady(mark)
     })
+  }
+
+  /** A crash or a full disk may have torn the steady slot. The riding slot is then the only whole one, until that is mended. */
+  async #putRiding(mark: JournalMark): Promise<void> {
+    if (!this.#isSteadyChecked) {
+      const read = await readMark(this.#disk)
+      if (read.ok && read.value?.badSlots.includes(steadySlot)) await this.#putSteady(mark)
+      this.#isSteadyChecked = true
+    }
+    await this.#put(ridingSlot, mark)
+  }
+
+  async #putSteady(mark: JournalMark): Promise<void> {
+    await syncOrFail(this.#disk, markName)
+    await this.#put(steadySlot, mark)
+    await syncOrFail(this.#disk, markName)
   }
 
   async #put(slot: number, mark: JournalMark): Promise<void> {
@@ -102,6 +118,7 @@ export class JournalMarkFile {
         (cause: unknown) => {
           // An older mark is still true, so a full disk need not stop the member.
           if (!isTransient(cause)) throw cause
+          this.#isSteadyChecked = false
           return false
         },
       )

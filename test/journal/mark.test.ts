@@ -2,9 +2,10 @@ import { expect, test } from 'vitest'
 import { examineJournal } from '../../src-main/journal/examine.ts'
 import { markRideMs, markRidesMax } from '../../src-main/journal/limits.ts'
 import { readMark } from '../../src-main/journal/mark-file.ts'
+import { markSlotBytes } from '../../src-main/journal/mark-format.ts'
 import { segmentHeaderBytes } from '../../src-main/journal/segment.ts'
 import { HandClock } from '../net/hand-clock.ts'
-import { LyingDisk, luck } from '../support/lying-disk.ts'
+import { flipBit, LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
 import { entries, hardState, open, opened, refusal } from './support/opening.ts'
 import { StillClock } from './support/still-clock.ts'
@@ -167,6 +168,27 @@ test('one copy of the mark is whole whatever a power cut leaves, at any call, ho
     }
   }
 })
+
+test.each([0, 1])(
+  'seed 808401772: with copy %i of the mark torn, a second power cut leaves one whole',
+  async (slot) => {
+    const disk = new LyingDisk(64)
+    await (await opened(disk)).journal.save(null, entries(1, 3))
+    const torn = disk.crash(() => false)
+    flipBit(torn, 'wal/mark', 8 * (slot * markSlotBytes + 40))
+    const counted = torn.copy()
+    await opened(counted)
+    for (let k = 1; k <= counted.calls; k++) {
+      for (let seed = 1; seed <= 12; seed++) {
+        const cut = torn.copy()
+        cut.fault = ({ number }) => (number === k ? { kind: 'cut' } : null)
+        await open(cut)
+        const { recovered } = await opened(cut.crash(luck(seededRandom(100 * k + seed))))
+        expect(recovered.entries).toEqual(entries(1, 3))
+      }
+    }
+  },
+)
 
 test('nor does a batch that comes while both copies are being written put them at risk', async () => {
   for (let seed = 1; seed <= 80; seed++) {
