@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { constants, existsSync, promises } from 'node:fs'
+import { constants, existsSync, promises, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
@@ -18,7 +18,7 @@ import { processMark } from './process-mark.ts'
 /** Creates a missing directory; rejects if it cannot be made or read. `lost` is called if another process takes over. */
 export async function lockDirectory(
   path: string,
-  lost: (pid: number) => void = endAtOnce,
+  lost: (pid: number | null) => void = endAtOnce,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
   await privateDirectory(path)
   return takeOwnership(placeAt(path), lost)
@@ -31,6 +31,7 @@ function placeAt(path: string): SharedPlace {
   return {
     guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
     record: () => readOwnerRecord(note),
+    isRecordGone: () => isGone(note),
     write: (record) => writeOwnerRecord(note, record),
     remove: () => promises.rm(note, { force: true }).catch(() => undefined),
     isAsked: () => existsSync(ask),
@@ -44,6 +45,14 @@ function placeAt(path: string): SharedPlace {
     wait: (ms) => wait(ms),
     // The lock alone must not keep a process alive.
     every: (ms, call) => every(ms, call, false),
+  }
+}
+
+function isGone(file: string): boolean {
+  try {
+    return statSync(file, { throwIfNoEntry: false }) === undefined
+  } catch {
+    return false // the share is out of reach
   }
 }
 
@@ -76,9 +85,10 @@ async function renewFiles(path: string): Promise<void> {
 }
 
 /** No clean shutdown, because that would write to the directory. */
-function endAtOnce(pid: number): never {
+function endAtOnce(pid: number | null): never {
+  const other = pid === null ? 'another process' : `process ${pid}`
   process.stderr.write(
-    `Quire was stopped for a while, and process ${pid} has taken its notes over. This one ends.\n`,
+    `Quire was stopped for a while, and ${other} has taken its notes over. This one ends.\n`,
   )
   process.exit(1)
 }

@@ -36,6 +36,8 @@ export interface SharedPlace {
   guard(): Promise<LockAttempt>
   /** Null if the record is missing or unreadable. */
   record(): OwnerRecord | null
+  /** True if the record is missing, not merely out of reach. */
+  isRecordGone(): boolean
   /** False if the disk refuses it. */
   write(record: OwnerRecord): Promise<boolean>
   remove(): Promise<void>
@@ -53,10 +55,10 @@ export interface SharedPlace {
   every(ms: number, call: () => void): () => void
 }
 
-/** `lost` is called if another process takes the directory over. */
+/** `lost` is called if another process takes the directory over; with null if that one has ended since. */
 export async function takeOwnership(
   place: SharedPlace,
-  lost: (pid: number) => void,
+  lost: (pid: number | null) => void,
 ): Promise<Outcome<DirectoryLock, DirectoryInUse>> {
   const guard = await place.guard()
   const before = place.record()
@@ -88,7 +90,7 @@ export async function takeOwnership(
       return fail({ kind: 'in-use', pid: now.pid })
     }
   }
-  const lock = held(place, own, { release, lost, isOurs })
+  const lock = held(place, own, { release, lost, isOurs, hasRecord: written !== null })
   // Last, because it takes long: only one process may do it, and the old owner must not write meanwhile.
   if (isInDoubt) {
     await place.renewFiles().catch(async (error: unknown) => {
@@ -101,23 +103,31 @@ export async function takeOwnership(
 
 interface Holding {
   release(): Promise<void>
-  lost(pid: number): void
+  lost(pid: number | null): void
+  /** False: the disk refused this process's record, and there was none before. */
+  readonly hasRecord: boolean
   isOurs(record: OwnerRecord): boolean
 }
 
 function held(
   place: SharedPlace,
   own: OwnerRecord,
-  { release, lost, isOurs }: Holding,
+  { release, lost, isOurs, hasRecord }: Holding,
 ): DirectoryLock {
   let seenAt = place.now()
+  /** Like `seenAt`, but only when the share answered. */
+  let readAt = seenAt
   let { beat } = own
   const isOwner = (): boolean => {
     seenAt = place.now()
     const record = place.record()
-    if (record === null || isOurs(record)) return true
-    lost(record.pid)
-    return false
+    if (record === null && !(hasRecord && place.isRecordGone())) return true
+    // A successor removes the record when it ends. If there was no time for a takeover, somebody has deleted it by hand.
+    const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)
+    readAt = seenAt
+    if (!isKept) lost(record?.pid ?? null)
+    else if (record === null) void place.write({ ...own, beat })
+    return isKept
   }
   const check = (): void => {
     if (Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()

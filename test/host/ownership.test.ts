@@ -1,7 +1,9 @@
 /** The order of a takeover on a share without locks. Real processes are in directory-lock.test.ts. */
+
 import { expect, test } from 'vitest'
 import { type SharedPlace, signMsMax, takeOwnership } from '../../src-main/host/ownership.ts'
 import { turns } from '../app/support/desk.ts'
+import { value } from '../app/support/devices.ts'
 import { HandClock } from '../net/hand-clock.ts'
 import { Machine } from '../sim/joining/machine.ts'
 import { Share } from '../sim/joining/share.ts'
@@ -25,7 +27,7 @@ async function scene() {
   const owning = start('the owner', ownersClock)
   await pass(1_000, ownersClock)
   expect((await owning).ok).toBe(true)
-  return { did, pass, start, ownersClock }
+  return { did, pass, start, ownersClock, place: share.seenBy(new Machine(1), clock) }
 }
 
 test('an owner that could not reach the share for a while ends before the files are renewed', async () => {
@@ -54,8 +56,28 @@ test('a process that has the system lock and cannot write its record is not ende
     record: () => dead,
     write: async () => false,
   }
-  const lost: number[] = []
+  const lost: unknown[] = []
   const owned = await takeOwnership(place, (pid) => lost.push(pid))
   clock.advance(signMsMax)
   expect([owned.ok, lost]).toEqual([true, []])
+})
+
+test('an owner whose successor has come and gone during its pause ends too', async () => {
+  const place = new Share().seenBy(new Machine(1), new HandClock())
+  const lost: unknown[] = []
+  let pausedMs = 0
+  const paused = { ...place, now: () => pausedMs, wait: async () => null }
+  const owned = value(await takeOwnership(paused, (pid) => lost.push(pid)))
+  pausedMs = signMsMax
+  await place.remove()
+  owned.check()
+  expect(lost).toEqual([null])
+})
+
+test('a record that somebody deletes under a running owner is written again', async () => {
+  const { did, pass, ownersClock, place } = await scene()
+  const record = place.record()
+  await place.remove()
+  await pass(2 * signMsMax, ownersClock)
+  expect([did, place.record()]).toEqual([[], record])
 })
