@@ -27,8 +27,20 @@ export interface OwnPlace {
   readonly addresses: readonly string[]
 }
 
+let lastInterfaces: Interfaces = {}
+
+/** Asking the system takes a file descriptor. While none is free, the last answer holds. */
+function presentInterfaces(): Interfaces {
+  try {
+    lastInterfaces = networkInterfaces()
+  } catch {
+    // Callers are timers, in which an error would end the process.
+  }
+  return lastInterfaces
+}
+
 /** All networks of this machine except loopback. */
-export function ownNetworks(interfaces: Interfaces = networkInterfaces()): readonly OwnNetwork[] {
+export function ownNetworks(interfaces: Interfaces = presentInterfaces()): readonly OwnNetwork[] {
   return Object.entries(interfaces).flatMap(([name, addresses]) =>
     (addresses ?? [])
       .filter(({ internal }) => !internal)
@@ -46,7 +58,7 @@ export function ownNetworks(interfaces: Interfaces = networkInterfaces()): reado
  * This machine's addresses, the likeliest to work first: LAN, then container bridges, then tunnels; IPv4 before IPv6.
  * Link-local IPv6 addresses need the peer's zone, so they are used only if there are no others. Loopback is the last resort.
  */
-export function ownHosts(interfaces: Interfaces = networkInterfaces()): readonly string[] {
+export function ownHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
   const networks = ownNetworks(interfaces)
   const usual = networks.filter(({ address }) => !isLinkLocal(address))
   const hosts = [...usual].sort((a, b) => rank(a) - rank(b)).map(({ address }) => address)
@@ -57,7 +69,7 @@ export function ownHosts(interfaces: Interfaces = networkInterfaces()): readonly
 }
 
 /** This machine's LAN addresses. */
-export function nearHosts(interfaces: Interfaces = networkInterfaces()): readonly string[] {
+export function nearHosts(interfaces: Interfaces = presentInterfaces()): readonly string[] {
   const near = ownNetworks(interfaces).filter(({ kind }) => kind === 'lan')
   return near.map(({ address }) => address)
 }
@@ -66,7 +78,7 @@ export function nearHosts(interfaces: Interfaces = networkInterfaces()): readonl
  * The interfaces for discovery. Tunnels are left out, so that the device's name is not announced over a VPN. Falls back to
  * loopback, which reaches other devices on this machine.
  */
-export function ownPlaces(interfaces: Interfaces = networkInterfaces()): readonly OwnPlace[] {
+export function ownPlaces(interfaces: Interfaces = presentInterfaces()): readonly OwnPlace[] {
   const near = ownNetworks(interfaces).filter(({ kind }) => kind !== 'tunnel')
   const byName = new Map<string, OwnPlace>()
   for (const { name, zone, address } of [...near].sort((a, b) => rank(a) - rank(b))) {

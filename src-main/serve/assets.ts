@@ -45,7 +45,7 @@ export async function serveAsset(root: string, path: string): Promise<Response> 
   }
   const type = types[extname(file)]
   const isPage = extname(file) === '.html'
-  const bytes = type === undefined ? null : await (isPage ? readOrNull(file) : readOnce(file))
+  const bytes = type === undefined ? null : await readOnce(file, !isPage)
   if (type === undefined || bytes === null) {
     return problemResponse('no-such-call', 'there is nothing at this address')
   }
@@ -86,12 +86,15 @@ function decodedPath(path: string): string | null {
 /** By name in lower case, because some file systems take any case. */
 const assets = new Map<string, ReturnType<typeof readOrNull>>()
 
-/** All answers share one copy: no token is needed to ask for an asset many times and never read it. Its name holds its hash. */
-async function readOnce(file: string): ReturnType<typeof readOrNull> {
+/**
+ * All answers share one copy: no token is needed to ask for a file many times and never read it. An asset's name holds its hash,
+ * so its copy is kept; the page changes with a build.
+ */
+async function readOnce(file: string, isKept: boolean): ReturnType<typeof readOrNull> {
   const key = file.toLowerCase()
   const reading = assets.get(key) ?? readOrNull(file)
   assets.set(key, reading)
-  if ((await reading.catch(() => null)) === null) assets.delete(key)
+  if ((await reading.catch(() => null)) === null || !isKept) assets.delete(key)
   return reading
 }
 

@@ -1,6 +1,6 @@
-import type { Server } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { serve } from '@hono/node-server'
+import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
 import { handlers } from '../app/api/handlers.ts'
 import type { Device } from '../app/device.ts'
@@ -92,13 +92,18 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
     keepAliveTimeout: idleTimeoutMs,
     connectionsCheckingInterval: timeoutCheckMs,
   }
+  const hostname = '127.0.0.1'
+  const answer = getRequestListener(app.fetch, { hostname })
+  const server = createServer(serverOptions, (request, response) => {
+    if (connections.asked(request.socket, response)) void answer(request, response)
+  })
   return new Promise((resolve, reject) => {
-    const server = serve({ fetch: app.fetch, hostname: '127.0.0.1', port, serverOptions }, () => {
+    server.listen(port, hostname, () => {
       server.off('error', reject)
       // For example, no file descriptor is left for a new connection. Open connections keep working.
       server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))
       resolve(server)
-    }) as Server
+    })
     server.on('connection', connections.opened)
     server.once('error', reject)
   })

@@ -12,6 +12,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { encodePairing } from '../../src-main/identity/pairing-message.ts'
 import { pairingProtocol } from '../../src-main/net/upgrade.ts'
+import { pipelinedMax } from '../../src-main/serve/connections.ts'
 import { credentialFor } from '../net/examples.ts'
 import { rawPeer } from '../net/raw-peer.ts'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
@@ -288,3 +289,21 @@ test.runIf(process.platform === 'linux')(
     expect(peakKib() - before).toBeLessThan(100 * 1024)
   },
 )
+
+test('a stranger who asks on and on without reading loses the connection', async () => {
+  const to = portOf(device.apiFile().api)
+  const socket = await plain(to)
+  let answered = 0
+  socket.on('data', (data) => {
+    answered += String(data).split('HTTP/1.1 200').length - 1
+  })
+  const request = `GET / HTTP/1.1\r\nHost: ${to.host}:${to.port}\r\n\r\n`
+  socket.write(request.repeat(2 * pipelinedMax))
+  await until(
+    'its end',
+    async () => socket.readableEnded || socket.destroyed || answered > pipelinedMax,
+  )
+  socket.destroy()
+  expect(answered).toBeLessThanOrEqual(pipelinedMax)
+  await answers()
+})

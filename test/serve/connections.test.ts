@@ -1,0 +1,30 @@
+import type { ServerResponse } from 'node:http'
+import { PassThrough } from 'node:stream'
+import { expect, test } from 'vitest'
+import { boundedConnections, pipelinedMax } from '../../src-main/serve/connections.ts'
+
+function connection() {
+  const [connections, socket] = [boundedConnections(), new PassThrough()]
+  connections.opened(socket)
+  const responses: PassThrough[] = []
+  const ask = (): boolean => {
+    responses.push(new PassThrough())
+    return connections.asked(socket, responses.at(-1) as unknown as ServerResponse)
+  }
+  const askOften = (length: number) => Array.from({ length }, ask)
+  return { connections, socket, responses, ask, askOften }
+}
+
+test('a stranger may leave `pipelinedMax` requests unanswered, and loses its connection at the next', () => {
+  const { socket, responses, ask, askOften } = connection()
+  expect(askOften(pipelinedMax)).not.toContain(false)
+  responses[0]?.emit('close')
+  expect([ask(), socket.destroyed]).toEqual([true, false])
+  expect([ask(), socket.destroyed]).toEqual([false, true])
+})
+
+test('who has shown the token may leave more', () => {
+  const { connections, socket, askOften } = connection()
+  connections.proven(socket)
+  expect(askOften(2 * pipelinedMax)).not.toContain(false)
+})
