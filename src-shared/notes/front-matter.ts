@@ -22,6 +22,10 @@ interface Field {
 /** In UTF-16 units. Front matter that is not closed within this length counts as ordinary text. */
 export const frontMatterLengthMax = 20_000
 
+/** Limits of one look-up, because every device derives the title of every note. Beyond them, values are plain text. */
+export const yamlParsesMax = 32
+export const bracketsMax = 64
+
 /** Old files, and some programs still, end their lines with CR alone. */
 const lineEnd = /\r\n?|\n/g
 const opening = /^---[ \t]*(?:\r\n?|\n)/
@@ -68,29 +72,36 @@ export function listUnder(matter: FrontMatter, ...keys: readonly string[]): read
 }
 
 type Value = string | readonly string[]
+/** `readYaml` within the limits. */
+type Parse = (text: string) => Value | null
 
 function* valuesOf({ fields }: FrontMatter, keys: readonly string[]): Generator<Value> {
+  let parses = 0
+  const parse: Parse = (text) =>
+    ++parses > yamlParsesMax || text.split(/[[{]/).length > bracketsMax + 1 ? null : readYaml(text)
   for (const key of keys) {
-    for (const field of fields) if (field.key === key) yield readField(field)
+    for (const field of fields) if (field.key === key) yield readField(field, parse)
   }
 }
 
 const block = /^[|>][+-]?[1-9]?[+-]?(?:[ \t]+#.*)?$/
 
-function readField({ head, lines }: Field): Value {
+function readField({ head, lines }: Field, parse: Parse): Value {
+  const readItems = (items: readonly string[]) => items.map((item) => readItem(item, parse))
   const rest = lines.slice(1)
-  if (head === '' && rest.some((line) => /^\s*-(?:\s|$)/.test(line))) return itemsOf(rest)
+  if (head === '' && rest.some((line) => /^\s*-(?:\s|$)/.test(line)))
+    return readItems(itemsOf(rest))
   if (/^["'[]/.test(head) || block.test(head)) {
     // Users often leave a closing bracket unindented, which YAML does not allow.
     const more = rest.map((line) => line.replace(/^[\]}]/, ' $&')).join('\n')
-    const read = readYaml(`value: ${head}\n${more}\n`)
+    const read = parse(`value: ${head}\n${more}\n`)
     if (read !== null) return read
-    if (/^\[[^[\]]*\]$/.test(head)) return head.slice(1, -1).split(',').map(readItem)
+    if (/^\[[^[\]]*\]$/.test(head)) return readItems(head.slice(1, -1).split(','))
   }
   return [head, ...rest.map((line) => line.trim())].join(' ').trim()
 }
 
-/** Parses each item separately: in YAML `- #tag` is a comment and `- @home` an error. */
+/** Each item is parsed separately: in YAML `- #tag` is a comment and `- @home` an error. */
 function itemsOf(lines: readonly string[]): readonly string[] {
   const items: string[] = []
   for (const line of lines) {
@@ -98,12 +109,13 @@ function itemsOf(lines: readonly string[]): readonly string[] {
     if (item !== null) items.push(item[1] ?? '')
     else if (items.length > 0) items.push(`${items.pop()} ${line.trim()}`)
   }
-  return items.map(readItem)
+  return items
 }
 
-function readItem(item: string): string {
+function readItem(item: string, parse: Parse): string {
   const bare = item.trim()
-  const read = /^["']/.test(bare) ? readYaml(`value: ${bare}\n`) : null
+  if (/^(?:"[^"\\]*"|'[^']*')$/.test(bare)) return bare.slice(1, -1)
+  const read = /^["']/.test(bare) ? parse(`value: ${bare}\n`) : null
   return typeof read === 'string' ? read : bare
 }
 

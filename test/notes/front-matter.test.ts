@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import {
+  bracketsMax,
   frontMatterLengthMax,
   frontMatterOf,
   listUnder,
   textUnder,
+  yamlParsesMax,
 } from '../../src-shared/notes/front-matter.ts'
 import { preview } from '../../src-shared/notes/title.ts'
 
@@ -87,4 +89,16 @@ test('a rule at the start of a text is no front matter', () => {
   const long = (length: number) => `---\na: ${'x'.repeat(length - 11)}\n---\n`
   expect(frontMatterOf(long(frontMatterLengthMax))).not.toBeNull()
   expect(frontMatterOf(long(frontMatterLengthMax + 5))).toBeNull()
+})
+
+test('a value with more than `bracketsMax` brackets is plain text', () => {
+  const titleWith = (count: number) => textUnder(matter(`title: "${'[a]'.repeat(count)}"`), 'title')
+  expect(titleWith(bracketsMax)).toMatch(/^\[a/)
+  expect(titleWith(bracketsMax + 1)).toMatch(/^"\[a/)
+})
+
+test('beyond `yamlParsesMax` items with escapes the others are plain text, and simple ones cost none', () => {
+  const items = [...Array(100).fill('- "a"'), ...Array(yamlParsesMax + 1).fill('- "\\x62"')]
+  const tags = listUnder(matter('tags:', ...items), 'tags')
+  expect([tags[99], ...tags.slice(-2)]).toEqual(['a', 'b', '"\\x62"'])
 })
