@@ -112,27 +112,35 @@ function isEndless(context: BlockContext, end: RegExp): boolean {
   return ahead.length === blockUnitsMax && !end.test(ahead)
 }
 
-/** The pattern of what may stand before a closing fence: more inside quotes and lists. */
-function indentIn({ depth }: BlockContext): string {
-  return depth === 1 ? ' {0,3}' : '[ \\t>]*'
+/** The pattern of at most as many marks of quotes as this line has. Further marks would be content. */
+function quotesOf({ text, pos }: Line): string {
+  return `(?:[ \\t]*>){0,${text.slice(0, pos).split('>').length - 1}}`
+}
+
+/** The pattern of what may stand before the fence that closes the one on this line. A line with less ends the block too. */
+function indentOf(line: Line): string {
+  const from = line.text.slice(0, line.pos).lastIndexOf('>') + 1
+  const same = line.text.slice(from, line.pos).replace(/\S+\t/g, '\t').replace(/\S/g, ' ')
+  return `${quotesOf(line)}(?: {0,${line.baseIndent - line.countIndent(from) + 3}}|${same})`
 }
 
 /**
  * The length of the fence that opens here, negative for tildes: a composite block can store only a number. 0 if no fence opens
  * here, or if it closes within the limit.
  */
-function endlessFence(context: BlockContext, { text, pos }: Line): number {
+function endlessFence(context: BlockContext, line: Line): number {
+  const { text, pos } = line
   const marks = /^(?:`{3,}(?=[^`]*$)|~{3,})/.exec(text.slice(pos))?.[0] ?? ''
   const fence = marks.startsWith('~') ? -marks.length : marks.length
   if (fence === 0) return 0
-  return isEndless(context, new RegExp(`\\n${indentIn(context)}${closing(fence)}\\n`)) ? fence : 0
+  return isEndless(context, new RegExp(`\\n${indentOf(line)}${closing(fence)}\\n`)) ? fence : 0
 }
 
 function closing(fence: number): string {
-  return `${fence < 0 ? '~' : '`'}{${Math.abs(fence)},}[ \\t]*`
+  return `${fence < 0 ? '~' : '`'}{${Math.abs(fence)},}[ \\t\\r]*`
 }
 
-const anyFence = /^ {0,3}(?:`{3,}|~{3,})[ \t]*$/
+const anyFence = /^ {0,3}(?:`{3,}|~{3,})[ \t\r]*$/
 
 /** Consumes several lines as one node, because a node per line makes the tree slow to traverse. Returns their end position. */
 function takeLines(
@@ -198,7 +206,6 @@ const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<!\[CDATA\[/, /\]\]>/],
   [/^<![A-Z]/i, />/],
 ]
-const emptyLine = { outside: /\n[ \t]*\n/, inside: /\n[ \t>]*\n/ }
 /** A line that is not indented code, inside or outside a quote. */
 const notIndented = /\n(?:> ?)* {0,3}[^\s>]/
 
@@ -208,7 +215,7 @@ function isEndlessBlock(context: BlockContext, line: Line): boolean {
   const text = line.text.slice(line.pos)
   if (!text.startsWith('<')) return endlessFence(context, line) !== 0
   const end = markup.find(([begin]) => begin.test(text))?.[1]
-  return isEndless(context, end ?? emptyLine[context.depth === 1 ? 'outside' : 'inside'])
+  return isEndless(context, end ?? new RegExp(`\\n${quotesOf(line)}[ \\t\\r]*\\n`))
 }
 
 const boundedBlocks: MarkdownExtension = {

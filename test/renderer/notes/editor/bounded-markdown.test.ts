@@ -64,6 +64,19 @@ const prose = 'a line of words that somebody wrote\n'
 const many = prose.repeat(Math.ceil((colouredUnitsMax + 1) / prose.length))
 
 test.each([
+  '```\r\ncode\r\n```\r\n',
+  '> ```\n> code\n>  ```\n',
+  '1. ```\n   code\n    ```\n',
+  '-\t```\n\tcode\n\t```\n',
+  '> - > ```\n>   > code\n>   > ```\n',
+])('the short fence %j is an ordinary one in a long note too', (fence) => {
+  const doc = `${fence}\n# After\n\n${prose.repeat(2_000)}`
+  expect(around(doc, doc.indexOf('code'))).toContain('FencedCode')
+  expect(around(doc, doc.indexOf('After'))).toContain('ATXHeading1')
+})
+
+test.each([
+  ['```js\r\n', '```\r\n'],
   ['```js\n', '```\n'],
   ['~~~~\n```\n', '```\n~~~~~ \n'],
 ])('a fence that begins with %j and is closed far below is code up to there', (begin, end) => {
@@ -82,6 +95,18 @@ test.each([
   ['HTML', `<div>\n${many}`],
   ['HTML with a line that only looks empty', `<div>\n>\n${many}`],
   ['a fence with an indented fence in it', `\`\`\`\n    \`\`\`\n${many}`],
+  [
+    'a fence in a quote with a quoted fence in it',
+    `> \`\`\`\n> > \`\`\`\n${many.replaceAll('a line', '> a line')}`,
+  ],
+  [
+    'a fence in a list with an indented fence in it',
+    `- \`\`\`\n      \`\`\`\n${many.replaceAll('a line', '  a line')}`,
+  ],
+  [
+    'HTML in a quote with a line that only looks empty',
+    `> <div>\n> >\n${many.replaceAll('a line', '> a line')}`,
+  ],
   ['a paragraph', many],
   ['a run of empty lines', '\n'.repeat(many.length)],
   ['a run of blank lines in a list', `- a\n${' \n\n'.repeat(many.length / 3)}`],
