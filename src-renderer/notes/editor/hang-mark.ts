@@ -12,13 +12,13 @@ const calmMs = 300
 const hungMs = 2_000
 
 let timer: ReturnType<typeof setTimeout> | undefined
-let markedAt = 0
+let marked = { id: '', at: 0 }
 
 /** To be called before work on a note that may take long. */
 export function busyWith(id: string): void {
   const now = Date.now()
-  if (timer === undefined || now - markedAt > hungMs / 4) {
-    markedAt = now
+  if (timer === undefined || id !== marked.id || now - marked.at > hungMs / 4) {
+    marked = { id, at: now }
     tryToStore(localStorage, own, `${now} ${id}`)
   }
   clearTimeout(timer)
