@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Unsent } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { count } from '../ui/number-format.ts'
+import { count, plainly } from '../ui/number-format.ts'
 import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
 import { OwnCode } from './own-code.tsx'
@@ -30,7 +30,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           <ul className="unsent">
             {unsent.map(({ id, title, pending }) => (
               <li key={id} className="unsent-line">
-                <span className="unsent-title">{title === '' ? 'Untitled' : title}</span>
+                <span className="unsent-title">{title === '' ? 'Untitled' : plainly(title)}</span>
                 <span className="unsent-count">{count(pending, 'edit')}</span>
               </li>
             ))}

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { inWords } from '../bridge.ts'
+import { plainly } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { useNotes } from './notes.ts'
 import type { NoteSession } from './session/session.ts'
@@ -75,9 +76,9 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       title={
         given === ''
           ? 'The title follows the text or the file’s name. Type to give it one of its own.'
-          : given
+          : plainly(given)
       }
-      placeholder={placeholder}
+      placeholder={plainly(placeholder)}
       value={typed ?? given}
       maxLength={titleLengthMax}
       readOnly={!isWritable}

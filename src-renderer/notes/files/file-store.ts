@@ -1,6 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { AddedFile, FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { inWords, LostConnection, type WindowBridge } from '../../bridge.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { base64Of, importBatchBytes } from '../import/imports.ts'
 
@@ -127,7 +128,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
 }
 
 function outside({ hash, path }: FileFacts) {
-  return { hash, name: path.slice(path.lastIndexOf('/') + 1) }
+  return { hash, name: plainly(path.slice(path.lastIndexOf('/') + 1)) }
 }
 
 function failure(error: unknown) {

@@ -1,7 +1,9 @@
 /** The editor widget for a file: a picture, a player, or a card with the file's name and actions. */
+
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { type FoundLink, linksShownIn, sizedTo } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
 
@@ -190,8 +192,9 @@ function whereWords({ on, addedOn }: FileFacts): string {
   return `On its way from ${on.join(' or ')}.`
 }
 
+/** For display only. */
 export function nameOf({ path }: Pick<FileFacts, 'path'>): string {
-  return path.slice(path.lastIndexOf('/') + 1)
+  return plainly(path.slice(path.lastIndexOf('/') + 1))
 }
 
 function nameIn(link: string): string {

@@ -1,6 +1,7 @@
 /** Messages about which versions of a note are kept, and which would be lost. */
+
 import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { count } from '../../ui/number-format.ts'
+import { count, plainly } from '../../ui/number-format.ts'
 import { relativeTimeInWords } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
@@ -33,7 +34,7 @@ export function lossSentence(
   }: { readonly sitting: Sitting; readonly kept: KeptPast; readonly now: number },
 ): string {
   const lost = count(sitting.oldest.rev - kept.from, 'version')
-  const title = note.title === '' ? 'Empty note' : note.title
+  const title = note.title === '' ? 'Empty note' : plainly(note.title)
   const since = kept.at === null ? '' : `, the oldest from ${moment(kept.at, now)}`
   const before = `all before the one from ${moment(sitting.oldest.at, now)}`
   return `${lost} of “${title}” will be gone from all of your devices: ${before}${since}.`

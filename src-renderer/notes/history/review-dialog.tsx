@@ -4,7 +4,7 @@ import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { count, listed } from '../../ui/number-format.ts'
+import { count, listed, plainly } from '../../ui/number-format.ts'
 import { exactTime, relativeTimeInWords, useNow } from '../../ui/time.ts'
 import type { ResolvedAs } from './past.ts'
 import './review.css'
@@ -92,7 +92,12 @@ interface SidesProps extends Names {
 
 function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
-    const place = { mine: review.title ?? '', theirs: review.lost, before: '', after: '' }
+    const place = {
+      mine: plainly(review.title ?? ''),
+      theirs: plainly(review.lost),
+      before: '',
+      after: '',
+    }
     return (
       <div className="review-place is-title">
         <div className="review-option">

@@ -3,7 +3,7 @@ import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { inFigures } from '../../ui/number-format.ts'
+import { inFigures, plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import type { ImportState } from './imports.ts'
@@ -77,7 +77,7 @@ function Report({ state, onClose }: { readonly state: Done; readonly onClose: ()
           <Files key={words} number={files.length} words={words}>
             {files.slice(0, listedMax).map((path) => (
               <li key={path}>
-                <code>{path}</code>
+                <code>{plainly(path)}</code>
               </li>
             ))}
             {files.length > listedMax ? <li>{more(files.length - listedMax)}</li> : null}
@@ -87,7 +87,7 @@ function Report({ state, onClose }: { readonly state: Done; readonly onClose: ()
           <Files number={report.refused.length} words="could not be taken" isOpen>
             {report.refused.slice(0, listedMax).map(({ path, reason }) => (
               <li key={path}>
-                <code>{path}</code> <span>{reason}</span>
+                <code>{plainly(path)}</code> <span>{reason}</span>
               </li>
             ))}
             {report.refused.length > listedMax ? (
