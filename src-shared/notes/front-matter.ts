@@ -22,9 +22,10 @@ interface Field {
 /** In UTF-16 units. Front matter that is not closed within this length counts as ordinary text. */
 export const frontMatterLengthMax = 20_000
 
-/** Limits of one look-up, because every device derives the title of every note. Beyond them, values are plain text. */
-export const yamlParsesMax = 32
-export const bracketsMax = 64
+/** UTF-16 units of YAML that one look-up parses, because every device derives every note's title. Beyond it, values are plain text. */
+export const yamlUnitsMax = 4_096
+/** What the shortest value counts as. */
+const yamlUnitsMin = 128
 
 /** Old files, and some programs still, end their lines with CR alone. */
 const lineEnd = /\r\n?|\n/g
@@ -72,13 +73,15 @@ export function listUnder(matter: FrontMatter, ...keys: readonly string[]): read
 }
 
 type Value = string | readonly string[]
-/** `readYaml` within the limits. */
+/** `readYaml` within the limit. */
 type Parse = (text: string) => Value | null
 
 function* valuesOf({ fields }: FrontMatter, keys: readonly string[]): Generator<Value> {
-  let parses = 0
-  const parse: Parse = (text) =>
-    ++parses > yamlParsesMax || text.split(/[[{]/).length > bracketsMax + 1 ? null : readYaml(text)
+  let units = 0
+  const parse: Parse = (text) => {
+    units += Math.max(yamlUnitsMin, text.length)
+    return units > yamlUnitsMax ? null : readYaml(text)
+  }
   for (const key of keys) {
     for (const field of fields) if (field.key === key) yield readField(field, parse)
   }
@@ -121,7 +124,11 @@ function readItem(item: string, parse: Parse): string {
 
 /** Null unless the value is a valid string or list of strings. Scalars are not converted. */
 function readYaml(text: string): Value | null {
-  const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' })
+  const document = parseDocument(text, {
+    schema: 'failsafe',
+    logLevel: 'silent',
+    prettyErrors: false,
+  })
   if (document.errors.length > 0) return null
   // Not by `toJS`, which throws at an alias although `errors` is empty (yaml 2.9.1).
   const value = document.get('value', true)

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
 import {
-  bracketsMax,
   frontMatterLengthMax,
   frontMatterOf,
   listUnder,
   textUnder,
-  yamlParsesMax,
+  yamlUnitsMax,
 } from '../../src-shared/notes/front-matter.ts'
 import { preview } from '../../src-shared/notes/title.ts'
 
@@ -91,14 +90,15 @@ test('a rule at the start of a text is no front matter', () => {
   expect(frontMatterOf(long(frontMatterLengthMax + 5))).toBeNull()
 })
 
-test('a value with more than `bracketsMax` brackets is plain text', () => {
-  const titleWith = (count: number) => textUnder(matter(`title: "${'[a]'.repeat(count)}"`), 'title')
-  expect(titleWith(bracketsMax)).toMatch(/^\[a/)
-  expect(titleWith(bracketsMax + 1)).toMatch(/^"\[a/)
+test('a value beyond `yamlUnitsMax` is plain text', () => {
+  const around = 'value: ""\n\n'.length
+  const titleOf = (units: number) =>
+    textUnder(matter(`title: "${'a'.repeat(units - around)}"`), 'title')
+  expect([titleOf(yamlUnitsMax)?.[0], titleOf(yamlUnitsMax + 1)?.[0]]).toEqual(['a', '"'])
 })
 
-test('beyond `yamlParsesMax` items with escapes the others are plain text, and simple ones cost none', () => {
-  const items = [...Array(100).fill('- "a"'), ...Array(yamlParsesMax + 1).fill('- "\\x62"')]
+test('items with escapes share that limit, and simple ones cost nothing', () => {
+  const items = [...Array(100).fill('- "a"'), ...Array(100).fill('- "\\x62"')]
   const tags = listUnder(matter('tags:', ...items), 'tags')
-  expect([tags[99], ...tags.slice(-2)]).toEqual(['a', 'b', '"\\x62"'])
+  expect([tags[99], tags[100], tags[199]]).toEqual(['a', 'b', '"\\x62"'])
 })
