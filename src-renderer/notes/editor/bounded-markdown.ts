@@ -198,7 +198,7 @@ const longFences: MarkdownExtension = {
   ],
 }
 
-/** Start and end patterns of HTML blocks. Any other ends at an empty line. */
+/** Start and end patterns of HTML blocks. Any other ends at an empty line, which a line with a CR is not to @lezer/markdown 1.8. */
 const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<(?:script|pre|style|textarea)\b/i, /<\/(?:script|pre|style|textarea)>/i],
   [/^<!--/, /-->/],
@@ -215,7 +215,7 @@ function isEndlessBlock(context: BlockContext, line: Line): boolean {
   const text = line.text.slice(line.pos)
   if (!text.startsWith('<')) return endlessFence(context, line) !== 0
   const end = markup.find(([begin]) => begin.test(text))?.[1]
-  return isEndless(context, end ?? new RegExp(`\\n${quotesOf(line)}[ \\t\\r]*\\n`))
+  return isEndless(context, end ?? new RegExp(`\\n${quotesOf(line)}[ \\t]*\\n`))
 }
 
 const boundedBlocks: MarkdownExtension = {

@@ -107,6 +107,7 @@ test.each([
     'HTML in a quote with a line that only looks empty',
     `> <div>\n> >\n${many.replaceAll('a line', '> a line')}`,
   ],
+  ['HTML with CR LF', `<div>\r\n\r\n${many}`],
   ['a paragraph', many],
   ['a run of empty lines', '\n'.repeat(many.length)],
   ['a run of blank lines in a list', `- a\n${' \n\n'.repeat(many.length / 3)}`],
