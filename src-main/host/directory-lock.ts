@@ -31,7 +31,7 @@ function placeAt(path: string): SharedPlace {
   return {
     guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
     record: () => readOwnerRecord(note),
-    isRecordGone: () => isGone(note),
+    isRecordGone: () => existsSync(path) && isGone(note),
     write: (record) => writeOwnerRecord(note, record),
     remove: () => promises.rm(note, { force: true }).catch(() => undefined),
     isAsked: () => existsSync(ask),

@@ -129,8 +129,9 @@ function held(
     else if (record === null) void place.write({ ...own, beat })
     return isKept
   }
+  let isReleased = false
   const check = (): void => {
-    if (Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()
+    if (!isReleased && Math.abs(place.now() - seenAt) > pausedMsMax) isOwner()
   }
   // Also without a pause: the share may have been out of reach.
   const stop = place.every(lookMs, () => {
@@ -141,6 +142,7 @@ function held(
   return {
     check,
     release: async () => {
+      isReleased = true
       stop()
       await place.remove()
       await release()

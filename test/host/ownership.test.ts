@@ -81,3 +81,14 @@ test('a record that somebody deletes under a running owner is written again', as
   await pass(2 * signMsMax, ownersClock)
   expect([did, place.record()]).toEqual([[], record])
 })
+
+test('who has given the directory back neither claims it again nor ends', async () => {
+  const place = new Share().seenBy(new Machine(1), new HandClock())
+  const lost: unknown[] = []
+  let now = 0
+  const timed = { ...place, now: () => now, wait: async () => null }
+  const owned = value(await takeOwnership(timed, (pid) => lost.push(pid)))
+  await owned.release()
+  for (now of [signMsMax / 2, 2 * signMsMax]) owned.check()
+  expect([lost, place.record()]).toEqual([[], null])
+})
