@@ -83,7 +83,7 @@ function decodedPath(path: string): string | null {
   }
 }
 
-/** By name in lower case, because some file systems take any case. */
+/** Assets by name in lower case, because some file systems take any case. */
 const assets = new Map<string, ReturnType<typeof readOrNull>>()
 
 /**
@@ -91,7 +91,7 @@ const assets = new Map<string, ReturnType<typeof readOrNull>>()
  * so its copy is kept; the page changes with a build.
  */
 async function readOnce(file: string, isKept: boolean): ReturnType<typeof readOrNull> {
-  const key = file.toLowerCase()
+  const key = isKept ? file.toLowerCase() : file
   const reading = assets.get(key) ?? readOrNull(file)
   assets.set(key, reading)
   if ((await reading.catch(() => null)) === null || !isKept) assets.delete(key)
