@@ -98,10 +98,10 @@ export const speedMutants: readonly Mutant[] = [
     tests: index,
   },
   {
-    name: 'a new signature is judged by the last question to its block',
-    file: 'src-shared/notes/signature.ts',
-    from: '    this.#runs = null\n',
-    to: '',
+    name: 'a changed note is judged by its old signature',
+    file: 'src-main/app/reading/search-index.ts',
+    from: 'return this.#rows\n    this.#candidates = null\n',
+    to: 'return this.#rows\n',
     tests: index,
   },
   {
