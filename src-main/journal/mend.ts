@@ -1,7 +1,7 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
   isTransient,
-  removeIfThere,
+  removeForGood,
   replaceFile,
   rewrite,
   syncDirOrFail,
@@ -85,6 +85,7 @@ async function syncRecovered(disk: Disk, { log }: Survey): Promise<void> {
   if (!names.includes('snap/')) await disk.makeDir('snap') // an empty one that someone removed
   try {
     await disk.sync(log.last.name)
+    await disk.sync(markName)
     await disk.syncDir('wal')
     await disk.syncDir('snap')
   } catch (cause) {
@@ -106,8 +107,9 @@ export async function mendReserve(disk: Disk): Promise<void> {
   }
 }
 
+/** Durably: a temporary file's name is used again, and a crash must not put the old content in the place of the new. */
 export async function clean(disk: Disk, files: readonly string[]): Promise<void> {
-  for (const file of files) await removeIfThere(disk, file)
+  for (const file of files) await removeForGood(disk, file)
 }
 
 /** Copies the torn tail to set-aside/, then truncates the log after its last intact record. */

@@ -1,5 +1,12 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { isTransient, readIfThere, removeIfThere, replaceFile } from '../disk/durable.ts'
+import {
+  isTransient,
+  readIfThere,
+  removeForGood,
+  removeIfThere,
+  replaceFile,
+  temporarySuffix,
+} from '../disk/durable.ts'
 import { reserveBytes, reserveBytesMin } from './limits.ts'
 import { checkPreamble, preambleBytes, putPreamble } from './preamble.ts'
 import { bufferOf } from './u64.ts'
@@ -22,8 +29,10 @@ export async function createReserve(disk: Disk): Promise<void> {
   }
 }
 
+/** Also one that a crash left half made, which holds the same space. */
 export async function removeReserve(disk: Disk): Promise<void> {
   await removeIfThere(disk, reserveName)
+  await removeForGood(disk, reserveName + temporarySuffix)
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   writeAll,
 } from '../../disk/durable.ts'
 import { setAsideDir } from '../../journal/mend.ts'
+import { withRoom } from '../../journal/reserve.ts'
 import { litterIn } from './litter.ts'
 
 /**
@@ -133,7 +134,9 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   if (incoming.length > 0) await forgetJoining(disk)
   if (isErasing) {
     // Clear the lists: a later start that finishes the wipe must not move the directories of a new join.
-    await writeIntent(disk, { ...intent, outgoing: [], incoming: [] })
+    const cleared = { ...intent, outgoing: [], incoming: [] }
+    if (outgoing.length + incoming.length > 0)
+      await withRoom(disk, () => writeIntent(disk, cleared))
     await wipe(disk)
   }
   await removeForGood(disk, intentFile)

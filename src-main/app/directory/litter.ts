@@ -1,4 +1,5 @@
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
+import { syncFound } from '../../disk/durable.ts'
 
 /** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
@@ -21,4 +22,6 @@ export async function clearLitter(disk: Disk): Promise<void> {
       if (!(cause instanceof DiskFailed) || !mayStay.includes(cause.failure)) throw cause
     })
   }
+  // The names are used again, and a crash must not put an old content in the place of the new.
+  await syncFound(disk, '')
 }
