@@ -125,13 +125,8 @@ export class Contents {
       const file = begun()
       const had = found === undefined || found.size > size ? 0 : found.size
       if (found !== undefined && had === 0) await removeIfThere(this.#disk, temporary)
-      let at = 0
-      for await (const piece of piecesOf(this.#disk, temporary, 0, had)) {
-        // Written again, because after a failed fsync the bytes are in the page cache alone (see `rewrite`).
-        await writeAll(this.#disk, temporary, at, piece)
-        at += piece.length
-        file.count(piece)
-      }
+      // Written again, because after a failed fsync the bytes are in the page cache alone (see `rewrite`).
+      for await (const piece of piecesOf(this.#disk, temporary, 0, had)) await file.append(piece)
       const place = () => this.#place(temporary, hash)
       const ports = { disk: this.#disk, temporary, hash, size, begun, place, letGo }
       return new Arriving(ports, file)
