@@ -284,7 +284,11 @@ test('older versions are forgotten by command alone, on every device, and a kill
   }
   await second.end('SIGKILL')
   await second.start()
-  await everywhere(note.id, '6')
+  // The kill may come before the commit index is on the disk. The leader then tells it again.
+  await until(
+    'it has caught up',
+    async () => (await second.call('GET', `${path}?read=linearizable`)).status === 200,
+  )
   const { body } = await second.call<VersionsBody>('GET', `${path}/history`)
   expect(body.versions.map(({ rev }) => rev)).toEqual([6, 5, 4])
 })
