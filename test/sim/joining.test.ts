@@ -332,3 +332,10 @@ test.each([
 test('seed 803100895: a refused copy whose host dies while adding it gets in with a second code', async () => {
   expect((await runJoining(803100895)).violations).toEqual([])
 })
+
+test('seed 808900432: a copy that is let in a moment before its original has acknowledged more stands still', async () => {
+  const story: string[] = []
+  const { violations } = await runJoining(808900432, (line) => story.push(line))
+  expect(violations).toEqual([])
+  expect(story.join('\n')).toContain('shows that this one has lost entries')
+})

@@ -10,7 +10,13 @@ import { isPlainHeartbeat, type Message } from '../../raft/message.ts'
 import type { RawNode } from '../../raft/raw-node.ts'
 import { Replica } from '../../replica/replica.ts'
 import { writeAside } from '../directory/write-aside.ts'
-import { forkedAsk, forkedMs, provesLeadersFork, provesOwnFork } from '../group/forked-log.ts'
+import {
+  forkedAsk,
+  forkedMs,
+  provesLeadersFork,
+  provesOwnFork,
+  provesOwnLoss,
+} from '../group/forked-log.ts'
 import { Group } from '../group/group.ts'
 import { GroupChanges } from '../group/group-changes.ts'
 import { OutdatedMembers } from '../group/outdated-members.ts'
@@ -259,7 +265,8 @@ function stopsForkedLeader(member: Member, inside: Inside, message: Message): bo
     const found = inside.files.storage.term(index)
     return found.ok ? found.value : null
   }
-  if (provesOwnFork(message, status)) standStill(inside, String(message.from))
+  const isBehind = provesOwnFork(message, status) || provesOwnLoss(message, status)
+  if (isBehind) standStill(inside, String(message.from))
   else if (provesLeadersFork(message, status, termAt)) {
     void member.peers.ask(String(message.from), forkedAsk, null, forkedMs)
   } else return false
