@@ -168,6 +168,14 @@ test('a text of CR LF lines comes through editing with its line ends whole', asy
   await expect.poll(() => noteText()).toBe('one!moretwo\r\n')
 })
 
+test('an empty line of a CR LF text is as high as the others', async ({ page }) => {
+  main.notes.add({ body: 'one\r\n\r\ntwo\r\n' })
+  await page.goto(main.open)
+  const height = async (at: number) =>
+    (await page.locator('.cm-line').nth(at).boundingBox())?.height
+  await expect.poll(async () => (await height(1)) === (await height(2))).toBe(true)
+})
+
 test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restore', async ({
   page,
 }) => {
