@@ -60,6 +60,5 @@ function Ended({ pairing: { state, detail } }: { readonly pairing: PairingState 
 }
 
 const endings: Partial<Record<PairingState['state'], string>> = {
-  burnt: 'Wrong codes were tried three times, so this one is used up. Show a new one.',
   expired: 'The code’s two minutes are over. Show a new one.',
 }

@@ -120,14 +120,14 @@ async function historiesFor({ from, to }: Sides, known: KnownToGroup) {
 async function forkedNotes(
   { from, to }: Sides,
   known: KnownToGroup,
-  ifUnknown: boolean,
+  isUnknownForked: boolean,
 ): Promise<Set<NoteId>> {
   const forked = new Set<NoteId>()
   for (const mine of Array.from(from.state.notes.values(), awake)) {
     const theirs = awakeNote(to.machine.state, mine.id)
     if (theirs === undefined || textAt(theirs, mine.rev) !== null) continue
     const then = await known.textAt(mine.id, mine.rev)
-    if (then === null ? ifUnknown : then !== mine.body) forked.add(mine.id)
+    if (then === null ? isUnknownForked : then !== mine.body) forked.add(mine.id)
   }
   return forked
 }

@@ -211,7 +211,7 @@ export function makeReplica(member: Member, inside: Inside, raw: RawNode): Repli
 export function networkEvents(member: Member, inside: Inside): NetworkEvents {
   return {
     onMessage: (message) => {
-      if (stopsForkedLeader(member, inside, message)) return
+      if (stopsForkedLog(member, inside, message)) return
       if (!isPlainHeartbeat(message)) member.ticker.wake()
       if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
       member.replica.receive(message)
@@ -258,7 +258,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
 }
 
 /** True: the message must not reach raft. */
-function stopsForkedLeader(member: Member, inside: Inside, message: Message): boolean {
+function stopsForkedLog(member: Member, inside: Inside, message: Message): boolean {
   const status = member.replica.basicStatus()
   if (status === null) return false
   const termAt = (index: number) => {
@@ -287,7 +287,7 @@ async function receiveSnapshot(
   if (metadata === undefined) return null
   if (metadata.index <= member.replica.applied) {
     // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot for ever.
-    if (!stopsForkedLeader(member, inside, message)) member.replica.receive(message)
+    if (!stopsForkedLog(member, inside, message)) member.replica.receive(message)
     return null
   }
   // Its installation would wait for an update of the app, and every vote would wait behind it.

@@ -127,8 +127,13 @@ export function createFileStore(bridge: WindowBridge): FilesView {
   }
 }
 
-function outside({ hash, path }: FileFacts) {
-  return { hash, name: plainly(path.slice(path.lastIndexOf('/') + 1)) }
+/** The name to show, or to offer for a saved copy. */
+export function nameOf({ path }: Pick<FileFacts, 'path'>): string {
+  return plainly(path.slice(path.lastIndexOf('/') + 1))
+}
+
+function outside(file: FileFacts) {
+  return { hash: file.hash, name: nameOf(file) }
 }
 
 function failure(error: unknown) {

@@ -3,9 +3,9 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
-import { plainly } from '../../ui/number-format.ts'
 import { type FoundLink, linksShownIn, sizedTo } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
+import { nameOf } from './file-store.ts'
 
 export interface FilePorts {
   readonly store: FilesView
@@ -190,11 +190,6 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
 function whereWords({ on, addedOn }: FileFacts): string {
   if (on.length === 0) return `On its way. It was last seen on ${addedOn}.`
   return `On its way from ${on.join(' or ')}.`
-}
-
-/** For display only. */
-export function nameOf({ path }: Pick<FileFacts, 'path'>): string {
-  return plainly(path.slice(path.lastIndexOf('/') + 1))
 }
 
 function nameIn(link: string): string {

@@ -9,7 +9,8 @@ import { first } from '../../ui/first-focus.ts'
 import { count, plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { nameOf, sizeWords } from './file-widget.ts'
+import { nameOf } from './file-store.ts'
+import { sizeWords } from './file-widget.ts'
 
 type Choice = 'all' | 'pictures' | 'others' | 'unused' | 'trash'
 

@@ -7,8 +7,7 @@ import { createStore, type Store } from '../../ui/store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
 import { relinking } from './file-links.ts'
-import { createFileStore, type FilesView } from './file-store.ts'
-import { nameOf } from './file-widget.ts'
+import { createFileStore, type FilesView, nameOf } from './file-store.ts'
 import { shownFiles } from './shown-files.ts'
 
 /** Pictures and attachments in the window. */

@@ -4,7 +4,8 @@ import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { nameOf, sizeWords } from './file-widget.ts'
+import { nameOf } from './file-store.ts'
+import { sizeWords } from './file-widget.ts'
 
 /** A picture as large as the window allows. */
 export function PictureDialog() {
