@@ -1,3 +1,4 @@
+import { packed, unpacked } from '../../src-main/app/threads/parcel.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 
@@ -6,9 +7,13 @@ export function slowOffload(clock: Pick<Clock, 'after'>): Offload {
   return {
     unitsMin: 60_000,
     run: async (work, ...args) => {
-      const copies = structuredClone(args)
+      const copies = sent(args)
       await new Promise<void>((resume) => clock.after(40, resume))
-      return structuredClone(work(...copies))
+      return sent(work(...copies))
     },
   }
+}
+
+function sent<T>(value: T): T {
+  return unpacked(structuredClone(packed(value)))
 }

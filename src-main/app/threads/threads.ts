@@ -4,6 +4,7 @@ import type { Offload } from '../../../src-shared/base/offload.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import type { Log } from '../../replica/ports.ts'
+import { type Parcel, packed, unpacked } from './parcel.ts'
 import type { Job } from './worker.ts'
 
 /** Work on a shorter text is not noticed by other calls. */
@@ -48,12 +49,12 @@ class Thread {
     try {
       // This fails if an update has replaced the program's files since the start.
       const { program, purpose, works } = await import('./worker.ts')
-      const job = { work: works.indexOf(work), args }
-      if (job.work < 0) throw new Error(`worker.ts does not list ${work.name}`)
+      if (!works.includes(work)) throw new Error(`worker.ts does not list ${work.name}`)
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
       await this.#pause()
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
-      const result = await resultOf<R>(this.#worker, job)
+      const job = { work: works.indexOf(work), args: packed(args) }
+      const result = unpacked(await resultOf<Parcel<R>>(this.#worker, job))
       await this.#pause()
       this.#log.debug(`app: ${work.name} ran in a thread`)
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())

@@ -11,6 +11,7 @@ import { encodeFrames } from '../../history/frames.ts'
 import { walked } from '../../history/walk.ts'
 import { encodeRecord } from '../../store/record-file.ts'
 import { decodedMarkdown } from '../transfer/markdown-file.ts'
+import { type Parcel, packed, unpacked } from './parcel.ts'
 
 export const program = import.meta.url
 export const purpose = 'quire: long texts'
@@ -32,11 +33,11 @@ export const works: readonly ((...args: never) => unknown)[] = [
 
 export interface Job {
   readonly work: number
-  readonly args: readonly unknown[]
+  readonly args: Parcel<readonly unknown[]>
 }
 
 if (!isMainThread && workerData === purpose) {
   parentPort?.on('message', ({ work, args }: Job) => {
-    parentPort?.postMessage(works[work]?.(...(args as never)))
+    parentPort?.postMessage(packed(works[work]?.(...(unpacked(args) as never))))
   })
 }

@@ -16,7 +16,6 @@ import {
   isIdle,
   misfit,
   readChanges,
-  rememberInsertions,
   replacing,
   splice,
   weightOf,
@@ -123,9 +122,8 @@ function sinceBase(
 }
 
 export function pushed(document: Document, edit: Rebased, at: string): Edited {
-  const { changes, inserted, merged } = edit
+  const { changes, merged } = edit
   if (isIdle(changes)) return ok(document)
-  rememberInsertions(changes, inserted)
   const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)

@@ -1,7 +1,7 @@
 /** Turns an edit that was made outside the editor into a change of the screen. Slow for long texts, so any thread may run it. */
 import type { MergedFrom } from '../replicated/command.ts'
 import { takenLengthMax } from '../replicated/limits.ts'
-import { type Changes, longInsertions, splice, weightOf } from '../replicated/splice.ts'
+import { type Changes, splice, weightOf } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
 import { mapBoth } from './mapping.ts'
 import { receiptFor } from './merge-apart.ts'
@@ -22,8 +22,6 @@ export interface SinceBase {
 export interface Rebased {
   /** A change of the screen. */
   readonly changes: Changes
-  /** See `longInsertions`. */
-  readonly inserted: readonly string[]
   /** The receipt, if a merge kept both sides somewhere. */
   readonly merged?: MergedFrom | undefined
 }
@@ -36,19 +34,20 @@ export interface Rebased {
  */
 export function rebased(screen: string, edit: string | Changes, since: SinceBase | null): Rebased {
   const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
-  if (since === null) return resultOf(changesOf(screen))
+  if (since === null) return { changes: changesOf(screen) }
   const { base, kind, revs } = since
   if (kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
     // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
     // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
     const onScreen = changesOf(screen)
-    if (addsOnly(onScreen)) return resultOf(onScreen)
+    if (addsOnly(onScreen)) return { changes: onScreen }
   }
   const changes = changesOf(base)
-  if (kind !== 'apart') return resultOf(mapBoth(base, composeAll(since.changes), changes).foreign)
+  if (kind !== 'apart')
+    return { changes: mapBoth(base, composeAll(since.changes), changes).foreign }
   const { text, places } = merge(base, screen, splice(base, changes))
   const merged = places.length > 0 ? receiptFor({ ...revs, changes }) : undefined
-  return { ...resultOf(diff(screen, text)), merged }
+  return { changes: diff(screen, text), merged }
 }
 
 export interface RebasedFile extends Rebased {
@@ -69,11 +68,7 @@ export function rebasedFile(
   const { text } = merge(file.base, screen, file.text)
   const toFile = text === file.text ? null : diff(agreed, file.text)
   const isKept = toFile !== null && weightOf(toFile) <= takenLengthMax
-  return { ...resultOf(diff(screen, text)), toFile: isKept ? toFile : null }
-}
-
-function resultOf(changes: Changes): Rebased {
-  return { changes, inserted: longInsertions(changes) }
+  return { changes: diff(screen, text), toFile: isKept ? toFile : null }
 }
 
 function addsOnly(changes: Changes): boolean {

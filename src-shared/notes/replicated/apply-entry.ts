@@ -26,7 +26,6 @@ import {
 } from './command-codec.ts'
 import { isFileCommand, isNoteCommand } from './command-tuple.ts'
 import type { Series } from './note.ts'
-import { longInsertions, rememberInsertions } from './splice.ts'
 import { type NotesState, putFile, putMembers, putSeries } from './state.ts'
 
 export type Applied =
@@ -121,10 +120,9 @@ function applyPart(state: NotesState, part: CommandPart, at: LogPlace, ahead?: A
   if (resting !== null) return resting
   putSeries(state, client, null)
   if (!assembled.ok) return assembled.error
-  const { command, link, inserted } = assembled.value
+  const { command, link } = assembled.value
   if (command.client !== client) return { kind: 'malformed', reason: 'another client' }
   rememberLink(command, link)
-  if (command.kind === 'note.change') rememberInsertions(command.changes, inserted)
   return applyCommand(state, command, at)
 }
 
@@ -135,7 +133,7 @@ export interface Assembly extends Omit<ChainLink, 'chain'> {
 }
 
 export type Assembled = Outcome<
-  { readonly command: NoteCommand; readonly link: ChainLink; readonly inserted: readonly string[] },
+  { readonly command: NoteCommand; readonly link: ChainLink },
   EntryRefused
 >
 
@@ -146,8 +144,7 @@ export function assemble({ series, bytes, ...place }: Assembly): Assembled {
   if (!decoded.ok) return decoded
   const command = decoded.value
   const chain = chainAfter(place.previous, command, place)
-  const inserted = command.kind === 'note.change' ? longInsertions(command.changes) : []
-  return ok({ command, link: { ...place, chain }, inserted })
+  return ok({ command, link: { ...place, chain } })
 }
 
 /** The input of `assemble` if this entry completes a series of several parts; otherwise null. Changes nothing. */

@@ -93,7 +93,7 @@ export function replacing(length: number, from: number, to: number, text: string
 export function insertedBy(section: readonly [number, ...string[]]): string {
   if (section.length === 2) return section[1] as string
   const text = joinedLines.get(section) ?? section.slice(1).join('\n')
-  if (isLong(section)) joinedLines.set(section, text)
+  if (section.length > linesUncachedMax) joinedLines.set(section, text)
   return text
 }
 
@@ -101,19 +101,19 @@ export function insertedBy(section: readonly [number, ...string[]]): string {
 const joinedLines = new WeakMap<readonly unknown[], string>()
 const linesUncachedMax = 1_000
 
-/** The texts of the insertions that are slow to join. A thread returns them with the changes, for `rememberInsertions`. */
-export function longInsertions(changes: Changes): readonly string[] {
-  return changes.filter(isLong).map(insertedBy)
+/** Whether a value of any kind is a section with so many lines that `splitInsertion` is faster than copying them. */
+export function isLongInsertion(value: unknown): value is readonly [number, ...string[]] {
+  if (!Array.isArray(value) || value.length <= linesUncachedMax) return false
+  const isPart = (part: unknown, at: number) =>
+    at === 0 ? isCount(part) : typeof part === 'string' && !part.includes('\n')
+  return value.every(isPart)
 }
 
-/** Takes what `longInsertions` gave for a copy of these changes. */
-export function rememberInsertions(changes: Changes, inserted: readonly string[]): void {
-  const sections = inserted.length === 0 ? [] : changes.filter(isLong)
-  for (const [at, section] of sections.entries()) joinedLines.set(section, inserted[at] as string)
-}
-
-function isLong(section: Section): section is Exclude<Section, number> {
-  return typeof section !== 'number' && section.length > linesUncachedMax
+/** Turns `[n, text]` into `[n, line, line …]`, in place. */
+export function splitInsertion(section: [number, ...string[]]): void {
+  const text = section.pop() as string
+  for (const line of text.split('\n')) section.push(line)
+  joinedLines.set(section, text)
 }
 
 /** Whether the change set changes nothing. */

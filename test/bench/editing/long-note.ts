@@ -43,6 +43,7 @@ export async function longNote(bytes: number, place?: Place): Promise<LongNote> 
   }
   const [first, other] = [textOf('first', bytes), textOf('other', bytes)]
   const edited = (text: string, line: number) => text.replace(`Line ${line} `, `Row ${line} `)
+  const last = edited(edited(other, 7), 9).replaceAll(/(?<=[258]) of the/g, ' in our')
   const steps = {
     createdMs: () => write('POST', '/v1/notes', { id, body: first }),
     editedMs: () => write('PUT', path, { body: edited(first, 7) }),
@@ -52,6 +53,8 @@ export async function longNote(bytes: number, place?: Place): Promise<LongNote> 
       await wait(liveMs)
       await write('PUT', path, { baseRev: 3, body: edited(other, 9) })
     },
+    // Nearly as many sections as a change set may have.
+    scatteredMs: () => write('PUT', path, { body: last }),
     importedMs: () => take(first),
     importedAgainMs: () => take(edited(first, 7)),
     storedMs: async () => {
@@ -65,8 +68,7 @@ export async function longNote(bytes: number, place?: Place): Promise<LongNote> 
     for (const [name, step] of Object.entries(steps)) waits[name] = await longestWait(devices, step)
     for (const each of devices) {
       const { body } = await each.call<{ body: string }>('GET', path)
-      if (body.body !== edited(edited(other, 7), 9))
-        throw new Error(`it reads otherwise on ${each.name}`)
+      if (body.body !== last) throw new Error(`it reads otherwise on ${each.name}`)
     }
     const logs = devices.map(({ dataDir }) => readFileSync(join(dataDir, 'logs/quire.log'), 'utf8'))
     return { waits, logs: logs.join('') }

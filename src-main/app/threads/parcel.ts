@@ -1,0 +1,39 @@
+/**
+ * What travels to and from a thread. A change set holds an insertion as one string per line. Copying the 150,000 lines of 8 MB
+ * holds up the receiver for a tenth of a second, so a long insertion travels as one text, and is split on arrival.
+ */
+import {
+  insertedBy,
+  isLongInsertion,
+  splitInsertion,
+} from '../../../src-shared/notes/replicated/splice.ts'
+
+export interface Parcel<T> {
+  readonly value: T
+  /** The sections in `value` whose lines are joined. A structured clone keeps them the same objects. */
+  readonly joined: readonly [number, string][]
+}
+
+/** Leaves `value` as it is. It must have no cycles. */
+export function packed<T>(value: T): Parcel<T> {
+  const joined: [number, string][] = []
+  const copies = new Map<object, unknown>()
+  const copyOf = (part: object): unknown => {
+    if (isLongInsertion(part)) return joined[joined.push([part[0], insertedBy(part)]) - 1]
+    if (Array.isArray(part)) return part.map(pack)
+    if (Object.getPrototypeOf(part) !== Object.prototype) return part
+    return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))
+  }
+  const pack = (part: unknown): unknown => {
+    if (typeof part !== 'object' || part === null) return part
+    if (!copies.has(part)) copies.set(part, copyOf(part))
+    return copies.get(part)
+  }
+  return { value: pack(value) as T, joined }
+}
+
+/** Uses up the parcel. */
+export function unpacked<T>({ value, joined }: Parcel<T>): T {
+  for (const section of joined) splitInsertion(section)
+  return value
+}
