@@ -130,6 +130,7 @@ function mergedSpell(
   for (const part of parts) {
     const earlier = merged.text
     merged = merge(parts[0]?.before ?? text, theirs, part.after)
+    if (results.size > 0) merged = { ...merged, text: inOrderOf(earlier, part, merged.text) }
     results.set(part.command, { ...part, result: between(earlier, merged.text) })
   }
   const receipt =
@@ -150,6 +151,25 @@ function mergedSpell(
   })
   const shown = between(textAfter(text, spell), merged.text)
   return { commands, foreign: shown, apart: [...results.values()] }
+}
+
+/**
+ * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
+ * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
+ */
+function inOrderOf(earlier: string, { before, after }: Part, merged: string): string {
+  if (!movesLines(earlier, merged)) return merged
+  const { text } = merge(before, earlier, after)
+  const sorted = (whole: string) => whole.split('\n').sort().join('\n')
+  return !movesLines(earlier, text) && sorted(text) === sorted(merged) ? text : merged
+}
+
+function movesLines(before: string, after: string): boolean {
+  const shared = (text: string, other: string) => {
+    const others = new Set(other.split('\n').filter((line) => line.trim() !== ''))
+    return [...new Set(text.split('\n'))].filter((line) => others.has(line)).join('\n')
+  }
+  return shared(before, after) !== shared(after, before)
 }
 
 function keeping(length: number): Changes {
