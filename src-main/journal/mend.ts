@@ -7,11 +7,11 @@ import {
   syncDirOrFail,
   syncOrFail,
 } from '../disk/durable.ts'
-import { reserveBytes, setAsideFilesMax } from './limits.ts'
+import { setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
 import type { JournalNotice } from './refused.ts'
-import { createReserve, removeReserve, reserveName } from './reserve.ts'
+import { createReserve, reserveName, withRoom } from './reserve.ts'
 import type { SnapshotPointers } from './shelf.ts'
 import type { Survey } from './survey.ts'
 
@@ -112,25 +112,28 @@ export async function clean(disk: Disk, files: readonly string[]): Promise<void>
   for (const file of files) await removeForGood(disk, file)
 }
 
-/** Copies the torn tail to set-aside/, then truncates the log after its last intact record. */
-async function cutTail(disk: Disk, { log, tornBytes }: Survey): Promise<void> {
+/** Copies the torn tail to set-aside/, and truncates the log after its last intact record. On a full disk the copy comes second. */
+async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: Survey): Promise<void> {
   const bytes = await disk.read(log.last.name, log.end, log.end + tornBytes)
   // Padded, so that the oldest copy is the first by name.
   const place = String(log.end).padStart(10, '0')
   const copy = `${setAsideDir}/${log.last.name.slice('wal/'.length)}-${place}`
+  // Without a reserve, a half-made copy could take the last space, of which the next start needs some before it gets here.
+  const isCopied = isReserveWhole && (await setAsideIfFits(disk, copy, bytes))
+  await withRoom(disk, () => disk.truncate(log.last.name, log.end))
+  await syncOrFail(disk, log.last.name)
+  if (!isCopied) await setAsideIfFits(disk, copy, bytes)
+}
+
+async function setAsideIfFits(disk: Disk, copy: string, bytes: Uint8Array): Promise<boolean> {
   try {
     await setAside(disk, copy, bytes)
+    return true
   } catch (cause) {
     if (!isTransient(cause)) throw cause
-    // The disk is full: free the reserve, and keep only as much of the tail as fits in its space.
-    await removeReserve(disk)
-    await setAside(disk, copy, bytes.subarray(0, reserveBytes)).catch(async (again: unknown) => {
-      if (!isTransient(again)) throw again
-      await clean(disk, [`${copy}.tmp`])
-    })
+    await clean(disk, [`${copy}.tmp`])
+    return false
   }
-  await disk.truncate(log.last.name, log.end)
-  await syncOrFail(disk, log.last.name)
 }
 
 async function setAside(disk: Disk, copy: string, bytes: Uint8Array): Promise<void> {

@@ -12,7 +12,7 @@ import { checkPreamble, preambleBytes, putPreamble } from './preamble.ts'
 import { bufferOf } from './u64.ts'
 
 /**
- * wal/reserve: space that is freed when a torn tail must be set aside on a full disk. The preamble QUIRERSV is followed by
+ * wal/reserve: space that is freed when a start must write to a full disk. The preamble QUIRERSV is followed by
  * pseudo-random bytes, so that a compressing file system allocates the full size.
  */
 export const reserveName = 'wal/reserve'

@@ -276,7 +276,7 @@ test('[scenario 29] a torn tail is set aside and cut, and what comes after it is
   expect(third.notices).toEqual([])
 })
 
-test('[scenario 33] a torn tail is cut on a full disk too: the reserve makes room for its copy', async () => {
+test('[scenario 33] a torn tail is cut on a full disk too, and its copy takes the room that it had', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 3))
@@ -288,11 +288,7 @@ test('[scenario 33] a torn tail is cut on a full disk too: the reserve makes roo
   expect(recovered.entries).toEqual(entries(1, 3))
   expect(notices.map((notice) => notice.kind)).toEqual(['torn-tail'])
   expect([...torn.files().keys()].some((file) => file.startsWith('set-aside/'))).toBe(true)
-  expect(torn.files().has('wal/reserve')).toBe(false)
-  torn.capacity = Number.POSITIVE_INFINITY
-  const third = await opened(torn)
-  expect(third.notices.map((notice) => notice.kind)).toEqual(['reserve-repaired'])
-  expect(torn.files().has('wal/reserve')).toBe(true)
+  expect((await opened(torn)).notices).toEqual([])
 })
 
 test('[scenario 33] a torn tail on a read-only disk waits, and nothing is saved before it is cut', async () => {

@@ -1,26 +1,33 @@
 /** What a start puts right: at once or as soon as the disk lets it, and so that nothing of it comes back. */
 import { expect, test } from 'vitest'
-import { setAsideFilesMax, tornPieceBytes } from '../../src-main/journal/limits.ts'
+import { replaceFile } from '../../src-main/disk/durable.ts'
+import { reserveBytes, setAsideFilesMax, tornPieceBytes } from '../../src-main/journal/limits.ts'
+import { withRoom } from '../../src-main/journal/reserve.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { entries, entry, open, opened, refusal } from './support/opening.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
 
 /** Power went in a long save behind entries 1 to 3. */
-async function torn(sectorBytes = 512): Promise<LyingDisk> {
+async function torn(sectorBytes = 512, length?: number): Promise<LyingDisk> {
   const disk = new LyingDisk(sectorBytes)
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 3))
-  return cutInSave(disk, journal, 4)
+  return cutInSave(disk, journal, 4, length)
+}
+
+function usedOn(disk: LyingDisk): number {
+  return [...disk.files().values()].reduce((sum, file) => sum + file.length, 0)
 }
 
 async function cutInSave(
   disk: LyingDisk,
   journal: Awaited<ReturnType<typeof opened>>['journal'],
   index: number,
+  length = 2_000,
 ): Promise<LyingDisk> {
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'cut' } : null)
-  await expect(journal.save(null, [entry(index, 1, 'x'.repeat(2000))])).rejects.toThrow()
+  await expect(journal.save(null, [entry(index, 1, 'x'.repeat(length))])).rejects.toThrow()
   return disk.crash((n) => n % 2 === 0)
 }
 
@@ -39,7 +46,7 @@ test('[scenario 33] a torn tail that could not be cut at the start is cut before
 test('[scenario 33] without any room for its copy a torn tail is cut all the same', async () => {
   const disk = await torn()
   disk.tamper('wal/reserve', null)
-  disk.capacity = [...disk.files().values()].reduce((sum, file) => sum + file.length, 0)
+  disk.capacity = usedOn(disk) - 2_000
   const { notices } = await opened(disk)
   expect(notices.map(({ kind }) => kind)).toEqual(['torn-tail', 'reserve-repaired'])
   expect([...disk.files().keys()].some((name) => name.startsWith('set-aside/'))).toBe(false)
@@ -99,4 +106,23 @@ test('[scenario 34] a start whose first sync fails is refused, also where the di
     disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure } : null)
     expect(await refusal(disk)).toMatchObject({ kind: 'disk', file: segment })
   }
+})
+
+test('a kill at any call of a start that cuts a long torn tail on a full disk leaves room for the next start', async () => {
+  const found = await torn(512, 3 * reserveBytes)
+  const capacity = usedOn(found)
+  const start = async (disk: LyingDisk) => {
+    await withRoom(disk, () => replaceFile(disk, 'settings.json', new Uint8Array(200)))
+    return opened(disk)
+  }
+  let calls = 0
+  for (let at = 0; at <= calls; at++) {
+    const disk = Object.assign(found.copy(), { capacity })
+    calls = 0
+    disk.fault = () => (calls++ === at ? { kind: 'cut' } : null)
+    await start(disk).catch(() => undefined)
+    const { recovered } = await start(Object.assign(disk.copy(), { capacity }))
+    expect(recovered.entries).toEqual(entries(1, 3))
+  }
+  expect(calls).toBeGreaterThan(10)
 })
