@@ -1,3 +1,5 @@
+/** Over 300 lines: adding, fetching, checking and removing a content share one queue per file, and one list of what is held. */
+
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { fileBytesMax, isHash } from '../../src-shared/files/file.ts'
 import { kindBytes, typeOf } from '../../src-shared/files/media.ts'
@@ -58,6 +60,8 @@ export class Contents {
   /** Reference counts of contents that are added but not yet named. `remove` skips them. */
   readonly #unnamed = new Map<string, number>()
   readonly #arriving = new Set<string>()
+  /** Partial fetches that this run has written. */
+  readonly #written = new Set<string>()
   /** The last queued operation on each content's file. */
   readonly #queued = new Map<string, Promise<unknown>>()
   #isPrepared: Promise<void> | null = null
@@ -125,12 +129,18 @@ export class Contents {
       const file = begun()
       const had = found === undefined || found.size > size ? 0 : found.size
       if (found !== undefined && had === 0) await removeIfThere(this.#disk, temporary)
-      // Written again, because after a failed fsync the bytes are in the page cache alone (see `rewrite`).
-      for await (const piece of piecesOf(this.#disk, temporary, 0, had)) await file.append(piece)
+      // An earlier run's bytes are written again: after a failed fsync they are in the page cache alone (see `rewrite`).
+      for await (const piece of piecesOf(this.#disk, temporary, 0, had)) {
+        if (this.#written.has(hash)) file.count(piece)
+        else await file.append(piece)
+      }
+      this.#written.add(hash)
       const place = () => this.#place(temporary, hash)
       const ports = { disk: this.#disk, temporary, hash, size, begun, place, letGo }
       return new Arriving(ports, file)
     } catch (cause) {
+      if (cause instanceof DiskFailed && cause.failure === 'full')
+        await removeIfThere(this.#disk, temporary).catch(() => undefined)
       letGo()
       throw cause
     }

@@ -30,11 +30,16 @@ export class NewFile {
   /** `isSynced`: syncs at once, which is slower in all but holds up no other sync for long. */
   async append(bytes: Uint8Array, isSynced = false): Promise<void> {
     await writeAll(this.#disk, this.#name, this.#size, bytes)
-    this.#running.update(bytes)
-    this.#size += bytes.length
+    this.count(bytes)
     if (!isSynced && this.#size - this.#synced < syncStepBytes) return
     await this.#sync(this.#name)
     this.#synced = this.#size
+  }
+
+  /** Adds bytes that are already in the file to the size and the hash. */
+  count(bytes: Uint8Array): void {
+    this.#running.update(bytes)
+    this.#size += bytes.length
   }
 
   /** SHA-256, hex. Call only once, after the last append. */

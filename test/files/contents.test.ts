@@ -159,6 +159,24 @@ test('what comes from another device goes on where it stopped, and is believed b
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
 })
 
+test('a fetch that resumes writes its bytes again once in a run, and gives their room back on a full disk', async () => {
+  const disk = new LyingDisk()
+  const hash = hashOf('hello world')
+  await (await open(disk).contents.arriving(hash, 11))?.take(pieces('hello ')[0] as Uint8Array)
+  const [later, full] = [disk.copy(), disk.copy()]
+  let writes = 0
+  later.fault = ({ verb }) => {
+    if (verb === 'write') writes++
+    return null
+  }
+  const { contents } = open(later)
+  for (let tries = 0; tries < 3; tries++) (await contents.arriving(hash, 11))?.letGo()
+  expect([writes, (await contents.arriving(hash, 11))?.at]).toEqual([1, 6])
+  full.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
+  await expect(open(full).contents.arriving(hash, 11)).rejects.toThrow()
+  expect(full.files().size).toBe(0)
+})
+
 test('a content is not removed while somebody is giving it a name', async () => {
   const { contents } = open(new LyingDisk())
   const { hash } = await added(contents, 'hello')
