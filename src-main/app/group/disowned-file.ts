@@ -2,7 +2,7 @@ import type { Disk } from '../../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../../disk/durable.ts'
 
 /**
- * An empty file that says: a member has refused this identity, because its files are a copy or have lost data. Without it a
+ * An empty file that says: another member has shown that this identity's files are a copy, or have lost data. Without it a
  * restart would forget that, and the device could vote with members that never heard of it.
  */
 const files = { clone: 'identity/refused-as-copy', forgetful: 'identity/refused-as-incomplete' }

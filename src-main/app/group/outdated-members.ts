@@ -18,9 +18,12 @@ export interface OutdatedMembersPorts {
   readonly conditions: ConditionWaiter
   isOnline(id: DeviceId): boolean
   isMember(id: DeviceId): boolean
+  hasLeader(): boolean
   remove(id: DeviceId): Promise<Outcome<unknown, unknown>>
   /** Stops counting the member's earlier acknowledgements. */
   lost(id: DeviceId): void
+  /** Counts them again. */
+  found(id: DeviceId): void
 }
 
 /**
@@ -53,17 +56,22 @@ export class OutdatedMembers {
   }
 
   async add(id: DeviceId): Promise<void> {
-    const { peers, conditions, isOnline, isMember, remove, lost } = this.#ports
+    const { peers, conditions, isOnline, isMember, hasLeader, remove, lost, found } = this.#ports
     if (this.#all.has(id)) return
     // If the member still answers, or stays online, the outdated device was a clone and has been rejected. Keep the original.
     if (isOnline(id) && (await peers.ask(id, aliveAsk, null, aliveMs)).ok) return
     if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)
-    while (!this.#isClosed && isMember(id)) {
-      const removed = await remove(id)
-      if (!removed.ok)
-        await conditions.until(() => this.#isClosed || !isMember(id), disownedAgainMs)
+    // A copy is never let in, so a member that comes online is the original. Its return may be what gives us a leader, and a
+    // removal that was already waiting for one would go through.
+    const isOver = () => this.#isClosed || !isMember(id) || isOnline(id)
+    while (!isOver()) {
+      if (!hasLeader()) await conditions.until(() => isOver() || hasLeader(), disownedAgainMs)
+      else if (!(await remove(id)).ok) await conditions.until(isOver, disownedAgainMs)
     }
+    if (!isMember(id) || !isOnline(id)) return
+    this.#all.delete(id)
+    found(id)
   }
 }

@@ -188,6 +188,11 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
     isOnline: (id) => member.network.isOnline(id),
     isMember: (id) => member.roster.memberIds().includes(id),
     remove: (id) => member.group.remove(id, null),
+    hasLeader: () => member.leaderId !== null,
+    found: (id) => {
+      member.holdings.found(id)
+      events.status()
+    },
     lost: (id) => {
       inside.files.peerRecords.disown(id)
       member.holdings.lost(id)
@@ -265,17 +270,17 @@ function stopsForkedLog(member: Member, inside: Inside, message: Message): boole
     const found = inside.files.storage.term(index)
     return found.ok ? found.value : null
   }
-  const isBehind = provesOwnFork(message, status) || provesOwnLoss(message, status)
-  if (isBehind) standStill(inside, String(message.from))
+  if (provesOwnLoss(message, status)) standStill(inside, String(message.from), { isProven: true })
+  else if (provesOwnFork(message, status)) standStill(inside, String(message.from))
   else if (provesLeadersFork(message, status, termAt)) {
     void member.peers.ask(String(message.from), forkedAsk, null, forkedMs)
   } else return false
   return true
 }
 
-function standStill(inside: Inside, from: DeviceId): void {
+function standStill(inside: Inside, from: DeviceId, how = { isProven: false }): void {
   inside.options.log.warn(`app: the log of ${from} shows that this one has lost entries`)
-  inside.markForgetful()
+  inside.markForgetful(how)
 }
 
 async function receiveSnapshot(

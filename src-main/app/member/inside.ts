@@ -30,6 +30,6 @@ export interface Inside {
   /** This member's removal, once it is applied and no joint configuration needs the member's vote. */
   removalInLog(): Removal | null
   refused(bye: Bye, known: boolean): void
-  /** This member's log looks forked. Not stored, because a stale leader can look so too: the next start decides anew. */
-  markForgetful(): void
+  /** This member's log lacks entries, or looks forked. Stored only if proven: a stale leader can look so too. */
+  markForgetful(how: { readonly isProven: boolean }): void
 }

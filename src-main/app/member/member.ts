@@ -173,7 +173,8 @@ export class Member {
       handOver: () => this.#handOver(),
       removalInLog: () => this.#removalInLog(),
       refused: (bye, known) => this.#refused(bye, known),
-      markForgetful: () => this.#disown('forgetful'),
+      markForgetful: ({ isProven }) =>
+        isProven ? this.#disownForGood('forgetful') : this.#disown('forgetful'),
     }
     this.#inside = inside
     this.machineEvents = machineEvents(this, inside)
@@ -456,10 +457,13 @@ export class Member {
     this.#options.log.warn(`app: refused by ${bye.from ?? 'a stranger'}: ${bye.reason}`)
     if (!known) return
     if (bye.reason === 'removed') this.retire({ index: bye.index ?? 0, by: bye.by })
-    if (bye.reason !== 'clone' && bye.reason !== 'forgetful') return
-    this.#disown(bye.reason)
+    if (bye.reason === 'clone' || bye.reason === 'forgetful') this.#disownForGood(bye.reason)
+  }
+
+  #disownForGood(as: Disowned): void {
+    this.#disown(as)
     const { disk, log } = this.#options
-    this.#keepingDisowned ??= keepDisowned(disk, bye.reason).catch((error: unknown) =>
+    this.#keepingDisowned ??= keepDisowned(disk, as).catch((error: unknown) =>
       log.warn(`app: ${error}`),
     )
   }

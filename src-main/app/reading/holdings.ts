@@ -48,6 +48,11 @@ export class Holdings {
     this.#floor.delete(id)
   }
 
+  /** Undoes `lost`: the original of a copy is back. */
+  found(id: DeviceId): void {
+    this.#lost.delete(id)
+  }
+
   /** True when the leader's last report has just expired. */
   tick(unknownAfterTicks: number): boolean {
     this.#ticksSince++

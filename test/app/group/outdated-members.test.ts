@@ -21,8 +21,10 @@ async function removedAfterACopy({ answers }: { answers: boolean }): Promise<rea
     conditions,
     isOnline: () => isOnline,
     isMember: (id) => !removed.includes(id),
+    hasLeader: () => true,
     remove: async (id) => ok(removed.push(id)),
     lost: () => undefined,
+    found: () => undefined,
   })
   const adding = outdated.add('2')
   await turns()
@@ -38,4 +40,26 @@ test('an original that answers after its copy was refused may go to sleep, and s
 
 test('a member whose link was dead already is removed when that is noticed', async () => {
   expect(await removedAfterACopy({ answers: false })).toEqual(['2'])
+})
+
+test('an original that slept while its copy was refused is not removed with its own vote', async () => {
+  const happened: string[] = []
+  let isOnline = false
+  const conditions = new ConditionWaiter(new HandClock())
+  const outdated = new OutdatedMembers({
+    peers: new Peers({ online: () => [], ask: async () => fail({ kind: 'timed-out' }) }),
+    conditions,
+    isOnline: () => isOnline,
+    isMember: () => !happened.includes('removed'),
+    hasLeader: () => isOnline,
+    remove: async () => ok(happened.push('removed')),
+    lost: () => happened.push('lost'),
+    found: () => happened.push('found'),
+  })
+  const adding = outdated.add('2')
+  await turns()
+  isOnline = true
+  conditions.check()
+  await adding
+  expect([happened, outdated.has('2')]).toEqual([['lost', 'found'], false])
 })
