@@ -97,7 +97,10 @@ function leaderlessSentence(group: GroupView): string {
     }
     return `${came} ${kept}. Use Recover with this copy, then add ${it} again with a new code.`
   }
-  if (others.some(({ isApart }) => isApart)) return `${kept}.${apartWords(others)}`
+  if (others.some(({ isApart }) => isApart)) {
+    const wayOut = needed > 0 ? ' If too few devices ever answer, use Recover with this copy.' : ''
+    return `${kept}.${apartWords(others)}${wayOut}`
+  }
   return leaderlessAsleep(others, needed, kept)
 }
 

@@ -92,6 +92,13 @@ test('whoever has no vote is not waited for', () => {
   )
 })
 
+test('where a firewall keeps the majority away, Recover is named too', () => {
+  const members = [self, other('Desktop', { ...unknown, isApart: true }), other('NAS', unknown)]
+  expect(sentence(group(members, { leaderId: null }))).toBe(
+    'Your edits are kept here. Desktop is awake, but a firewall keeps it apart: Devices says how to open it. If too few devices ever answer, use Recover with this copy.',
+  )
+})
+
 test('a copy holds what is written, and counts where that is said', () => {
   const members = [self, other('Desktop', away), other('NAS', away), copy('Old'), copy('Tablet')]
   expect(sentence(group(members))).toContain('All notes are safe (3 of 5).')
