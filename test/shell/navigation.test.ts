@@ -37,6 +37,7 @@ test('https, http and mailto links go outside, as they were meant', () => {
     ['https://example.org/a?b#c', 'https://example.org/a?b#c'],
     ['http://192.0.2.1:8080', 'http://192.0.2.1:8080/'],
     ['mailto:ann@example.org', 'mailto:ann@example.org'],
+    ['mailto:ann@example.org?colour=red', 'mailto:ann@example.org'],
     ['HTTPS://EXAMPLE.ORG', 'https://example.org/'],
   ] as const) {
     expect(outsideAddress(text)).toBe(address)

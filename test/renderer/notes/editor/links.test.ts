@@ -67,3 +67,11 @@ test('a mail address takes no files along, however the field is written', () => 
   expect(safeLink(' mailto:mira@example.org?attach=x')?.href).toBe('mailto:mira@example.org')
   expect(safeLink('https://example.org/?attach=x')?.href).toBe('https://example.org/?attach=x')
 })
+
+test('a mail address keeps only plain recipients, and its subject is one value', () => {
+  const plain = "mailto:o'neil+rye@example.org,j%C3%BCrgen%40example.org?cc=mira@example.org"
+  expect(safeLink(plain)?.href).toBe(plain)
+  expect(safeLink('mailto:a=b@example.org?cc=c%3Dd@example.org&subject=1,2')?.href).toBe(
+    'mailto:?subject=1%2C2',
+  )
+})
