@@ -79,7 +79,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
           : plainly(given)
       }
       placeholder={plainly(placeholder)}
-      value={typed ?? given}
+      value={plainly(typed ?? given)}
       maxLength={titleLengthMax}
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}

@@ -168,3 +168,37 @@ test('the notice of an addition that was cut off can be dismissed', async ({ pag
   main.setStatus({ loss: 'Adding “b.png” was cut off.' })
   await expect(page.locator('.trouble')).toContainText('b.png')
 })
+
+test('a mark that turns the reading direction is shown as a sign wherever a name is', async ({
+  page,
+}) => {
+  const turned = (name: string) => `${name}\u202egpj.exe`
+  const shows = async (name: string) => {
+    const shown = () =>
+      page.evaluate(() => {
+        const fields = [...document.querySelectorAll('input')].map(({ value }) => value)
+        const hints = [...document.querySelectorAll<HTMLElement>('[title]')].map(
+          ({ title }) => title,
+        )
+        return [document.body.innerText, document.title, ...fields, ...hints].join('\n')
+      })
+    await expect.poll(shown).toContain(`${name}•gpj.exe`)
+    expect(await shown()).not.toContain('\u202e')
+  }
+  const body = '[Write](mailto:mira%E2%80%AEgpj.exe@example.org)\n'
+  main.notes.add({ title: turned('title'), tags: [turned('tag')], body })
+  main.answers['files/list'] = async () => [{ ...facts, path: turned('file'), notes: [] }]
+  await page.reload()
+  await page.getByRole('option', { name: 'title•' }).click()
+  await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('title•gpj.exe')
+  await shows('tag')
+  await text(page)
+    .getByText('Write')
+    .click({ modifiers: ['Control'] })
+  await shows('mira')
+  await page.keyboard.press('Escape')
+  await bring(page, 'paste', { names: [turned('slow')] })
+  await shows('slow')
+  await page.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
+  await shows('file')
+})

@@ -5,7 +5,7 @@
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
 import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
-import { count } from '../../ui/number-format.ts'
+import { count, plainly } from '../../ui/number-format.ts'
 import type { NoteSession } from '../session/session.ts'
 import { droppedPicture } from './dropped-picture.ts'
 import type { FilesView } from './file-store.ts'
@@ -122,7 +122,8 @@ export async function addFiles(
 ): Promise<string | null> {
   const id = crypto.randomUUID()
   const waitFor = (left: readonly File[], at: number) => {
-    const words = `Adding ${left.length === 1 ? left[0]?.name : count(left.length, 'file')}…`
+    const what = left.length === 1 ? plainly(left[0]?.name ?? '') : count(left.length, 'file')
+    const words = `Adding ${what}…`
     return left.length === 0 ? [] : [begin.of({ id, at, words })]
   }
   session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))

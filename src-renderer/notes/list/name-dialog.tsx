@@ -4,6 +4,7 @@ import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { type Notes, useNotes } from '../notes.ts'
 
@@ -75,7 +76,7 @@ function NameField({ naming }: { readonly naming: Naming }) {
           <label className="name-field">
             {label}
             <input
-              value={typed}
+              value={plainly(typed)}
               spellCheck={false}
               {...first}
               // Select only the last segment, so that typing keeps the parent notebook.
