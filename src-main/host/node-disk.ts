@@ -19,7 +19,7 @@ export class NodeDisk implements Disk {
   /** Called for syncs that took `slowMs` or more. */
   readonly #slow: (name: string, ms: number) => void
   readonly #slowMs: number
-  /** Called before every change. It prevents the change by throwing or by ending the process. */
+  /** Called in the turn of every change. It prevents the change by throwing or by ending the process. */
   readonly #mayChange: () => void
 
   constructor(
@@ -54,10 +54,11 @@ export class NodeDisk implements Disk {
   }
 
   async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
-    this.#mayChange()
+    this.#mayChange() // opening may create the file
     return this.#guard(name, async (path) => {
       const file = await this.#files.take(path, 'create')
       try {
+        this.#mayChange()
         return await calls.write(file.fd, bytes, at)
       } finally {
         this.#files.giveBack(file)
@@ -80,10 +81,10 @@ export class NodeDisk implements Disk {
   }
 
   async truncate(name: string, size: number): Promise<void> {
-    this.#mayChange()
     await this.#guard(name, async (path) => {
       const file = await this.#files.take(path, 'write')
       try {
+        this.#mayChange()
         await calls.truncate(file.fd, size)
       } finally {
         this.#files.giveBack(file)
@@ -92,20 +93,20 @@ export class NodeDisk implements Disk {
   }
 
   async rename(from: string, to: string): Promise<void> {
-    this.#mayChange()
     await this.#guard(from, async (path) => {
       const target = this.#path(to)
       // Windows renames no open file, and a cached handle must not outlive the name it was opened by.
       await this.#files.forget(path)
       await this.#files.forget(target)
+      this.#mayChange()
       await promises.rename(path, target)
     })
   }
 
   async remove(name: string): Promise<void> {
-    this.#mayChange()
     await this.#guard(name, async (path) => {
       await this.#files.forget(path)
+      this.#mayChange()
       await promises.unlink(path)
     })
   }

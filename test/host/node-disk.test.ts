@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -79,4 +79,31 @@ test.each([
 ])('%s of the system is %s', (code, failure) => {
   const cause = Object.assign(new Error('x'), { code, syscall: 'write' })
   expect(diskFailure('file', cause)).toMatchObject({ failure, file: 'file' })
+})
+
+test('an owner that loses the directory while a change waits for its file makes no change', async () => {
+  const path = await freshRoot()
+  writeFileSync(join(path, 'file'), 'theirs')
+  const changes: readonly ((disk: NodeDisk) => Promise<unknown>)[] = [
+    (disk) => disk.write('file', 0, new Uint8Array(1)),
+    (disk) => disk.truncate('file', 0),
+    (disk) => disk.rename('file', 'other'),
+    (disk) => disk.remove('file'),
+  ]
+  for (const change of changes) {
+    let isOwner = true
+    const disk = new NodeDisk(path, undefined, undefined, () => {
+      if (!isOwner) throw new Error('not the owner')
+    })
+    const changing = change(disk)
+    isOwner = false
+    await expect(changing).rejects.toThrow()
+    await expect(disk.write('new', 0, new Uint8Array(1))).rejects.toThrow()
+    await expect(disk.makeDir('dir')).rejects.toThrow()
+    await disk.close()
+  }
+  expect([readdirSync(path), readFileSync(join(path, 'file'), 'utf8')]).toEqual([
+    ['file'],
+    'theirs',
+  ])
 })
