@@ -20,7 +20,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
   const asked: unknown[] = []
   main.answers['devices/add'] = async (ask) => {
     asked.push(ask)
-    if (ask.code !== '123456') {
+    if (ask.code !== '1234567890') {
       return { ok: false, error: { kind: 'wrong-code', message: 'Not that code.' } }
     }
     if (!ask.bring)
@@ -34,7 +34,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
   await page.keyboard.type('000 000')
   await page.keyboard.press('Enter')
   await expect(page.getByText('Not that code.')).toBeVisible()
-  await page.keyboard.type('123 456')
+  await page.keyboard.type('12345 67890') // as after a code was used up
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Bring them along' }).click()
   await expect(page.getByRole('dialog').getByText('812 of 1,204 notes')).toBeVisible()
@@ -46,7 +46,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
     })),
   })
   await expect(page.getByRole('heading', { name: 'Pi in the cupboard is in' })).toBeVisible()
-  expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '123456', bring: true })
+  expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '1234567890', bring: true })
 })
 
 test('the fourth of four devices is a copy with everything on it, and never late', async ({

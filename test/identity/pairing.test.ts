@@ -454,3 +454,15 @@ test('codes by the thousand: three are looked at, and the newcomer answers no mo
   expect(kindOf(window)).toBe('burnt')
   expect(joins).toEqual([])
 })
+
+test('a long code answers one try in `longTryMs`, which is what bounds a guesser', async () => {
+  const { code, pair, clock } = scene(1, true)
+  const guess = code.replace(/^./, (digit) => String((Number(digit) + 1) % 10))
+  let answered = 0
+  for (let tries = 0; tries < 3; tries++) void pair(guess).then(() => answered++)
+  for (const expected of [1, 2, 3]) {
+    await settle()
+    expect(answered).toBe(expected)
+    clock.advance(longTryMs)
+  }
+})

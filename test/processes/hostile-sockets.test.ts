@@ -142,6 +142,17 @@ test('whoever holds all connections keeps neither the owner out nor the streams 
   await reader?.cancel()
 })
 
+test('a refused connection is closed at once, and one that never finishes its request at the deadline', async () => {
+  const api = portOf(device.ready.api)
+  const [slow, refused] = [await plain(api), await plain(api)]
+  slow.resume().write('GET / HT')
+  refused.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
+  const [answer] = (await once(refused, 'data')) as [Buffer]
+  expect(answer.toString()).toMatch(/^HTTP\/1\.1 401 .*connection: close/is)
+  await until('both to be ended', () => refused.readableEnded && slow.readableEnded)
+  for (const socket of [slow, refused]) socket.destroy()
+})
+
 test('a client that goes in the middle of a body, ours or its own, ends nothing but its call', async () => {
   const api = portOf(device.ready.api)
   const big = 'word '.repeat(400_000)

@@ -51,7 +51,9 @@ test.runIf(hasContainers)(
   'a second container on the same volume is refused, and the first one goes on',
   async () => {
     const first = await at('volume').start()
+    first.signal('SIGSTOP') // no heartbeat: the file lock alone refuses the second
     await expect(at('volume', container).start()).rejects.toThrow(/in use/)
+    first.signal('SIGCONT')
     expect((await first.call('POST', '/v1/notes', { body: 'mine' })).status).toBe(201)
     await first.end('SIGKILL')
     const next = await at('volume').start()

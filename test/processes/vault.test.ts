@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { fromBufferPromise } from 'yauzl'
 import { rawZip } from '../app/transfer/raw-zip.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
@@ -10,6 +10,10 @@ import { HeadlessDevice } from '../support/headless-device.ts'
 const notes = 5_000
 const folder = mkdtempSync(join(tmpdir(), 'quire-vault-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'laptop'))
+
+beforeAll(async () => {
+  await device.start()
+})
 
 afterAll(async () => {
   await device.end('SIGKILL')
@@ -41,7 +45,6 @@ async function filesIn(zip: Buffer): Promise<ReadonlyMap<string, string>> {
 }
 
 test(`${notes} notes go in and come out byte for byte, and in again changes nothing`, async () => {
-  await device.start()
   const files = vault()
   const zip = rawZip([...files].map(([name, data]) => ({ name, data, isPacked: true })))
   const send = async (body: Uint8Array) => {
@@ -59,3 +62,15 @@ test(`${notes} notes go in and come out byte for byte, and in again changes noth
   expect(out.size).toBe(notes + 1)
   expect(await send(exported)).toMatchObject({ imported: 0, unchanged: notes, refused: [] })
 }, 600_000)
+
+test('a small zip that unpacks to very much asks first', async () => {
+  const data = Buffer.alloc(8 * 2 ** 20)
+  const files = Array.from({ length: 9 }, (_, at) => ({ name: `${at}.bin`, data, isPacked: true }))
+  const authorization = `Bearer ${device.apiFile().token}`
+  const init = {
+    body: rawZip(files) as BodyInit,
+    headers: { 'content-type': 'application/zip', authorization },
+  }
+  expect((await device.call('POST', '/v1/import', undefined, init)).status).toBe(409)
+  expect((await device.call('POST', '/v1/import?confirmed=true', undefined, init)).status).toBe(200)
+})

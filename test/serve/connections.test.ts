@@ -1,7 +1,11 @@
 import type { ServerResponse } from 'node:http'
 import { PassThrough } from 'node:stream'
 import { expect, test } from 'vitest'
-import { boundedConnections, pipelinedMax } from '../../src-main/serve/connections.ts'
+import {
+  boundedConnections,
+  connectionsMax,
+  pipelinedMax,
+} from '../../src-main/serve/connections.ts'
 
 function connection() {
   const [connections, socket] = [boundedConnections(), new PassThrough()]
@@ -27,4 +31,12 @@ test('who has shown the token may leave more', () => {
   const { connections, socket, askOften } = connection()
   connections.proven(socket)
   expect(askOften(2 * pipelinedMax)).not.toContain(false)
+})
+
+test('beyond `connectionsMax` the oldest connection that has not proven itself is closed', () => {
+  const { connections, socket } = connection()
+  connections.proven(socket)
+  const others = Array.from({ length: connectionsMax }, () => new PassThrough())
+  for (const other of others) connections.opened(other)
+  expect([socket, ...others].flatMap(({ destroyed }, at) => (destroyed ? [at] : []))).toEqual([1])
 })

@@ -77,3 +77,14 @@ test('a device that cannot join says so, and is taken out at once', async () => 
   })
   applied(await newcomer.notes.create({ body: 'it goes on' }, wait))
 })
+
+test('a device that is being added adds none', async () => {
+  const { disk, newcomer, add } = await scene()
+  const third = value(await (await house.start('Desktop')).pairing.open())
+  const adding = add()
+  await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
+  const ask = { ref: null, address: third.address, code: third.code ?? '', bring: true }
+  expect(refusal(await newcomer.pairing.add(ask)).message).toContain('adds none')
+  disk.letGo()
+  value(await adding)
+})
