@@ -10,7 +10,7 @@ import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 /** How often the newcomer is killed, by the number of notes that it brings. */
 const momentsOf = {
   short: { 0: 2, 300: 2 },
-  full: { 0: 100, 300: 100, 5000: 20 },
+  full: { 0: 200, 300: 200, 5000: 20 },
   long: { 0: 400, 300: 400, 5000: 40 },
 } as const
 /** The machine may be busy; what does not come at all is a fault all the same. */

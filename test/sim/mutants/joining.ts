@@ -83,4 +83,32 @@ export const joiningMutants: readonly Mutant[] = [
     to: '',
     tests,
   },
+  {
+    name: 'a newcomer votes before it has taken over',
+    file: 'src-main/app/group/roles.ts',
+    from: "  if (learner.joined !== 'whole') return false\n",
+    to: '',
+    world: 'joining',
+  },
+  {
+    name: 'two devices add each other at once',
+    file: 'src-main/app/joining/newcomer.ts',
+    from: 'if (!isAdding()) return this.#refusal()',
+    to: "if (name() !== '') return this.#refusal()",
+    also: [
+      {
+        file: 'src-main/app/api/pairing-api.ts',
+        from: "if (this.#newcomer.state.state === 'joining' || isAnswered) {",
+        to: 'if (false) {',
+      },
+    ],
+    world: 'joining',
+  },
+  {
+    name: 'an owner that was paused goes on beside its successor',
+    file: 'src-main/host/ownership.ts',
+    from: 'const isKept = record === null ? seenAt - readAt < signMsMax : isOurs(record)',
+    to: 'const isKept = true',
+    world: 'joining',
+  },
 ]
