@@ -185,8 +185,21 @@ export class JoiningWorld {
     this.tell(`${machine.name} ${isPower ? 'has no power' : 'is killed'}`)
     this.crashes++
     this.end(machine, isPower)
+    void this.#checkHasNoVote(machine)
     if (restartMs === Number.POSITIVE_INFINITY) return
     this.schedule.after(restartMs * usPerMs, 'restart', null, () => this.start(machine))
+  }
+
+  /** A newcomer that has not taken over is no voter anywhere. Not so its copy, whose original may have gone on. */
+  async #checkHasNoVote({ disk, name }: Machine): Promise<void> {
+    const identity = String(disk.files().get('joining/identity/identity.json') ?? '')
+    if (identity === '' || this.isMaimed) return
+    const { now } = this.schedule
+    for (const { device } of this.kept) {
+      const members = (await device?.status())?.members ?? []
+      const votes = members.some(({ id, role }) => role === 'voter' && identity.includes(`"${id}"`))
+      if (votes && this.schedule.now === now) this.accuse('who votes has taken over', name)
+    }
   }
 
   end(machine: Machine, isPower: boolean): void {
