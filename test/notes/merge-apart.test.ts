@@ -131,3 +131,12 @@ test('seed 809003832: a later command does not move the line of an earlier one, 
   third.settle()
   expect(log.note.body.trimEnd().split('\n').toSorted()).toEqual(['Buy milk', 'Water plants'])
 })
+
+test('a move that a later command takes back does not move the line of another device', () => {
+  const { log, mine, theirs } = begun('Call Tom\nBuy milk\n')
+  mine.type('', 'Buy milk\nCall Tom\n', mine.text.length).send(1)
+  mine.type('', '', 'Buy milk\n'.length)
+  theirs.type('', 'Water plants\nCall Tom\n', theirs.text.length).settle()
+  meet(mine).settle()
+  expect(log.note.body).toBe('Water plants\nCall Tom\n')
+})

@@ -4,7 +4,6 @@ import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { type Notes, useNotes } from '../notes.ts'
 
@@ -76,7 +75,7 @@ function NameField({ naming }: { readonly naming: Naming }) {
           <label className="name-field">
             {label}
             <input
-              value={plainly(typed)}
+              value={typed}
               spellCheck={false}
               {...first}
               // Select only the last segment, so that typing keeps the parent notebook.

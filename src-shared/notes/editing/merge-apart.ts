@@ -130,7 +130,8 @@ function mergedSpell(
   for (const part of parts) {
     const earlier = merged.text
     merged = merge(parts[0]?.before ?? text, theirs, part.after)
-    if (results.size > 0) merged = { ...merged, text: inOrderOf(earlier, part, merged.text) }
+    if (results.size > 0)
+      merged = { ...merged, text: inOrderOf(earlier, { ...part, theirs }, merged.text) }
     results.set(part.command, { ...part, result: between(earlier, merged.text) })
   }
   const receipt =
@@ -157,11 +158,16 @@ function mergedSpell(
  * Two merges may order the same lines differently. The later command would then delete a line and insert it elsewhere, and so
  * undo another device's deletion of it. Returns `merged`, in the order of `earlier` if adding the part to that gives the same lines.
  */
-function inOrderOf(earlier: string, { before, after }: Part, merged: string): string {
+function inOrderOf(
+  earlier: string,
+  { before, after, theirs }: Part & { readonly theirs: string },
+  merged: string,
+): string {
   if (!movesLines(earlier, merged)) return merged
   const { text } = merge(before, earlier, after)
   const sorted = (whole: string) => whole.split('\n').sort().join('\n')
-  return !movesLines(earlier, text) && sorted(text) === sorted(merged) ? text : merged
+  const keepsOrder = [earlier, after, theirs].every((each) => !movesLines(each, text))
+  return keepsOrder && sorted(text) === sorted(merged) ? text : merged
 }
 
 function movesLines(before: string, after: string): boolean {
