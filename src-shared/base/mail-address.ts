@@ -7,14 +7,27 @@ export function withoutAttachments(address: string): string {
   const [to = '', query = ''] = address.slice('mailto:'.length).split(/\?(.*)/s)
   const fields = query.split('&').flatMap((field) => {
     const [name = '', value = ''] = field.split(/=(.*)/s)
-    if (/^(?:to|cc|bcc)$/i.test(name)) return arePlain(value) ? [field] : []
+    if (/^(?:to|cc|bcc)$/i.test(name)) return [`${name}=${plainRecipients(value)}`]
     if (!/^(?:subject|body)$/i.test(name)) return []
     return [`${name}=${value.replace(/[,=\\]/g, encodeURIComponent)}`]
   })
-  return `mailto:${arePlain(to) ? to : ''}${fields.length === 0 ? '' : `?${fields.join('&')}`}`
+  return `mailto:${plainRecipients(to)}${fields.length === 0 ? '' : `?${fields.join('&')}`}`
 }
 
-/** Letters, digits and the usual punctuation of addresses. Only "@", "+", spaces and non-ASCII letters may be escaped. */
-function arePlain(recipients: string): boolean {
-  return /^(?:[\w.+'@,;-]|%(?:40|2b|20|[89a-f][\da-f]))*$/i.test(recipients)
+/** The addresses of an encoded list, without display names. One with other punctuation than the usual is left out. */
+function plainRecipients(list: string): string {
+  return decoded(list)
+    .split(/[,;]/)
+    .map((recipient) => (/<([^<>]*)>\s*$/.exec(recipient)?.[1] ?? recipient).trim())
+    .filter((recipient) => /^[\w.+'@~/&\u00a1-\uffff-]+$/.test(recipient))
+    .map((recipient) => encodeURI(recipient).replaceAll('&', '%26'))
+    .join(',')
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return '' // malformed escapes
+  }
 }

@@ -69,9 +69,9 @@ test('a mail address takes no files along, however the field is written', () => 
 })
 
 test('a mail address keeps only plain recipients, and its subject is one value', () => {
-  const plain = "mailto:o'neil+rye@example.org,j%C3%BCrgen%40example.org?cc=mira@example.org"
+  const plain =
+    "mailto:o'neil+rye@example.org,j%C3%BCrgen@example.org,~r%26d/list@example.org?cc=mira@example.org"
   expect(safeLink(plain)?.href).toBe(plain)
-  expect(safeLink('mailto:a=b@example.org?cc=c%3Dd@example.org&subject=1,2')?.href).toBe(
-    'mailto:?subject=1%2C2',
-  )
+  const odd = 'mailto:a=b@x.org%2CAnn%20Lee%20%3Cann%40x.org%3E?cc=c%3Dd@x.org,e@x.org&subject=1,2'
+  expect(safeLink(odd)?.href).toBe('mailto:ann@x.org?cc=e@x.org&subject=1%2C2')
 })
