@@ -28,6 +28,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const asked = useStore(notes.asked)
   const field = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState<string | null>(null)
+  const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
   // Until the list arrives, only the rows of the previous run have a title.
   const cached = useSelected(notes.store, ({ phase, first }) =>
@@ -44,6 +45,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   }, [asked, notes])
 
   const keep = async (): Promise<void> => {
+    setFocused(false)
     setTyped(null)
     const wanted = (typed ?? given).trim()
     if (wanted === given) return
@@ -79,10 +81,12 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
           : plainly(given)
       }
       placeholder={plainly(placeholder)}
-      value={plainly(typed ?? given)}
+      // While it is edited it holds the marks themselves, or the signs would be saved in their place.
+      value={typed ?? (isFocused ? given : plainly(given))}
       maxLength={titleLengthMax}
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}
+      onFocus={() => setFocused(true)}
       onBlur={() => void keep()}
       onKeyDown={keys}
     />

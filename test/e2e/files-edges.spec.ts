@@ -190,7 +190,11 @@ test('a mark that turns the reading direction is shown as a sign wherever a name
   main.answers['files/list'] = async () => [{ ...facts, path: turned('file'), notes: [] }]
   await page.reload()
   await page.getByRole('option', { name: 'title•' }).click()
-  await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('title•gpj.exe')
+  const title = page.getByRole('textbox', { name: 'Title' })
+  await expect(title).toHaveValue('title•gpj.exe')
+  await title.focus()
+  await expect(title).toHaveValue(turned('title')) // what is edited is the title itself
+  await title.blur()
   await shows('tag')
   await text(page)
     .getByText('Write')
