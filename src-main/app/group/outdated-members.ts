@@ -12,12 +12,16 @@ export const goneMs = 60_000
 /** Request that a member answers for as long as it runs. */
 export const aliveAsk = 'group/alive'
 const aliveMs = 5_000
+/** The last request of a member that has found itself outdated. */
+export const outdatedAsk = 'group/outdated'
 
 export interface OutdatedMembersPorts {
   readonly peers: Peers
   readonly conditions: ConditionWaiter
   isOnline(id: DeviceId): boolean
   isMember(id: DeviceId): boolean
+  /** Names the run of the member that was let in last. */
+  sessionOf(id: DeviceId): string | undefined
   hasLeader(): boolean
   remove(id: DeviceId): Promise<Outcome<unknown, unknown>>
   /** Stops counting the member's earlier acknowledgements. */
@@ -38,6 +42,10 @@ export class OutdatedMembers {
   constructor(ports: OutdatedMembersPorts) {
     this.#ports = ports
     ports.peers.on(aliveAsk, z.null(), () => ok(null))
+    ports.peers.on(outdatedAsk, z.null(), (_, from) => {
+      void this.add(from)
+      return ok(null)
+    })
   }
 
   has(id: DeviceId): boolean {
@@ -56,21 +64,24 @@ export class OutdatedMembers {
   }
 
   async add(id: DeviceId): Promise<void> {
-    const { peers, conditions, isOnline, isMember, hasLeader, remove, lost, found } = this.#ports
+    const { peers, conditions, isOnline, isMember, sessionOf, hasLeader, remove, lost, found } =
+      this.#ports
     if (this.#all.has(id)) return
     // If the member still answers, or stays online, the outdated device was a clone and has been rejected. Keep the original.
     if (isOnline(id) && (await peers.ask(id, aliveAsk, null, aliveMs)).ok) return
     if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)
-    // A copy is never let in, so a member that comes online is the original. Its return may be what gives us a leader, and a
-    // removal that was already waiting for one would go through.
-    const isOver = () => this.#isClosed || !isMember(id) || isOnline(id)
+    const session = sessionOf(id)
+    // Only the same run is surely the original: a copy can pass for it after more restarts.
+    const isBack = () => isOnline(id) && sessionOf(id) === session
+    const isOver = () => this.#isClosed || !isMember(id) || isBack()
+    // The original's return may be what gives us a leader, and a removal that was already waiting for one would go through.
     while (!isOver()) {
       if (!hasLeader()) await conditions.until(() => isOver() || hasLeader(), disownedAgainMs)
       else if (!(await remove(id)).ok) await conditions.until(isOver, disownedAgainMs)
     }
-    if (!isMember(id) || !isOnline(id)) return
+    if (!isMember(id) || !isBack()) return
     this.#all.delete(id)
     found(id)
   }

@@ -19,7 +19,7 @@ import {
 } from '../group/forked-log.ts'
 import { Group } from '../group/group.ts'
 import { GroupChanges } from '../group/group-changes.ts'
-import { OutdatedMembers } from '../group/outdated-members.ts'
+import { OutdatedMembers, outdatedAsk } from '../group/outdated-members.ts'
 import { Reaching } from '../group/reaching.ts'
 import { Roster } from '../group/roster.ts'
 import { ProgressReports } from '../reading/progress-reports.ts'
@@ -188,6 +188,7 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
     isOnline: (id) => member.network.isOnline(id),
     isMember: (id) => member.roster.memberIds().includes(id),
     remove: (id) => member.group.remove(id, null),
+    sessionOf: (id) => inside.files.peerRecords.get(id)?.session,
     hasLeader: () => member.leaderId !== null,
     found: (id) => {
       member.holdings.found(id)
@@ -270,10 +271,13 @@ function stopsForkedLog(member: Member, inside: Inside, message: Message): boole
     const found = inside.files.storage.term(index)
     return found.ok ? found.value : null
   }
-  if (provesOwnLoss(message, status)) standStill(inside, String(message.from), { isProven: true })
-  else if (provesOwnFork(message, status)) standStill(inside, String(message.from))
+  const from = String(message.from)
+  if (provesOwnLoss(message, status)) {
+    void member.peers.ask(from, outdatedAsk, null, forkedMs)
+    standStill(inside, from, { isProven: true })
+  } else if (provesOwnFork(message, status)) standStill(inside, from)
   else if (provesLeadersFork(message, status, termAt)) {
-    void member.peers.ask(String(message.from), forkedAsk, null, forkedMs)
+    void member.peers.ask(from, forkedAsk, null, forkedMs)
   } else return false
   return true
 }

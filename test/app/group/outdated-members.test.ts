@@ -21,6 +21,7 @@ async function removedAfterACopy({ answers }: { answers: boolean }): Promise<rea
     conditions,
     isOnline: () => isOnline,
     isMember: (id) => !removed.includes(id),
+    sessionOf: () => 'first',
     hasLeader: () => true,
     remove: async (id) => ok(removed.push(id)),
     lost: () => undefined,
@@ -42,7 +43,10 @@ test('a member whose link was dead already is removed when that is noticed', asy
   expect(await removedAfterACopy({ answers: false })).toEqual(['2'])
 })
 
-test('an original that slept while its copy was refused is not removed with its own vote', async () => {
+test.each([
+  ['an original that slept is not removed with its own vote', 'first', 'found'],
+  ['another run, which may be the copy again, is removed', 'second', 'removed'],
+])('after a copy was refused without a majority, %s', async (_, returning, expected) => {
   const happened: string[] = []
   let isOnline = false
   const conditions = new ConditionWaiter(new HandClock())
@@ -51,6 +55,7 @@ test('an original that slept while its copy was refused is not removed with its 
     conditions,
     isOnline: () => isOnline,
     isMember: () => !happened.includes('removed'),
+    sessionOf: () => (isOnline ? returning : 'first'),
     hasLeader: () => isOnline,
     remove: async () => ok(happened.push('removed')),
     lost: () => happened.push('lost'),
@@ -61,5 +66,5 @@ test('an original that slept while its copy was refused is not removed with its 
   isOnline = true
   conditions.check()
   await adding
-  expect([happened, outdated.has('2')]).toEqual([['lost', 'found'], false])
+  expect([happened, outdated.has('2')]).toEqual([['lost', expected], expected === 'removed'])
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { outdatedAsk } from '../../../src-main/app/group/outdated-members.ts'
 import type { MemberNetwork, NetworkWiring } from '../../../src-main/app/member/member-options.ts'
 import { openMember } from '../../../src-main/app/member/open-member.ts'
 import { Contents } from '../../../src-main/files/contents.ts'
@@ -11,14 +12,16 @@ import { seededRandom } from '../../support/seeded-random.ts'
 import { value } from '../support/devices.ts'
 
 const nothing = (): undefined => undefined
-/** Whatever is asked of it, it does nothing. */
-const idle = <T>() => new Proxy({}, { get: () => nothing }) as T
+/** Does nothing, except for the methods given. */
+const idle = <T>(methods: Record<string | symbol, unknown> = {}) =>
+  new Proxy({}, { get: (_, name) => methods[name] ?? nothing }) as T
 
 const random = seededRandom(1)
 const identity = { ...soloIdentity(random, 'Laptop'), bootCounter: 1 }
 
 async function started(disk: LyingDisk) {
   const wirings: NetworkWiring[] = []
+  const asked: string[] = []
   const member = value(
     await openMember({
       disk,
@@ -33,7 +36,9 @@ async function started(disk: LyingDisk) {
       beginning: { kind: 'found' },
       network: (wiring) => {
         wirings.push(wiring)
-        return idle<MemberNetwork>()
+        return idle<MemberNetwork>({
+          ask: (to: string, name: string) => asked.push(`${to} ${name}`),
+        })
       },
       isPresenceOn: () => false,
       versionFloor: 0,
@@ -42,16 +47,17 @@ async function started(disk: LyingDisk) {
     }),
   )
   await member.start()
-  return { member, hear: wirings[0]?.events.onMessage ?? nothing }
+  return { member, asked, hear: wirings[0]?.events.onMessage ?? nothing }
 }
 
-test('a member whose leader counts on an entry that it lacks stands still, also after a restart', async () => {
+test('a member whose leader counts on an entry that it lacks says so and stands still, also after a restart', async () => {
   const disk = new LyingDisk()
   await disk.makeDir('identity')
-  const { member, hear } = await started(disk)
+  const { member, asked, hear } = await started(disk)
   expect(member.isDisowned).toBe(false)
   hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
   expect(member.isDisowned).toBe(true)
+  expect(asked).toEqual([`2 ${outdatedAsk}`])
   await member.close()
   expect((await started(disk)).member.isDisowned).toBe(true)
 })
