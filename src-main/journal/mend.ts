@@ -122,7 +122,9 @@ async function cutTail(disk: Disk, { log, tornBytes, isReserveWhole }: Survey): 
   const isCopied = isReserveWhole && (await setAsideIfFits(disk, copy, bytes))
   await withRoom(disk, () => disk.truncate(log.last.name, log.end))
   await syncOrFail(disk, log.last.name)
-  if (!isCopied) await setAsideIfFits(disk, copy, bytes)
+  if (isCopied) return
+  if (!isReserveWhole) await mendReserve(disk)
+  await setAsideIfFits(disk, copy, bytes)
 }
 
 async function setAsideIfFits(disk: Disk, copy: string, bytes: Uint8Array): Promise<boolean> {
