@@ -83,27 +83,36 @@ test('a thousand half-open connections keep neither the person waiting nor the m
   expect(during).toBeLessThan(Math.max(100, 10 * before))
 })
 
-test('silent connections to both members, renewed for ever, do not keep them from meeting again', async () => {
-  const held = new Set<Socket>()
-  let isOver = false
-  const hold = (address: string): void => {
-    if (isOver) return
-    const [host = '', port] = address.split(':')
-    const socket = connect({ host, port: Number(port), localAddress: '127.0.0.9' })
-    held.add(socket.on('error', () => undefined).resume())
-    socket.on('close', () => held.delete(socket) && setTimeout(hold, 20, address))
-  }
-  for (const device of devices) for (let at = 0; at < 6; at++) hold(device.apiFile().peer)
-  try {
-    await newcomer.end('SIGKILL')
-    await newcomer.start()
-    const written = await newcomer.call('POST', '/v1/notes?wait=30000', { body: 'together again' })
-    expect(written.status).toBe(201)
-  } finally {
-    isOver = true
-    for (const socket of held) socket.destroy()
-  }
-})
+test.runIf(process.platform === 'linux')(
+  'silent connections to both members, renewed for ever, do not keep them from meeting again',
+  async () => {
+    const held = new Set<Socket>()
+    let [isOver, opened] = [false, 0]
+    const hold = (address: string): void => {
+      if (isOver) return
+      const [host = '', port] = address.split(':')
+      const socket = connect(
+        { host, port: Number(port), localAddress: '127.0.0.9' },
+        () => opened++,
+      )
+      held.add(socket.on('error', () => undefined).resume())
+      socket.on('close', () => held.delete(socket) && setTimeout(hold, 20, address))
+    }
+    for (const device of devices) for (let at = 0; at < 6; at++) hold(device.apiFile().peer)
+    try {
+      await newcomer.end('SIGKILL')
+      await newcomer.start()
+      const written = await newcomer.call('POST', '/v1/notes?wait=30000', {
+        body: 'together again',
+      })
+      expect(written.status).toBe(201)
+      expect(opened).toBeGreaterThan(12)
+    } finally {
+      isOver = true
+      for (const socket of held) socket.destroy()
+    }
+  },
+)
 
 async function medianMs(): Promise<number> {
   const times: number[] = []

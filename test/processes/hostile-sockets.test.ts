@@ -13,6 +13,7 @@ import { WebSocketServer } from 'ws'
 import { encodePairing } from '../../src-main/identity/pairing-message.ts'
 import { pairingProtocol } from '../../src-main/net/upgrade.ts'
 import { pipelinedMax } from '../../src-main/serve/connections.ts'
+import { idleTimeoutMs } from '../../src-main/serve/server.ts'
 import { credentialFor } from '../net/examples.ts'
 import { rawPeer } from '../net/raw-peer.ts'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
@@ -142,14 +143,15 @@ test('whoever holds all connections keeps neither the owner out nor the streams 
   await reader?.cancel()
 })
 
-test('a refused connection is closed at once, and one that never finishes its request at the deadline', async () => {
+test('a refused connection is not kept alive, and one that never finishes its request is closed', async () => {
   const api = portOf(device.ready.api)
   const [slow, refused] = [await plain(api), await plain(api)]
   slow.resume().write('GET / HT')
   refused.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
   const [answer] = (await once(refused, 'data')) as [Buffer]
   expect(answer.toString()).toMatch(/^HTTP\/1\.1 401 .*connection: close/is)
-  await until('both to be ended', () => refused.readableEnded && slow.readableEnded)
+  await until('the refused one to be ended', () => refused.readableEnded, idleTimeoutMs / 2)
+  await until('the slow one to be ended', () => slow.readableEnded, idleTimeoutMs / 2)
   for (const socket of [slow, refused]) socket.destroy()
 })
 
