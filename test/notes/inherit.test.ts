@@ -100,3 +100,29 @@ test('the tags of a write whose text was confirmed are said again', () => {
   const left = { noteId, base: 2, baseText: 'xa', commands: [tags], sentCount: 0 }
   expect(inherited(left, log.note, names).commands).toMatchObject([{ add: ['t'] }])
 })
+
+test.each([1, recentChangesMax + 1])(
+  'a tag that a folded change overtook is said again, %i changes later',
+  (changes) => {
+    const log = new Log()
+    log.apply(create({ client: two, body: 'head\n\nlist\n' }))
+    const { id: noteId, body: baseText } = log.note
+    const said = (seq: number) => ({ client: one, seq, at: `2026-01-01T00:00:0${seq}.000Z` })
+    const commands: NoteCommand[] = [
+      change({ ...said(1), base: 1, changes: [11, [0, 'milk', '']] }),
+      { kind: 'note.tags', noteId, ...said(2), add: ['x'], remove: [] },
+      change({ ...said(3), base: 2, changes: [16, [0, 'eggs', '']] }),
+    ]
+    const left = { noteId, base: 1, baseText, commands, sentCount: 0 }
+    log.apply(change({ client: two, seq: 2, base: 1, changes: [[4, 'HEAD'], 7] }))
+    const history = Desk.open(log, one, left).send()
+    for (const each of history) log.apply(each)
+    for (let n = 0; n < changes; n++) {
+      const { rev: base, body } = log.note
+      log.apply(change({ client: two, seq: 3 + n, base, changes: [[0, 'x'], body.length] }))
+    }
+    expect(inherited(left, log.note, { ...names, history }).commands).toMatchObject([
+      { add: ['x'] },
+    ])
+  },
+)

@@ -4,7 +4,7 @@ import type { Note } from '../replicated/note.ts'
 import { unknownAuthor } from './document.ts'
 import { openDocument } from './opening.ts'
 import type { PendingNote } from './pending.ts'
-import { withCommands } from './queue.ts'
+import { raisesRev, withCommands } from './queue.ts'
 
 /** The ids of a device before and after it was added to the same group again. */
 export interface Former {
@@ -25,9 +25,12 @@ export function inherited(left: PendingNote, note: Note, former: Former): Pendin
   const { pending } = openDocument({ ...opening, note: asKnownTo(left, note, { before, sent }) })
   // After a merge has folded two changes, what stood between them is still in the queue.
   const done = new Set(sent.filter(({ kind }) => kind !== 'note.change').map(withoutSeq))
-  const commands = pending.commands
-    .filter((command) => command.kind === 'note.change' || !done.has(withoutSeq(command)))
-    .map((command) => ({ ...command, client: now }))
+  const overtaken = overtakenOf(left, note.seqs[before], sent)
+  for (const command of overtaken) done.add(withoutSeq(command))
+  const rest = pending.commands.filter(
+    (command) => command.kind === 'note.change' || !done.has(withoutSeq(command)),
+  )
+  const commands = [...overtaken, ...rest].map((command) => ({ ...command, client: now }))
   return withCommands({ ...pending, sentCount: 0 }, commands, (note.seqs[now]?.seq ?? 0) + 1)
 }
 
@@ -38,6 +41,21 @@ function sentOf(left: PendingNote, note: Note, { before, history = [] }: Former)
   const stamps: readonly Stamp[] = last === undefined ? own : [...own, last]
   const sent = new Set(stamps.map((stamp) => pendingAs(left, stamp)))
   return left.commands.filter((command) => sent.has(command))
+}
+
+/**
+ * A folded change goes out in the place of its first part, ahead of the tags and titles between its parts. These are the ones that
+ * the former id did not get to: they stand before an applied command, and behind the last seq that the group counted.
+ */
+function overtakenOf(
+  left: PendingNote,
+  last: Stamp | undefined,
+  sent: readonly NoteCommand[],
+): NoteCommand[] {
+  if (last === undefined || pendingAs(left, last) === undefined) return []
+  const from = Math.max(last.seq, sent.findLast((command) => !raisesRev(command))?.seq ?? 0)
+  const to = sent.at(-1)?.seq ?? 0
+  return left.commands.filter((each) => !raisesRev(each) && each.seq > from && each.seq < to)
 }
 
 interface Sent {
