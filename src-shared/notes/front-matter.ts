@@ -24,6 +24,11 @@ export const frontMatterLengthMax = 20_000
 
 /** UTF-16 units of YAML that one look-up parses, because every device derives every note's title. Beyond it, values are plain text. */
 export const yamlUnitsMax = 4_096
+/** The same for a look-up of one text, such as the title. */
+export const yamlTextUnitsMax = 1_024
+/** A value with more signs of structure is plain text too. Without such limits, yaml 2.9.1 has aborted Node 20.20. */
+export const structureSignsMax = 64
+const structureSigns = /[[{]|[-?:](?=[\s,\]}])/g
 /** What the shortest value counts as. */
 const yamlUnitsMin = 128
 
@@ -58,7 +63,7 @@ export function frontMatterOf(text: string): FrontMatter | null {
 
 /** The first non-empty string value among these keys. Lists are ignored. */
 export function textUnder(matter: FrontMatter, ...keys: readonly string[]): string | null {
-  for (const value of valuesOf(matter, keys)) {
+  for (const value of valuesOf(matter, keys, yamlTextUnitsMax)) {
     if (typeof value === 'string' && value.trim() !== '') return value
   }
   return null
@@ -66,7 +71,7 @@ export function textUnder(matter: FrontMatter, ...keys: readonly string[]): stri
 
 /** The items of all these keys. A string value is split at commas and before each `#`. */
 export function listUnder(matter: FrontMatter, ...keys: readonly string[]): readonly string[] {
-  const items = [...valuesOf(matter, keys)].flatMap((value) =>
+  const items = [...valuesOf(matter, keys, yamlUnitsMax)].flatMap((value) =>
     typeof value === 'string' ? value.split(/,|\s(?=#)/) : value,
   )
   return items.map((item) => item.trim()).filter((item) => item !== '')
@@ -76,11 +81,15 @@ type Value = string | readonly string[]
 /** `readYaml` within the limit. */
 type Parse = (text: string) => Value | null
 
-function* valuesOf({ fields }: FrontMatter, keys: readonly string[]): Generator<Value> {
+function* valuesOf(
+  { fields }: FrontMatter,
+  keys: readonly string[],
+  unitsMax: number,
+): Generator<Value> {
   let units = 0
   const parse: Parse = (text) => {
     units += Math.max(yamlUnitsMin, text.length)
-    return units > yamlUnitsMax ? null : readYaml(text)
+    return units > unitsMax ? null : readYaml(text)
   }
   for (const key of keys) {
     for (const field of fields) if (field.key === key) yield readField(field, parse)
@@ -124,6 +133,7 @@ function readItem(item: string, parse: Parse): string {
 
 /** Null unless the value is a valid string or list of strings. Scalars are not converted. */
 function readYaml(text: string): Value | null {
+  if ((text.match(structureSigns)?.length ?? 0) > structureSignsMax) return null
   const document = parseDocument(text, {
     schema: 'failsafe',
     logLevel: 'silent',

@@ -3,8 +3,9 @@ import {
   frontMatterLengthMax,
   frontMatterOf,
   listUnder,
+  structureSignsMax,
   textUnder,
-  yamlUnitsMax,
+  yamlTextUnitsMax,
 } from '../../src-shared/notes/front-matter.ts'
 import { preview } from '../../src-shared/notes/title.ts'
 
@@ -90,11 +91,18 @@ test('a rule at the start of a text is no front matter', () => {
   expect(frontMatterOf(long(frontMatterLengthMax + 5))).toBeNull()
 })
 
-test('a value beyond `yamlUnitsMax` is plain text', () => {
+test('a value beyond `yamlTextUnitsMax` is plain text', () => {
   const around = 'value: ""\n\n'.length
   const titleOf = (units: number) =>
     textUnder(matter(`title: "${'a'.repeat(units - around)}"`), 'title')
-  expect([titleOf(yamlUnitsMax)?.[0], titleOf(yamlUnitsMax + 1)?.[0]]).toEqual(['a', '"'])
+  expect([titleOf(yamlTextUnitsMax)?.[0], titleOf(yamlTextUnitsMax + 1)?.[0]]).toEqual(['a', '"'])
+})
+
+test('a value beyond `structureSignsMax` is plain text', () => {
+  // The colon after the key is one of them.
+  const titleOf = (signs: number) =>
+    textUnder(matter(`title: "${'a: '.repeat(signs - 1)}"`), 'title')
+  expect([titleOf(structureSignsMax)?.[0], titleOf(structureSignsMax + 1)?.[0]]).toEqual(['a', '"'])
 })
 
 test('items with escapes share that limit, and simple ones cost nothing', () => {
