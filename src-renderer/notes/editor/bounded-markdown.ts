@@ -1,13 +1,20 @@
 /**
  * Markdown parsing with bounded work per step. A parser step cannot be interrupted and takes longer with the size of its line or
- * block, so machine-generated data would freeze the window for half a minute per keystroke. Therefore long lines and deeply
- * nested content are treated as plain text, and long blocks are parsed a few lines at a time.
+ * block, so machine-generated data would freeze the window for half a minute per keystroke. Therefore long lines, deeply
+ * nested content and notes of very many lines are treated as plain text, and long blocks are parsed a few lines at a time.
  */
 import { markdownLanguage } from '@codemirror/lang-markdown'
-import { Language, LanguageDescription, ParseContext } from '@codemirror/language'
+import { DocInput, Language, LanguageDescription, ParseContext } from '@codemirror/language'
 import { languages } from '@codemirror/language-data'
 import type { Extension } from '@codemirror/state'
-import { type Input, Parser, type PartialParse, TreeFragment } from '@lezer/common'
+import {
+  type Input,
+  type NodeType,
+  Parser,
+  type PartialParse,
+  Tree,
+  TreeFragment,
+} from '@lezer/common'
 import { styleTags, tags } from '@lezer/highlight'
 import {
   type BlockContext,
@@ -28,8 +35,8 @@ export const blockUnitsMax = 65_536
 export const colouredUnitsMax = 524_288
 /** Maximum length of a line that closes a fence. */
 const fenceUnitsMax = 256
-/** The parser skips any number of blank lines in one step, so after this many it is shown a line of text. */
-const blankLinesMax = 1_000
+/** A note with more lines is plain text: the parser closes a list, or the note, in one step that grows with its lines. */
+export const linesMax = 20_000
 /** Maximum depth of quotes and lists; deeper content is plain text. */
 export const nestingMax = 24
 
@@ -43,7 +50,7 @@ export function boundedMarkdown(): Extension {
 
 /**
  * Trims reusable tree fragments to whole lines. Otherwise the parser searches backwards for the line end one unit at a time,
- * which dominates the cost on a long line.
+ * which dominates the cost on a long line. Also applies `linesMax`.
  */
 class WholeLines extends Parser {
   readonly #parser: Parser
@@ -58,33 +65,23 @@ class WholeLines extends Parser {
     fragments: readonly TreeFragment[],
     ranges: readonly { from: number; to: number }[],
   ): PartialParse {
+    if (input instanceof DocInput && input.doc.lines > linesMax) {
+      return plainText(this.#parser.parse('').type, input.length)
+    }
     const whole = fragments.flatMap((fragment) => {
       const { from, to, tree, offset, openStart, openEnd } = fragment
       const end = lineStartBefore(input, to)
       if (end === to) return [fragment]
       return end <= from ? [] : [new TreeFragment(from, end, tree, offset, openStart, openEnd)]
     })
-    return this.#parser.createParse(withFewBlankLines(input), whole, ranges)
+    return this.#parser.createParse(input, whole, ranges)
   }
 }
 
-/** A line with nothing but the marks of quotes is blank too. */
-const blankLine = /^[\s>]*$/
-
-/** Expects an input whose chunks are lines, as the editor's are. Positions stay the same. */
-function withFewBlankLines(input: Input): Input {
-  let blanks = 0
-  const chunk = (from: number): string => {
-    const line = input.chunk(from)
-    blanks = blankLine.test(line) ? blanks + 1 : 0
-    // An empty line has no room for text: its own line end becomes the text, and that of the next empty line ends it.
-    if (blanks <= blankLinesMax || (line === '\n' && input.read(from, from + 2) !== '\n\n'))
-      return line
-    blanks = 0
-    return 'x'.repeat(line.length)
-  }
-  const { length, lineChunks } = input
-  return { length, lineChunks, chunk, read: (from, to) => input.read(from, to) }
+/** A finished parse that found no Markdown. */
+function plainText(top: NodeType, length: number): PartialParse {
+  const tree = new Tree(top, [], [], length)
+  return { advance: () => tree, parsedPos: length, stopAt: () => undefined, stoppedAt: null }
 }
 
 function lineStartBefore(input: Input, to: number): number {

@@ -6,6 +6,7 @@ import {
   blockUnitsMax,
   boundedMarkdown,
   colouredUnitsMax,
+  linesMax,
   lineUnitsMax,
   nestingMax,
   paragraphUnitsMax,
@@ -48,10 +49,12 @@ test('what is nested too deeply is plain from there on', () => {
   expect(around(doc, doc.indexOf('After'))).toContain('ATXHeading1')
 })
 
-test('what follows thousands of empty lines is Markdown, in its right place', () => {
-  const doc = `${'\n'.repeat(5_000)}a *b* c\n`
-  expect(around(doc, doc.indexOf('*'))).toContain('Emphasis')
-  expect(around(doc, doc.indexOf('*') - 1)).not.toContain('Emphasis')
+test('a note of more than `linesMax` lines is plain, until it is short enough again', () => {
+  const doc = `*a*${'\n'.repeat(linesMax)}`
+  const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
+  expect(String(ensureSyntaxTree(state, doc.length))).toBe('Document')
+  const shorter = state.update({ changes: { from: 3, to: 4 } }).state
+  expect(String(ensureSyntaxTree(shorter, shorter.doc.length, 10_000))).toContain('Emphasis')
 })
 
 test('code in a fence is code, with a long line in it too', () => {
@@ -60,7 +63,7 @@ test('code in a fence is code, with a long line in it too', () => {
   expect(around(doc, doc.indexOf('# c') + 2)).toContain('ATXHeading1')
 })
 
-const prose = 'a line of words that somebody wrote\n'
+const prose = 'a line of words that somebody wrote, and then some more to fill it up\n'
 const many = prose.repeat(Math.ceil((colouredUnitsMax + 1) / prose.length))
 
 test.each([
@@ -109,10 +112,7 @@ test.each([
   ],
   ['HTML with CR LF', `<div>\r\n\r\n${many}`],
   ['a paragraph', many],
-  ['a run of empty lines', '\n'.repeat(many.length)],
-  ['a run of blank lines in a list', `- a\n${' \n\n'.repeat(many.length / 3)}`],
-  ['a run of blank lines in a quote', '>\n'.repeat(many.length / 2)],
-  ['a table', `| a |\n|---|\n${'| one |\n'.repeat(many.length / 8)}`],
+  ['a table', `| a |\n|---|\n${many.replaceAll(/.+/g, '| $& |')}`],
 ])('%s of any length is taken in steps', (_, doc) => {
   const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
   const parser = state.facet(language)?.parser
