@@ -73,6 +73,8 @@ test('of two devices one is restored from a backup: the other one says to recove
   await until('it says so', async () =>
     /older copy.*Recover/.test((await statusOf(first)).sentence),
   )
+  const note = await first.call<{ durability: { state: string } }>('GET', `/v1/notes/${id}`)
+  expect(note.body.durability.state).toBe('saved') // it was on both
   expect((await first.call('POST', '/v1/recover', { confirm: 'Laptop' })).status).toBe(200)
   await addAgain(first, last)
   await until('it is whole', async () => (await textAt(last, id)) === newest)

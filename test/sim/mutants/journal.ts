@@ -105,7 +105,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a torn tail stays where it is',
     file: 'src-main/journal/mend.ts',
-    from: '  await disk.truncate(log.last.name, log.end)\n',
+    from: '  await withRoom(disk, () => disk.truncate(log.last.name, log.end))\n',
     to: '',
     tests: ['test/journal/torn-tail.test.ts', 'test/journal/log.test.ts'],
   },
