@@ -7,7 +7,7 @@ import { awake, isAwake } from '../../src-shared/notes/resting.ts'
 import { mayLose } from './copies.ts'
 import { History } from './history.ts'
 import type { Member } from './member.ts'
-import { rest } from './run.ts'
+import { rest, runSeed } from './run.ts'
 import {
   endWell,
   isolate,
@@ -223,4 +223,8 @@ test('seed 808100840: a deleted word of a purged note may be rescued twice, thou
   expect(history.faults([character, character], () => false)).toHaveLength(1)
   history.purge('note', '')
   expect(history.faults([character, character], () => false)).toEqual([])
+})
+
+test('seed 809016359: states are compared at rest, also if the group moves on while a paused member wakes its texts', async () => {
+  expect((await runSeed(809016359)).violations).toEqual([])
 })

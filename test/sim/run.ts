@@ -71,12 +71,9 @@ export async function rest(world: World): Promise<void> {
     const wasThere = member.isFounder || member.life !== null
     if (wasThere && member.standing === 'down') world.start(member)
   }
-  const isAtRest = await world.until(() => isQuiet(world), restMsMax)
+  const isAtRest = await comesToRest(world)
   if (world.violations.length > 0) return
   if (isAtRest) {
-    // A slow disk may still be writing the snapshot that shortens the log.
-    await world.until(() => isQuiet(world) && unbounded(world).length === 0, restMsMax)
-    await wakeTexts(world)
     examine(world)
     if (world.violations.length > 0) return // and time stands still
     await examineFiles(world)
@@ -89,6 +86,19 @@ export async function rest(world: World): Promise<void> {
   if (world.profile.kind === 'recoverable') {
     world.accuse('a healed group comes to rest', world.all.map(describe).join('; '))
   }
+}
+
+/** Quiet, and with all texts awake. While a paused member wakes its texts, what was asked for earlier may still be agreed to. */
+async function comesToRest(world: World): Promise<boolean> {
+  const last = () => world.leader()?.believed.last
+  while (world.violations.length === 0 && (await world.until(() => isQuiet(world), restMsMax))) {
+    // A slow disk may still be writing the snapshot that shortens the log.
+    await world.until(() => isQuiet(world) && unbounded(world).length === 0, restMsMax)
+    const before = last()
+    await wakeTexts(world)
+    if (last() === before) return true
+  }
+  return false
 }
 
 /** Everything is looked at, what rests on the disks included. */
