@@ -205,7 +205,7 @@ function versionOf(note: FakeNote): number {
 }
 
 function summaryOf(note: FakeNote): NoteSummary {
-  const head = headOf({ title: note.title, body: note.text.toString(), origin: null })
+  const head = headOf({ title: note.title, body: note.text.sliceString(0, 2 ** 16), origin: null })
   return {
     id: note.id,
     ...head,
