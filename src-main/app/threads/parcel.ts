@@ -25,7 +25,9 @@ export function packed<T>(value: T): Parcel<T> {
     return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))
   }
   const pack = (part: unknown): unknown => {
-    if (typeof part !== 'object' || part === null) return part
+    if (!isObject(part)) return part
+    // A change set may have 100,000 short sections.
+    if (Array.isArray(part) && !part.some(isObject) && !isLongInsertion(part)) return part
     if (!copies.has(part)) copies.set(part, copyOf(part))
     return copies.get(part)
   }
@@ -36,4 +38,8 @@ export function packed<T>(value: T): Parcel<T> {
 export function unpacked<T>({ value, joined }: Parcel<T>): T {
   for (const section of joined) splitInsertion(section)
   return value
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null
 }
