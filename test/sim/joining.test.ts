@@ -339,3 +339,10 @@ test('seed 808900432: a copy that is let in a moment before its original has ack
   expect(violations).toEqual([])
   expect(story.join('\n')).toContain('shows that this one has lost entries')
 })
+
+test.each([
+  [809500178, 'a sole voter that has not met its copy yet is not at rest'],
+  [809501037, 'a host that is still being added itself is waited for'],
+])('seed %i: %s', async (seed) => {
+  expect((await runJoining(seed)).violations).toEqual([])
+})

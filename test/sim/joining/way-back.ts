@@ -37,9 +37,13 @@ export function statusOf(world: JoiningWorld, device: Machine['device']): Promis
 }
 
 async function isQuiet(world: JoiningWorld): Promise<boolean> {
+  const ids = new Set<string>()
   for (const { device } of world.kept) {
     const status = await statusOf(world, device)
     if (status === null || status.cluster.leaderId === null) return false
+    // A sole voter and its copy both lead, until a member has met both.
+    if (ids.has(status.device.id)) return false
+    ids.add(status.device.id)
     if ((await world.ask(device?.pairing.state(), 1_000))?.state === 'joining') return false
   }
   return true
@@ -95,10 +99,12 @@ async function takeWay(
       return
     }
     case 'code': {
-      // No new code is shown until an attempt whose host went silent has timed out.
-      const pairing = await world.ask(device?.pairing.state(), 1_000)
-      if (pairing?.state === 'joining') await world.run(joiningMs)
       const host = usable.find((each) => each !== machine)
+      // No code is shown or typed until an attempt whose host went silent has timed out.
+      for (const each of [device, host?.device]) {
+        const pairing = await world.ask(each?.pairing.state(), 1_000)
+        if (pairing?.state === 'joining') await world.run(joiningMs)
+      }
       if (host !== undefined) await world.ask(world.pair(host, machine), 120_000)
     }
   }
