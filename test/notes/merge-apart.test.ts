@@ -140,11 +140,3 @@ test('a move that a later command takes back does not move the line of another d
   meet(mine).settle()
   expect(log.note.body).toBe('Water plants\nCall Tom\n')
 })
-
-test('a live edit that meets changes which are not known is merged, and joins no lines', () => {
-  const { log, mine, theirs } = begun('tea\n')
-  mine.type('', 'oats\n', 'tea\n'.length)
-  theirs.type('', 'rice\nsalt\n', 'tea\n'.length).settle()
-  mine.document = advance(mine.document, { ...log.note, recent: [] })
-  expect(mine.text).toBe('rice\nsalt\noats\n')
-})

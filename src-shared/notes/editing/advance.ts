@@ -16,7 +16,7 @@ import { union } from './union.ts'
 
 /**
  * The document at the note's newest revision. `heard` holds the changes applied since the last call. If they and `note.recent` do
- * not cover all revisions in between, the texts are merged. Commands with seqs up to `apartUpTo` were made offline; only their
+ * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `apartUpTo` were made offline; only their
  * conflicts with remote changes get a receipt.
  */
 export function advance(
@@ -60,10 +60,8 @@ export function mergesLong(
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
   const upTo = Math.max(before, apartUpTo)
   const isApart = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
-  if (note.rev <= pending.base || !pending.commands.some(({ kind }) => kind === 'note.change'))
-    return false
-  const path = pathTo(note, pending.base, heard)
-  return path === null || (isApart && path.some((change) => change.client !== client))
+  if (!isApart || note.rev <= pending.base) return false
+  return pathTo(note, pending.base, heard)?.every((change) => change.client === client) !== true
 }
 
 /** The value of `apartUpTo` when no pending command was made offline. Seqs start at 1. */
@@ -73,7 +71,7 @@ export const noneApart = 0
 interface Walk {
   readonly note: Note
   readonly client: DeviceId
-  apartUpTo: number
+  readonly apartUpTo: number
   text: string
   base: number
   commands: readonly NoteCommand[]
@@ -241,8 +239,6 @@ function jump(walk: Walk): void {
   const text = textAfter(walk.text, walk.commands.slice(0, at + 1))
   confirm(walk, at + 1)
   const foreign = diff(text, walk.note.body)
-  // A diff may keep a line end that belongs to another line. Mapping a deletion of it by characters would join two lines.
-  walk.apartUpTo = Number.POSITIVE_INFINITY
   const known = meetingOf(walk, foreign, [walk.base + 1, walk.note.rev])
   takeForeign(walk, unknownAuthor, { ...known, text, isGuess: at >= 0 })
   walk.text = walk.note.body
