@@ -43,7 +43,7 @@ export class OutdatedMembers {
     this.#ports = ports
     ports.peers.on(aliveAsk, z.null(), () => ok(null))
     ports.peers.on(outdatedAsk, z.null(), (_, from) => {
-      void this.add(from)
+      void this.#remove(from)
       return ok(null)
     })
   }
@@ -64,11 +64,17 @@ export class OutdatedMembers {
   }
 
   async add(id: DeviceId): Promise<void> {
-    const { peers, conditions, isOnline, isMember, sessionOf, hasLeader, remove, lost, found } =
-      this.#ports
+    const { peers, isOnline } = this.#ports
     if (this.#all.has(id)) return
     // If the member still answers, or stays online, the outdated device was a clone and has been rejected. Keep the original.
     if (isOnline(id) && (await peers.ask(id, aliveAsk, null, aliveMs)).ok) return
+    await this.#remove(id)
+  }
+
+  /** Once the member's link has closed. */
+  async #remove(id: DeviceId): Promise<void> {
+    const { conditions, isOnline, isMember, sessionOf, hasLeader, remove, lost, found } =
+      this.#ports
     if (!(await conditions.until(() => !isOnline(id), goneMs)) || this.#all.has(id)) return
     this.#all.add(id)
     lost(id)

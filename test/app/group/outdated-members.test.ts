@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest'
 import { ConditionWaiter } from '../../../src-main/app/condition-waiter.ts'
-import { OutdatedMembers } from '../../../src-main/app/group/outdated-members.ts'
+import { OutdatedMembers, outdatedAsk } from '../../../src-main/app/group/outdated-members.ts'
 import { Peers } from '../../../src-main/app/member/peers.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { turns } from '../support/desk.ts'
 
 /** A copy of member 2 is refused while the link to member 2 is open. Then that link closes. Returns who was removed. */
-async function removedAfterACopy({ answers }: { answers: boolean }): Promise<readonly string[]> {
+async function removedAfterACopy({
+  answers,
+  confesses = false,
+}: {
+  answers: boolean
+  confesses?: boolean
+}): Promise<readonly string[]> {
   const removed: string[] = []
   let isOnline = true
   const conditions = new ConditionWaiter(new HandClock())
@@ -27,11 +33,11 @@ async function removedAfterACopy({ answers }: { answers: boolean }): Promise<rea
     lost: () => undefined,
     found: () => undefined,
   })
-  const adding = outdated.add('2')
+  void (confesses ? peers.answer('2', outdatedAsk, null) : outdated.add('2'))
   await turns()
   isOnline = false
   conditions.check()
-  await adding
+  await turns()
   return removed
 }
 
@@ -41,6 +47,10 @@ test('an original that answers after its copy was refused may go to sleep, and s
 
 test('a member whose link was dead already is removed when that is noticed', async () => {
   expect(await removedAfterACopy({ answers: false })).toEqual(['2'])
+})
+
+test('a member that calls itself outdated is removed, although it still answers', async () => {
+  expect(await removedAfterACopy({ answers: true, confesses: true })).toEqual(['2'])
 })
 
 test.each([
