@@ -30,7 +30,7 @@ export async function createReserve(disk: Disk): Promise<void> {
 }
 
 /** Also one that a crash left half made, which holds the same space. */
-export async function removeReserve(disk: Disk): Promise<void> {
+async function removeReserve(disk: Disk): Promise<void> {
   await removeIfThere(disk, reserveName)
   await removeForGood(disk, reserveName + temporarySuffix)
 }

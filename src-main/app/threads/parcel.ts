@@ -20,16 +20,15 @@ export function packed<T>(value: T): Parcel<T> {
   const copies = new Map<object, unknown>()
   const copyOf = (part: object): unknown => {
     if (isLongInsertion(part)) return joined[joined.push([part[0], insertedBy(part)]) - 1]
-    if (Array.isArray(part)) return part.map(pack)
+    if (Array.isArray(part)) return part.some(isObject) ? part.map(pack) : part
     if (Object.getPrototypeOf(part) !== Object.prototype) return part
     return Object.fromEntries(Object.entries(part).map(([key, each]) => [key, pack(each)]))
   }
   const pack = (part: unknown): unknown => {
     if (!isObject(part)) return part
-    // A change set may have 100,000 short sections.
-    if (Array.isArray(part) && !part.some(isObject) && !isLongInsertion(part)) return part
-    if (!copies.has(part)) copies.set(part, copyOf(part))
-    return copies.get(part)
+    const copy = copies.get(part) ?? copyOf(part)
+    if (copy !== part) copies.set(part, copy)
+    return copy
   }
   return { value: pack(value) as T, joined }
 }
