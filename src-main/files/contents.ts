@@ -135,7 +135,10 @@ export class Contents {
         else await file.append(piece)
       }
       this.#written.add(hash)
-      const place = () => this.#place(temporary, hash)
+      const place = async () => {
+        await this.#place(temporary, hash)
+        this.#written.delete(hash)
+      }
       const ports = { disk: this.#disk, temporary, hash, size, begun, place, letGo }
       return new Arriving(ports, file)
     } catch (cause) {
