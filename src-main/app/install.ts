@@ -83,6 +83,8 @@ export class Install {
   #settings: DeviceSettings
   readonly #settingsFile: RewrittenFile
   #cutOff: string | null = null
+  /** Not stored: after another crash, the same words report a new loss. */
+  #readLoss: string | null = null
   /** Ends the delay in `show`. */
   #asked: () => void = () => undefined
   #isClosed = false
@@ -265,8 +267,9 @@ export class Install {
     return this.#status()
   }
 
-  dismissCaution(): void {
-    this.#keep({ isCautionRead: true })
+  dismiss(notice: 'caution' | 'loss'): void {
+    if (notice === 'caution') this.#keep({ isCautionRead: true })
+    else this.#readLoss = this.#loss()
     this.#events.status()
   }
 
@@ -306,7 +309,13 @@ export class Install {
     })
   }
 
+  #loss(): string | null {
+    const losses = [this.#memberships.current.loss, this.#cutOff]
+    return losses.filter((each) => each !== null).join(' ') || null
+  }
+
   #status(): Status {
+    const loss = this.#loss()
     return statusOf({
       member: this.#memberships.current,
       name: this.#settings.name,
@@ -315,7 +324,7 @@ export class Install {
       dataDir: this.#ports.dataDir,
       parent: this.#memberships.parent,
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
-      cutOff: this.#cutOff,
+      loss: loss === this.#readLoss ? null : loss,
       isApart: this.#neighbourhood.isApart,
     })
   }

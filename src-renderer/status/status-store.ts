@@ -12,8 +12,8 @@ export interface StatusModel {
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
   unlock(pasted: string): string | null
   retryNow(): void
-  /** The caution was read, and is not shown again on this device. */
-  dismissCaution(): void
+  /** The notice was read, and is not shown again on this device. */
+  dismiss(notice: 'caution' | 'loss'): void
 }
 
 export function createStatus(bridge: WindowBridge): StatusModel {
@@ -31,7 +31,7 @@ export function createStatus(bridge: WindowBridge): StatusModel {
     connection: bridge.connection,
     unlock: bridge.unlock,
     retryNow: bridge.retryNow,
-    dismissCaution: () => void bridge.call('status/dismiss', null).catch(unlessLost),
+    dismiss: (notice) => void bridge.call('status/dismiss', notice).catch(unlessLost),
   }
 }
 

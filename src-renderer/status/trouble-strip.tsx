@@ -1,5 +1,4 @@
 import { CircleAlert, KeyRound } from 'lucide-react'
-import { useState } from 'react'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
@@ -23,10 +22,7 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const waiting = useStore(unsent)
   const isLost = connection.kind === 'lost'
   const stranger = useStore(strangers)
-  const [dismissed, dismiss] = useState<string | null>(null)
-  // After another crash, the same words report a new loss.
-  if (isLost && dismissed !== null) dismiss(null)
-  const loss = status?.loss === dismissed ? null : status?.loss
+  const loss = status?.loss
   const words = isLost
     ? lostWords(waiting)
     : (status?.trouble ?? loss ?? (stranger === null ? null : strangerWords(stranger)))
@@ -37,7 +33,7 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
         <div className="trouble caution">
           <KeyRound size={17} aria-hidden />
           <p>{caution}</p>
-          <Button onClick={() => model.dismissCaution()}>Understood</Button>
+          <Button onClick={() => model.dismiss('caution')}>Understood</Button>
         </div>
       )}
       {words === null ? null : (
@@ -45,7 +41,9 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
           <CircleAlert size={17} aria-hidden />
           <p>{words}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>Try now</Button> : null}
-          {words === loss ? <Button onClick={() => dismiss(words)}>Understood</Button> : null}
+          {words === loss ? (
+            <Button onClick={() => model.dismiss('loss')}>Understood</Button>
+          ) : null}
         </div>
       )}
     </div>

@@ -135,8 +135,8 @@ export const calls = {
    * in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
    */
   'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
-  /** Dismisses `Status.caution`, so that it is not shown again. */
-  'status/dismiss': call(nothing).answers<null>(),
+  /** The user has read this field of `Status`. It is null from now on, in every window, until there is something new. */
+  'status/dismiss': call(z.enum(['caution', 'loss'])).answers<null>(),
   /**
    * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
    * except `status/alive` and `notes/first-text` wait for the replay.

@@ -305,7 +305,7 @@ export interface Status {
   readonly trouble: string | null
   /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
-  /** Tells the user about local edits that could not be read at startup; null if none were lost. */
+  /** Tells the user about local edits that could not be read at startup; null if none were lost, or once dismissed. */
   readonly loss: string | null
   readonly sentence: string
   readonly steady: SteadyStatus

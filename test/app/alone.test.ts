@@ -59,7 +59,7 @@ test('what the shell says of this machine is shown until it was read, also after
   await house.stop(first)
   const second = await house.start('Laptop', dir, { caution })
   expect((await second.status()).caution).toBe(caution)
-  second.dismissCaution()
+  second.dismiss('caution')
   expect((await second.status()).caution).toBe(null)
   await house.stop(second)
   const third = await house.start('Laptop', dir, { caution })

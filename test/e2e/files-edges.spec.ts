@@ -165,6 +165,7 @@ test('the notice of an addition that was cut off can be dismissed', async ({ pag
   await expect(page.locator('.trouble')).toContainText('Understood')
   await page.getByRole('button', { name: 'Understood' }).click()
   await expect(page.locator('.trouble')).toHaveCount(0)
+  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
   main.setStatus({ loss: 'Adding “b.png” was cut off.' })
   await expect(page.locator('.trouble')).toContainText('b.png')
 })

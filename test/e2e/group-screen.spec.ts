@@ -96,7 +96,7 @@ test('a key that lies open is said once: not over what is wrong, and never again
   await expect(page.getByText('no key ring')).toBeVisible()
   await page.getByRole('button', { name: 'Understood' }).click()
   await expect(page.getByText('no key ring')).toBeHidden()
-  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: null })
+  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'caution' })
 })
 
 test('a device that is being added shows how much of the notes is here', async ({ page }) => {

@@ -24,8 +24,8 @@ function answersOf(device: Device): Answers {
     'status/alive': async (_ask, window) => {
       return { install: device.install, window }
     },
-    'status/dismiss': async () => {
-      device.dismissCaution()
+    'status/dismiss': async (notice) => {
+      device.dismiss(notice)
       return null
     },
     'notes/first': () => device.notes.first(),

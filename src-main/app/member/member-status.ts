@@ -23,15 +23,14 @@ export interface StatusAbout {
   readonly dataDir: string
   readonly parent: Parent | null
   readonly caution: string | null
-  /** A message about attachments whose upload was interrupted when the device stopped, if any. */
-  readonly cutOff: string | null
+  readonly loss: string | null
   /** Whether the member is running but unreachable. */
   isApart(id: DeviceId): boolean
 }
 
 /** The group's status for a window. Unknown numbers are null, never estimated. */
 export function statusOf(about: StatusAbout): Status {
-  const { member, name, version, caution, cutOff } = about
+  const { member, name, version, caution, loss } = about
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.courier.sizes
   const trouble = member.trouble?.message ?? null
@@ -52,7 +51,7 @@ export function statusOf(about: StatusAbout): Status {
     outbox: { pending: commands, oldest },
     trouble,
     caution,
-    loss: [member.loss, cutOff].filter((each) => each !== null).join(' ') || null,
+    loss,
     sentence: sentence(groupView(about, commands)),
     steady: steadyOf(about),
     version,

@@ -44,6 +44,16 @@ test('edits that waited and are there again: nothing is said to be lost, twice',
   }
 })
 
+test('a loss that was read is told to no window again', async () => {
+  rmSync(join(dir, 'outbox'), { recursive: true })
+  const a = await house.start('A', dir)
+  a.dismiss('caution')
+  expect((await a.status()).loss).toContain('3 edits')
+  a.dismiss('loss')
+  expect((await a.status()).loss).toBe(null)
+  await house.stop(a)
+})
+
 test('an outbox that was removed is missed by the check and by the next start, and only by that one', async () => {
   rmSync(join(dir, 'outbox'), { recursive: true })
   const { verdict, said } = await examined()

@@ -276,8 +276,8 @@ function usualAnswers(main: FakeMain): {
       main.setStatus({ voting: { ...state.status.voting, most } })
       return ok(null)
     },
-    'status/dismiss': () => {
-      main.setStatus({ caution: null })
+    'status/dismiss': (notice) => {
+      main.setStatus({ [notice]: null })
       return null
     },
     'pairing/get': () => state.pairing,
