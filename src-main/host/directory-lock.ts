@@ -56,12 +56,22 @@ function isGone(file: string): boolean {
   }
 }
 
-/** The file system types of NFS and SMB in statfs(2). */
-const shareTypes: ReadonlySet<number> = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42])
+/** File system types in statfs(2). FUSE may be local, but does not tell; sshfs and the shared folders of virtual machines use it. */
+const shareTypes: readonly number[] = Object.values({
+  nfs: 0x6969,
+  smb: 0x517b,
+  cifs: 0xff534d42,
+  smb2: 0xfe534d42,
+  fuse: 0x65735546,
+  '9p': 0x01021997,
+  virtualBox: 0x786f4256,
+})
 
 /** There Linux keeps the lock of a directory on the client, so that two machines would each get it. */
 async function isOnShare(path: string): Promise<boolean> {
-  return process.platform === 'linux' && shareTypes.has((await promises.statfs(path)).type >>> 0)
+  return (
+    process.platform === 'linux' && shareTypes.includes((await promises.statfs(path)).type >>> 0)
+  )
 }
 
 /** Never written to by a running device, or only read by people. */

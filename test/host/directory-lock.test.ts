@@ -5,6 +5,7 @@ import {
   mkdirSync,
   mkdtempSync,
   openSync,
+  promises,
   readFileSync,
   rmSync,
   statSync,
@@ -15,8 +16,9 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 import { lockDirectory } from '../../src-main/host/directory-lock.ts'
+import { readOwnerRecord } from '../../src-main/host/owner-record.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-lock-'))
 const children: ChildProcess[] = []
@@ -140,4 +142,17 @@ test('heartbeats during a takeover get into no data file', async () => {
   const locked = await lockDirectory(path).finally(() => clearInterval(asking))
   if (locked.ok) await locked.value.release()
   expect(names.map((name) => readFileSync(join(path, 'notes', name), 'utf8'))).toEqual(names)
+})
+
+test.runIf(process.platform === 'linux').each([
+  ['NFS', 0x6969],
+  ['SMB, whose type is negative in 32 bits', 0xfe534d42 | 0],
+  ['FUSE', 0x65735546],
+])('on %s the lock of the system is not relied on', async (_, type) => {
+  const path = fresh()
+  const facts = { ...(await promises.statfs(root)), type }
+  vi.spyOn(promises, 'statfs').mockResolvedValueOnce(facts)
+  const locked = await lockDirectory(path)
+  expect(readOwnerRecord(join(path, 'lock'))).toMatchObject({ isLocked: false })
+  if (locked.ok) await locked.value.release()
 })
