@@ -4,8 +4,7 @@
  * nested content and notes of very many lines are treated as plain text, and long blocks are parsed a few lines at a time.
  */
 import { markdownLanguage } from '@codemirror/lang-markdown'
-import { DocInput, Language, LanguageDescription, ParseContext } from '@codemirror/language'
-import { languages } from '@codemirror/language-data'
+import { DocInput, Language } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import {
   type Input,
@@ -16,14 +15,8 @@ import {
   TreeFragment,
 } from '@lezer/common'
 import { styleTags, tags } from '@lezer/highlight'
-import {
-  type BlockContext,
-  type Line,
-  type MarkdownConfig,
-  type MarkdownExtension,
-  type MarkdownParser,
-  parseCode,
-} from '@lezer/markdown'
+import type { BlockContext, Line, MarkdownExtension, MarkdownParser } from '@lezer/markdown'
+import { colourCode } from './code-colours.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
 export const lineUnitsMax = 4_096
@@ -241,18 +234,7 @@ const tagMarks: MarkdownExtension = {
   props: [styleTags({ HTMLTag: tags.processingInstruction })],
 }
 
-const { wrap: coloured } = parseCode({ codeParser }) as MarkdownConfig
 const colouredCode: MarkdownExtension = {
   wrap: (parse, input, fragments, ranges) =>
-    coloured === undefined || input.length > colouredUnitsMax
-      ? parse
-      : coloured(parse, input, fragments, ranges),
-}
-
-/** Chooses the parser by the fence's info string. It loads on first use; until then the code is plain. */
-function codeParser(info: string): Parser | null {
-  const name = /^\S*/.exec(info)?.[0] ?? ''
-  const found = name === '' ? null : LanguageDescription.matchLanguageName(languages, name, true)
-  if (found === null) return null
-  return found.support?.language.parser ?? ParseContext.getSkippingParser(found.load())
+    input.length > colouredUnitsMax ? parse : colourCode(parse, input, fragments, ranges),
 }

@@ -1,4 +1,5 @@
-import { DocInput, ensureSyntaxTree, language } from '@codemirror/language'
+import { DocInput, ensureSyntaxTree, LanguageDescription, language } from '@codemirror/language'
+import { languages } from '@codemirror/language-data'
 import { EditorState } from '@codemirror/state'
 import { type SyntaxNode, TreeFragment } from '@lezer/common'
 import { expect, test } from 'vitest'
@@ -11,6 +12,10 @@ import {
   nestingMax,
   paragraphUnitsMax,
 } from '../../../../src-renderer/notes/editor/bounded-markdown.ts'
+import {
+  codeLineUnitsMax,
+  colouredLanguages,
+} from '../../../../src-renderer/notes/editor/code-colours.ts'
 
 /** Names of the nodes around a place, from the inside out. */
 function around(doc: string, at: number): string[] {
@@ -61,6 +66,26 @@ test('code in a fence is code, with a long line in it too', () => {
   const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineUnitsMax)}\n# b\n\`\`\`\n\n# c\n`
   expect(around(doc, doc.indexOf('# b') + 1)).toContain('FencedCode')
   expect(around(doc, doc.indexOf('# c') + 2)).toContain('ATXHeading1')
+})
+
+/** The name of the node at the start of a fence's code, once the language is loaded. */
+async function inFence(name: string, code: string): Promise<string | undefined> {
+  await LanguageDescription.matchLanguageName(languages, name)?.load()
+  const opening = `~~~${name}\n`
+  return around(`${opening}${code}\n~~~\n`, opening.length)[0]
+}
+
+test('code is highlighted unless one of its lines is above the limit', async () => {
+  const withComment = (units: number) => `let a\n${'// a note'.padEnd(units)}`
+  expect(await inFence('js', withComment(codeLineUnitsMax))).toBe('let')
+  expect(await inFence('js', withComment(codeLineUnitsMax + 1))).toBe('CodeText')
+})
+
+test('only the listed languages are highlighted, and Markdown is none of them', async () => {
+  expect(languages.map(({ name }) => name)).toEqual(expect.arrayContaining([...colouredLanguages]))
+  expect(await inFence('bash', 'if true')).toBe('keyword')
+  expect(await inFence('cobol', '       MOVE')).toBe('CodeText')
+  expect(await inFence('markdown', '# a')).toBe('CodeText')
 })
 
 const prose = 'a line of words that somebody wrote, and then some more to fill it up\n'
