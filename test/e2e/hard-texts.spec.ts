@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { endedHangMs } from '../../src-renderer/notes/editor/hang-mark.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
 import { groups } from './support/worlds.ts'
 
@@ -103,4 +104,45 @@ test('after a hang the window opens another note than the one that it hung on', 
   await expect(text(page)).toContainText('a few words')
   await page.getByRole('option', { name: 'Heavy' }).click()
   await expect(text(page)).toContainText('too much')
+})
+
+test('a hang that ended counts too', async ({ page }) => {
+  main.notes.add({ title: 'Heavy', body: 'too much', age: 1 })
+  main.notes.add({ title: 'Light', body: 'a few words', age: 5 })
+  await page.goto(main.open)
+  await expect(text(page)).toContainText('too much')
+  await page.evaluate((ms) => {
+    setTimeout(() => {
+      for (const began = performance.now(); performance.now() - began < ms; );
+    })
+  }, endedHangMs + 100)
+  await page.waitForFunction(() => localStorage.getItem('quire.busy.ended') !== null)
+  await page.reload()
+  await expect(text(page)).toContainText('a few words')
+})
+
+test('opening, typing, moving the cursor and scrolling each leave a mark until they are done', async ({
+  page,
+}) => {
+  const id = main.notes.add({ body: 'a line\n'.repeat(500) })
+  await page.addInitScript(() => {
+    const { setItem } = Storage.prototype
+    Storage.prototype.setItem = function (key, value) {
+      if (key.startsWith('quire.busy.')) setItem.call(sessionStorage, 'marked', value)
+      setItem.call(this, key, value)
+    }
+  })
+  const isCalm = () => !Object.keys(localStorage).some((key) => key.startsWith('quire.busy.'))
+  const acts = [
+    () => page.goto(main.open),
+    () => text(page).click({ position: { x: 60, y: 200 } }),
+    () => page.keyboard.type('x'),
+    () => page.mouse.wheel(0, 2_000),
+  ]
+  for (const act of acts) {
+    await act()
+    await expect.poll(() => page.evaluate(() => sessionStorage.getItem('marked'))).toContain(id)
+    await page.waitForFunction(isCalm)
+    await page.evaluate(() => sessionStorage.removeItem('marked'))
+  }
 })

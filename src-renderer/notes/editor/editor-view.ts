@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view'
 import { type PresenceStore, tellTypingMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { type KeptPlace, keepPlace, placeOf } from './cursor-memory.ts'
-import { busyWith } from './hang-mark.ts'
+import { busyWith, watchHangs } from './hang-mark.ts'
 import { inMainText, onScreen, otherCursors, setOthers } from './other-cursors.ts'
 
 /** CodeMirror reads the last change of an IME composition from the DOM shortly after the composition ends. */
@@ -16,13 +16,17 @@ export function showEditor(
   onView: (view: EditorView | null) => void,
 ): () => void {
   const kept = session.id === null ? null : placeOf(session.id)
-  if (session.id !== null) busyWith(session.id)
+  const busy = (): void => {
+    if (session.id !== null) busyWith(session.id)
+  }
+  const unwatch = watchHangs(() => session.id)
+  busy()
   const view = new EditorView({
     parent,
     state: session.state,
     ...(kept === null ? {} : { scrollTo: topAt(session, kept) }),
     dispatchTransactions: (transactions, target) => {
-      if (session.id !== null && transactions.some((each) => each.docChanged)) busyWith(session.id)
+      if (transactions.some((each) => each.docChanged || each.selection !== undefined)) busy()
       target.update(transactions)
       session.took(target.state, transactions)
       if (transactions.some((each) => each.docChanged)) tell(tellTypingMs)
@@ -40,6 +44,7 @@ export function showEditor(
   view.contentDOM.addEventListener('compositionend', ended)
   view.contentDOM.addEventListener('focus', moved)
   view.contentDOM.addEventListener('blur', moved)
+  view.scrollDOM.addEventListener('scroll', busy, { capture: true })
   showOthers(session, presence, view)
   tell()
   onView(view)
@@ -47,6 +52,7 @@ export function showEditor(
     if (session.id !== null) keepPlace(session.id, placeIn(view))
     view.contentDOM.removeEventListener('compositionend', ended)
     unheard()
+    unwatch()
     presence.tell(() => null)
     onView(null)
     session.detach()

@@ -2,7 +2,8 @@ import { tryToStore } from '../../ui/storage.ts'
 
 /**
  * Records which note a window was working on when it hung, so that the next start does not open that note and hang again. Each
- * window has its own mark in localStorage, set only while it is busy and removed on a clean close.
+ * window has its own mark in localStorage, set only while it is busy and removed on a clean close. A hang that
+ * ends leaves a mark too, which stays.
  */
 const prefix = 'quire.busy.'
 const own = prefix + crypto.randomUUID()
@@ -10,6 +11,8 @@ const own = prefix + crypto.randomUUID()
 const calmMs = 300
 /** A responsive window renews its mark more often than this. */
 const hungMs = 2_000
+/** One task of this length is a hang, even though it ended. */
+export const endedHangMs = 5_000
 
 let timer: ReturnType<typeof setTimeout> | undefined
 let marked = { id: '', at: 0 }
@@ -23,6 +26,21 @@ export function busyWith(id: string): void {
   }
   clearTimeout(timer)
   timer = setTimeout(calm, calmMs)
+}
+
+/** Watches for hangs that end, whatever began them, while a note is shown. Returns a function that stops. */
+export function watchHangs(shown: () => string | null): () => void {
+  const look = (tasks: readonly PerformanceEntry[]): void => {
+    const id = shown()
+    if (id === null || tasks.every(({ duration }) => duration < endedHangMs)) return
+    tryToStore(localStorage, `${prefix}ended`, `0 ${id}`)
+  }
+  const observer = new PerformanceObserver((tasks) => look(tasks.getEntries()))
+  observer.observe({ type: 'longtask' }) // only Chromium reports them
+  return () => {
+    look(observer.takeRecords())
+    observer.disconnect()
+  }
 }
 
 /** The note on which a window last hung, or null. Clears the mark. */
