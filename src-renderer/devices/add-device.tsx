@@ -1,9 +1,9 @@
 import { MonitorSmartphone, Plus } from 'lucide-react'
-import { type SubmitEvent, useState } from 'react'
+import { type SubmitEvent, useId, useState } from 'react'
 import type { Nearby } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
-import { CodeDialog } from './code-dialog.tsx'
+import { CodeDialog, type Purpose, verbs } from './code-dialog.tsx'
 import { useDevices } from './devices-store.ts'
 import { HostCode } from './host-code.tsx'
 
@@ -17,11 +17,6 @@ const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 
 /** The user picks the new device or types its address, then enters the code that it shows. */
 export function AddDevice({ blocked }: { readonly blocked: string | null }) {
-  const devices = useDevices()
-  const { nearby, status } = useStore(devices)
-  // A device that is alone does not host pairing: it joins the other device through `OwnCode`.
-  const isGroup = (status?.members.filter(({ removed }) => !removed).length ?? 0) > 1
-  const [target, setTarget] = useState<Target | null>(null)
   return (
     <section className="devices-part">
       <h3>Add a device</h3>
@@ -29,13 +24,54 @@ export function AddDevice({ blocked }: { readonly blocked: string | null }) {
         Start Quire on the new device and choose <strong>Show a code</strong> there. It appears here
         when both are in one network.
       </p>
+      <PickDevice blocked={blocked} purpose="add" />
+      <HostCode blocked={blocked} />
+    </section>
+  )
+}
+
+/** For a device that is out of its group and cannot be reached: it types the code that a member shows. */
+export function JoinByCode() {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <p className="host-code">
+        A firewall on this device keeps the others out?{' '}
+        <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          Type a code here instead
+        </Button>
+      </p>
+      {isOpen ? (
+        <>
+          <p className="host-code">
+            On one of the others, under Devices, choose <strong>Show a code here instead</strong>.
+          </p>
+          <PickDevice blocked={null} purpose="join" />
+        </>
+      ) : null}
+    </>
+  )
+}
+
+interface PickDeviceProps {
+  readonly blocked: string | null
+  readonly purpose: Purpose
+}
+
+function PickDevice({ blocked, purpose }: PickDeviceProps) {
+  const heard = useStore(useDevices()).nearby
+  const nearby = heard.filter(({ state }) => purpose === 'add' || state === 'waiting')
+  const [target, setTarget] = useState<Target | null>(null)
+  return (
+    <>
       <ul className="nearby" aria-label="Nearby">
         {nearby.map((device) => (
           <NearbyLine
             key={device.ref}
             device={device}
             blocked={blocked}
-            onAdd={() => setTarget({ address: device.address, name: device.name })}
+            purpose={purpose}
+            onPick={() => setTarget({ address: device.address, name: device.name })}
           />
         ))}
         {nearby.length === 0 ? (
@@ -48,21 +84,19 @@ export function AddDevice({ blocked }: { readonly blocked: string | null }) {
         blocked={blocked}
         onAddress={(address) => setTarget({ address, name: `the device at ${address}` })}
       />
-      {isGroup ? <HostCode blocked={blocked} /> : null}
       {target === null ? null : (
-        <CodeDialog address={target.address} name={target.name} onClose={() => setTarget(null)} />
+        <CodeDialog {...target} purpose={purpose} onClose={() => setTarget(null)} />
       )}
-    </section>
+    </>
   )
 }
 
-interface NearbyLineProps {
+interface NearbyLineProps extends PickDeviceProps {
   readonly device: Nearby
-  readonly blocked: string | null
-  readonly onAdd: () => void
+  readonly onPick: () => void
 }
 
-function NearbyLine({ device, blocked, onAdd }: NearbyLineProps) {
+function NearbyLine({ device, blocked, purpose, onPick }: NearbyLineProps) {
   const isWaiting = device.state === 'waiting'
   return (
     <li className="nearby-line">
@@ -76,9 +110,9 @@ function NearbyLine({ device, blocked, onAdd }: NearbyLineProps) {
       <Button
         look={isWaiting ? 'main' : 'plain'}
         blocked={isWaiting ? blocked : 'Choose “Show a code” on that device first.'}
-        onClick={onAdd}
+        onClick={onPick}
       >
-        <Plus size={15} aria-hidden /> Add…
+        <Plus size={15} aria-hidden /> {verbs[purpose]}…
       </Button>
     </li>
   )
@@ -90,6 +124,7 @@ interface AddressFormProps {
 }
 
 function AddressForm({ blocked, onAddress }: AddressFormProps) {
+  const id = useId()
   const [typed, setTyped] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
   const open = (event: SubmitEvent): void => {
@@ -98,20 +133,22 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
     const address = typed.trim()
     if (addressPattern.test(address)) onAddress(address)
     else
-      setProblem('An address looks like 192.168.1.20:4711. The new device shows it under its code.')
+      setProblem(
+        'An address looks like 192.168.1.20:4711. The other device shows it under its code.',
+      )
   }
   return (
     <form className="by-address" onSubmit={open}>
-      <label htmlFor="address">Not in the list? Its address:</label>
+      <label htmlFor={id}>Not in the list? Its address:</label>
       <div className="by-address-line">
         <input
-          id="address"
+          id={id}
           placeholder="192.168.1.20:4711"
           value={typed}
           spellCheck={false}
           autoComplete="off"
           aria-invalid={problem !== null}
-          aria-describedby={problem === null ? undefined : 'address-problem'}
+          aria-describedby={problem === null ? undefined : `${id}-problem`}
           onChange={(event) => {
             setTyped(event.target.value)
             setProblem(null)
@@ -122,7 +159,7 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
         </Button>
       </div>
       {problem === null ? null : (
-        <p id="address-problem" className="problem" role="alert">
+        <p id={`${id}-problem`} className="problem" role="alert">
           {problem}
         </p>
       )}

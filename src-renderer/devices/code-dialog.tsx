@@ -10,7 +10,12 @@ import { useStore } from '../ui/store.ts'
 import { CodeField, isWhole } from './code-field.tsx'
 import { useDevices } from './devices-store.ts'
 
+/** Whether the device that shows the code is added to this one's group, or this one joins it. */
+export type Purpose = 'add' | 'join'
+export const verbs: Readonly<Record<Purpose, string>> = { add: 'Add', join: 'Join' }
+
 interface CodeDialogProps {
+  readonly purpose: Purpose
   readonly address: string
   readonly name: string
   readonly onClose: () => void
@@ -23,7 +28,7 @@ type Step =
   | { readonly kind: 'added'; readonly id: DeviceId }
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
-export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
+export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
   const devices = useDevices()
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
@@ -39,7 +44,8 @@ export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
-    if (isWhole(code)) void add(false)
+    // A device that comes back always brings what only it has.
+    if (isWhole(code)) void add(purpose === 'join')
   }
   if (step.kind === 'added') return <Arriving id={step.id} onClose={onClose} />
   if (step.kind === 'has-notes') {
@@ -47,8 +53,8 @@ export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
       <Dialog title="It has notes of its own" onClose={onClose}>
         <div className="dialog-body">
           <p>
-            There are notes on {name} already. Bring them along, and all of your devices will have
-            them too. Nothing is lost either way: without that, nothing is added.
+            There are notes on the new device already. Bring them along, and all of your devices
+            will have them too. Nothing is lost either way: without that, nothing is added.
           </p>
         </div>
         <DialogActions>
@@ -62,7 +68,7 @@ export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
   }
   const isAsking = step.kind === 'asking'
   return (
-    <Dialog title={`Add ${name}`} onClose={onClose}>
+    <Dialog title={`${verbs[purpose]} ${name}`} onClose={onClose}>
       <form onSubmit={submit}>
         <div className="dialog-body">
           <p>Type the digits that it shows.</p>
@@ -78,7 +84,7 @@ export function CodeDialog({ address, name, onClose }: CodeDialogProps) {
             look="main"
             blocked={isWhole(code) ? (isAsking ? 'One moment.' : null) : 'All the digits, please.'}
           >
-            Add
+            {verbs[purpose]}
           </Button>
         </DialogActions>
       </form>

@@ -4,6 +4,7 @@ import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { joiningWords } from '../../src-shared/ipc/joining-words.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
+import { JoinByCode } from './add-device.tsx'
 import { useDevices } from './devices-store.ts'
 import { ShownCode } from './shown-code.tsx'
 
@@ -54,6 +55,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
           <p>{words}</p>
           <Last pairing={pairing} />
           {why !== null ? <Button onClick={() => void open()}>Show a code</Button> : null}
+          {why === 'alone' ? null : <JoinByCode />}
         </>
       )}
       {problem === null ? null : (

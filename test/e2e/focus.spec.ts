@@ -146,10 +146,10 @@ test('what is settled, said or shown for a while: a review, a notice, a code, a 
 
   main.setStatus(groups.alone)
   await press(page, 'Manage devices')
-  await press(page, 'Show a code')
+  await press(page, /^Show a code$/)
   await press(page, 'Stop showing it')
   await expect(button(page, 'Stop showing it')).toHaveCount(0)
-  await expect(button(page, 'Show a code')).toBeFocused()
+  await expect(button(page, /^Show a code$/)).toBeFocused()
   await page.keyboard.press('Enter')
   main.setStatus(groups.allHere)
   main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })

@@ -104,7 +104,7 @@ test('a device that is being added shows how much of the notes is here', async (
   main.setStatus(groups.alone)
   await page.goto(main.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  await page.getByRole('button', { name: 'Show a code' }).click()
+  await page.getByRole('button', { name: 'Show a code', exact: true }).click()
   main.setPairing({ state: 'joining', code: null, detail: 'Desktop is adding this device.' })
   const bar = page.getByRole('progressbar', { name: 'Your notes are coming in' })
   await expect(bar).not.toHaveAttribute('value')
@@ -119,11 +119,27 @@ test('a device that is being added shows how much of the notes is here', async (
   await expect(page.getByText('in a group with Desktop now')).toBeVisible()
   await expect(page.getByText('If your notes live on another device')).toBeHidden()
   main.setStatus(groups.removed)
-  await expect(page.getByRole('button', { name: 'Show a code' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Show a code', exact: true })).toBeVisible()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
   main.setStatus(groups.allHere)
   await page.getByRole('button', { name: 'Understood' }).click()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
+})
+
+test('a removed device behind a firewall types the code of a member, and brings its notes', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'hello' })
+  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
+  main.setStatus(groups.removed)
+  await page.goto(main.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Type a code here instead' }).click()
+  await page.getByRole('button', { name: 'Join…' }).click()
+  await page.keyboard.type('123456')
+  await page.keyboard.press('Enter')
+  const ask = { address: '127.0.0.1:47111', code: '123456', bring: true }
+  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/add', ask })
 })
 
 test('without a majority the actions that need one are greyed and say why', async ({ page }) => {

@@ -50,7 +50,7 @@ async function linesOn(page: Page): Promise<string> {
 async function pair(newcomer: Device, member: Device): Promise<void> {
   const there = pageOf(newcomer)
   await there.getByRole('button', { name: 'Manage devices' }).click()
-  await there.getByRole('button', { name: 'Show a code' }).click()
+  await there.getByRole('button', { name: 'Show a code', exact: true }).click()
   const digits = there.locator('.own-code-digits [aria-hidden]')
   await expect(digits).toHaveText(/^\d{3} \d{3}$/)
   const code = (await digits.textContent()) ?? ''

@@ -35,19 +35,28 @@ export interface PairingPorts {
   tell(state: PairingState): void
 }
 
+const beingAdded: Refused = {
+  kind: 'not-now',
+  message: 'This device is being added to another one at this moment, and adds none.',
+}
+
 /** The API for both sides of pairing. Also decides when the peer port is open. */
 export class PairingApi {
   readonly #ports: PairingPorts
   readonly #newcomer: Newcomer
   readonly #hosting: Hosting
   readonly #listening: Listening
-  /** The number of `add` calls in progress. */
+  /** The number of typed codes and admissions in progress. */
   #adding = 0
 
   constructor(ports: PairingPorts) {
     this.#ports = ports
     const { clock, random, log, listener, channel, memberships, neighbourhood, name, tell } = ports
     const announce = () => neighbourhood.announce()
+    const changed = () => {
+      void this.#listening.look()
+      announce()
+    }
     const places = () => neighbourhood.ownAddresses()
     const member = () => memberships.current
     this.#newcomer = new Newcomer({
@@ -67,10 +76,7 @@ export class PairingApi {
       join: (joining) => memberships.join(joining),
       entering: () => memberships.entering,
       tell,
-      changed: () => {
-        void this.#listening.look()
-        announce()
-      },
+      changed,
     })
     this.#hosting = new Hosting({
       clock,
@@ -80,8 +86,9 @@ export class PairingApi {
       places,
       member,
       inviting: () => this.#inviting(member()),
+      asAdding: (work) => this.#asAdding(work),
       tell,
-      changed: announce,
+      changed,
       isGuessedAt: ports.isGuessedAt,
       guessedAt: ports.guessedAt,
     })
@@ -137,9 +144,15 @@ export class PairingApi {
   async open(): Promise<Outcome<PairingState, Refused>> {
     await this.#ports.memberships.settled()
     this.#hosting.close()
-    const opened = this.#newcomer.open()
+    return this.#listenFor(this.#newcomer.open())
+  }
+
+  /** Opens the port for a code that is shown, or withdraws the code. */
+  async #listenFor(
+    opened: Outcome<PairingState, Refused>,
+  ): Promise<Outcome<PairingState, Refused>> {
     if (!opened.ok || (await this.#listening.hurry())) return opened
-    this.#newcomer.close()
+    this.stop()
     const at = this.#ports.listener.addresses[0] ?? ''
     const message = `This device cannot be reached at ${at}: another program uses the port.`
     return fail({ kind: 'not-now', message })
@@ -154,25 +167,34 @@ export class PairingApi {
   async host(): Promise<Outcome<PairingState, Refused>> {
     const refused = refusalOf(await this.#ports.memberships.settled())
     if (refused !== null) return fail(refused)
-    this.#newcomer.close()
-    return this.#hosting.open()
+    if (this.#newcomer.close().state === 'joining') return fail(beingAdded)
+    return this.#listenFor(this.#hosting.open())
   }
 
   async answer(isWelcome: boolean): Promise<PairingState> {
     return this.#hosting.answer(isWelcome)
   }
 
-  /** Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. */
+  /**
+   * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
+   * its code as a member (see `host`), this one joins it instead.
+   */
   async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const member = await this.#ports.memberships.settled()
-    const refused = refusalOf(member)
+    // A device that its group rejects may still type a member's code; `invite` refuses it any other.
+    const refused = member.isRemoved || member.isDisowned ? null : refusalOf(member)
     if (refused !== null) return fail(refused)
     const addresses = this.#ports.neighbourhood.addressesOf(ask)
     if (!addresses.ok) return addresses
+    return this.#asAdding(() => this.#invite(member, ask, addresses.value))
+  }
+
+  /** While `work` runs, nobody else can add this device. */
+  async #asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>> {
     this.#adding += 1
     try {
       const busy = await this.#whyNotAdd()
-      return busy === null ? await this.#invite(member, ask, addresses.value) : fail(busy)
+      return busy === null ? await work() : fail(busy)
     } finally {
       this.#adding -= 1
     }
@@ -183,10 +205,7 @@ export class PairingApi {
     const { memberships } = this.#ports
     const { entering } = memberships
     const isAnswered = entering !== null && entering.member.leaderId !== null
-    if (this.#newcomer.state.state === 'joining' || isAnswered) {
-      const message = 'This device is being added to another one at this moment, and adds none.'
-      return { kind: 'not-now', message }
-    }
+    if (this.#newcomer.state.state === 'joining' || isAnswered) return beingAdded
     if (entering !== null) await memberships.abandonJoin()
     return null
   }
@@ -207,7 +226,10 @@ export class PairingApi {
       name: name(),
       addresses: listener.addresses,
       parent: memberships.parent,
-      enter: (entry) => this.#newcomer.enter(entry),
+      enter: (entry) => {
+        this.#hosting.close()
+        return this.#newcomer.enter(entry)
+      },
     }
   }
 
@@ -217,7 +239,7 @@ export class PairingApi {
     const { current, entering } = this.#ports.memberships
     const { identity, roster, isRemoved, isSilent } = current
     const isAlone = roster.memberIds().length <= 1 && !isRemoved
-    if (!isSilent && !isAlone) return identity.credential
+    if (!isSilent && (!isAlone || this.#hosting.isOpen)) return identity.credential
     return entering?.member.identity.credential ?? null
   }
 }

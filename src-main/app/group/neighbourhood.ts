@@ -84,11 +84,12 @@ export class Neighbourhood {
     this.#discovery?.announce({ clusterId, ...told, host, port })
   }
 
-  /** Devices that could be added. */
+  /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
   newcomers(): readonly Nearby[] {
-    const { clusterId } = this.#ports.member().identity
+    const { identity, isRemoved, leaderId } = this.#ports.member()
+    const isOut = isRemoved || leaderId === null
     return this.#heard()
-      .filter((found) => isNewcomer(found, clusterId))
+      .filter((found) => isNewcomer(found, identity.clusterId) || (isOut && found.state === 'host'))
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
         return { ref, name, state: shown, address: addresses[0] ?? '' }

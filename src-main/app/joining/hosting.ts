@@ -25,9 +25,11 @@ export interface HostingPorts {
   places(): readonly string[]
   member(): Member
   inviting(): InvitingPorts
+  /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
+  asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>>
   /** Publishes the pairing state. */
   tell(state: PairingState): void
-  /** Called when this device starts or stops showing a code. */
+  /** Called when the listener or the announcement may need an update. */
   changed(): void
   /** Whether somebody guessed at the last code of either kind. It outlasts a restart. */
   isGuessedAt(): boolean
@@ -66,11 +68,16 @@ export class Hosting {
     return this.#state.state === 'waiting'
   }
 
+  /** Whether the port must be open. A device that tries a burnt code learns why it fails. */
+  get isOpen(): boolean {
+    return ['waiting', 'asking', 'joining', 'burnt'].includes(this.#state.state)
+  }
+
   /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, Refused> {
     const { clock, random, listener, member } = this.#ports
-    const { roster, leaderId, identity } = member()
-    if (roster.memberIds().length <= 1 || leaderId === null) {
+    const { leaderId, identity } = member()
+    if (leaderId === null) {
       const message =
         'Only a device in a group whose devices agree with one another lets others in.'
       return fail({ kind: 'not-now', message })
@@ -122,7 +129,7 @@ export class Hosting {
   }
 
   async #asked(asked: Answering): Promise<void> {
-    const { name, member, inviting } = this.#ports
+    const { name, member, inviting, asAdding } = this.#ports
     const { newcomer, bring } = asked
     const { present } = newcomer
     const host = { id: member().selfId, name: name(), bring: false }
@@ -142,9 +149,13 @@ export class Hosting {
       return this.#show(closed)
     }
     this.#show({ ...closed, state: 'joining', detail: `${newcomer.name} is coming in.` })
-    const can = await member().group.canChange()
-    const admitted = can.ok ? await letIn(inviting(), asked, bring) : can
-    if (!can.ok) asked.refuse(can.error.message)
+    let isAnswered = false
+    const admitted = await asAdding(async () => {
+      const can = await member().group.canChange()
+      isAnswered = can.ok
+      return can.ok ? letIn(inviting(), asked, bring) : can
+    })
+    if (!admitted.ok && !isAnswered) asked.refuse(admitted.error.message)
     this.#show(
       admitted.ok
         ? { ...closed, state: 'joined', detail: `${newcomer.name} is in the group now.` }
@@ -185,11 +196,11 @@ export class Hosting {
       default:
         break // #asked reports the later states
     }
-    this.#ports.changed()
   }
 
   #show(state: PairingState): void {
     this.#state = state
     this.#ports.tell(state)
+    this.#ports.changed()
   }
 }

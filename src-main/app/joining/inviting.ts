@@ -16,6 +16,7 @@ import type {
 import type { ChannelOf } from '../../net/channel.ts'
 import { firstAnswer, pairingDialler } from '../../net/pairing-link.ts'
 import type { Log } from '../../replica/ports.ts'
+import { refusalOf } from '../api/access.ts'
 import type { RefusalKind, Refused } from '../api/device-api.ts'
 import type { Member } from '../member/member.ts'
 import type { Parent } from './parent-file.ts'
@@ -66,9 +67,8 @@ export async function invite(
   ask: Inviting,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
   const { random, clock, member } = ports
-  // A lone device may turn out to be the newcomer, and a new membership needs a new key.
-  const isAlone = member.roster.memberIds().length <= 1
-  const credential = isAlone ? newCredential(random) : member.identity.credential
+  // This device may turn out to be the newcomer, and a new membership needs a new key.
+  const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = ask
   const [address = ''] = addresses
   const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses, clock)
@@ -81,6 +81,11 @@ export async function invite(
   const { newcomer } = paired.value
   const { present } = newcomer
   if (newcomer.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
+  const rejected = refusalOf(member)
+  if (rejected !== null) {
+    paired.value.abandon()
+    return fail(rejected)
+  }
   if (present !== undefined && isLost(member, present)) {
     paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
     if (await member.reaching.link(present.id, addresses)) return ok({ deviceId: present.id })
@@ -96,6 +101,11 @@ export async function invite(
   if (!confirmed.ok) return fail(asRefused(confirmed.error))
   const { abandon } = paired.value
   return letIn(ports, { ...paired.value, refuse: abandon }, bring)
+}
+
+/** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader to leave by. */
+export function mayJoin({ roster, isRemoved, leaderId }: Member): boolean {
+  return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
 }
 
 /** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */

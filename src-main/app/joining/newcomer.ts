@@ -26,7 +26,7 @@ import { nameList } from '../group/status-sentence.ts'
 import type { Member } from '../member/member.ts'
 import type { Entering, Joining } from '../memberships.ts'
 import { burnt, notAnswered } from './ending-words.ts'
-import { asRefused, type EntryByCode } from './inviting.ts'
+import { asRefused, type EntryByCode, mayJoin } from './inviting.ts'
 
 export interface NewcomerPorts {
   readonly clock: Clock
@@ -247,10 +247,8 @@ export class Newcomer {
   #refusal(): string | null {
     if (this.#state.state === 'joining') return 'This device is being added at this moment.'
     const member = this.#ports.member()
+    if (mayJoin(member)) return null
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
-    if (member.isRemoved || others.length === 0) return null
-    // Without a leader this device cannot leave, but it must be able to join a group that was recovered without it.
-    if (member.leaderId === null) return null
     return `This device is in a group with ${nameList(others)}. To join another one, let it leave that group first.`
   }
 

@@ -1,3 +1,4 @@
+import { cp, rm } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device.ts'
 import { applied, Household, refusal, textOf, until, value, wait } from '../support/devices.ts'
@@ -61,9 +62,84 @@ test('a newcomer with notes is asked first whether they come along, and the code
   expect((await a.pairing.state()).state).toBe('waiting')
 })
 
-test('only a device in a group lets others in', async () => {
-  const alone = await house.start('A')
-  expect(refusal(await alone.pairing.host())).toMatchObject({ kind: 'not-now' })
+async function letIn(a: Device, n: Device): Promise<void> {
+  const before = n.id
+  const { adding } = await asked(a, n, true)
+  await Promise.race([until('somebody is asked', isAsked(a)), adding.then(value)])
+  await a.pairing.answer(true)
+  expect(value(await adding).deviceId).not.toBe(before)
+  await house.settled([a, n])
+}
+
+test('a device that is alone lets one in too, and listens only while it shows the code', async () => {
+  const [a, n] = [await house.start('A'), await house.start('N')]
+  value(await a.pairing.host())
+  expect(a.pairing.port).not.toBe(null)
+  await a.pairing.close()
+  await until('the port is closed', () => a.pairing.port === null)
+  await letIn(a, n)
+})
+
+test('a device without a leader lets nobody in', async () => {
+  const [a, b] = (await house.group('A', 'B')) as [Device, Device]
+  await house.stop(b)
+  await until('A has no leader', async () => (await a.status()).cluster.leaderId === null)
+  expect(refusal(await a.pairing.host())).toMatchObject({ kind: 'not-now' })
+})
+
+test('a removed device that cannot be reached comes back by the code of a member, and adds nobody', async () => {
+  const [a, b] = (await house.group('A', 'B')) as [Device, Device]
+  value(await a.group.remove(b.id, null))
+  await until('B knows', async () => (await b.status()).device.role === 'removed')
+  const n = await house.start('N')
+  const { code, address } = value(await n.pairing.open())
+  const adding = await b.pairing.add({ ref: null, address, code: code ?? '', bring: true })
+  expect(refusal(adding)).toMatchObject({ kind: 'removed' })
+  expect((await n.pairing.state()).state).toBe('waiting')
+  await letIn(a, b)
+})
+
+test('so does one that was restored from a backup, after the other has recovered', async () => {
+  const [dir, backup] = [await house.newDir(), await house.newDir()]
+  const a = await house.start('A')
+  let b = await house.start('B', dir)
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  await cp(dir, backup, { recursive: true })
+  b = await house.start('B', dir)
+  const { id } = applied(await a.notes.create({ body: 'after the backup' }, wait))
+  await house.settled([a, b])
+  await house.stop(b)
+  await rm(dir, { recursive: true })
+  await cp(backup, dir, { recursive: true })
+  b = await house.start('B', dir)
+  await until('B stands still', async () => (await b.status()).trouble?.includes('older copy'))
+  await until('A may', async () => (await a.group.recovering()).allowed)
+  value(await a.group.recover('A'))
+  await letIn(a, b)
+  expect(await textOf(b, id)).toBe('after the backup')
+})
+
+test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {
+  const [a, b] = [await house.start('A'), await house.start('B')]
+  const [ofA, ofB] = [value(await a.pairing.host()), value(await b.pairing.host())]
+  const type = (on: Device, { code, address }: typeof ofA) =>
+    on.pairing.add({ ref: null, address, code: code ?? '', bring: true })
+  let isOver = false
+  const both = Promise.all([type(a, ofB), type(b, ofA)]).finally(() => {
+    isOver = true
+  })
+  await until('both have an answer', async () => {
+    await Promise.all([a.pairing.answer(true), b.pairing.answer(true)])
+    return isOver
+  })
+  const joined = (await both).filter(({ ok }) => ok).length
+  expect(joined).toBeLessThan(2)
+  for (const device of [a, b]) {
+    applied(await device.notes.create({ body: 'it goes on' }, wait))
+    expect((await device.status()).members).toHaveLength(1 + joined)
+  }
 })
 
 test('a code of a member that wrong tries have used up says so, and the next one is long, also after a restart', async () => {
