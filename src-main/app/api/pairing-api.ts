@@ -182,7 +182,8 @@ export class PairingApi {
   async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
-    const refused = member.isRemoved || member.isDisowned ? null : refusalOf(member)
+    const isRejected = (member.isRemoved || member.isDisowned) && !member.isLeaving
+    const refused = isRejected ? null : refusalOf(member)
     if (refused !== null) return fail(refused)
     const addresses = this.#ports.neighbourhood.addressesOf(ask)
     if (!addresses.ok) return addresses

@@ -54,6 +54,8 @@ export class Hosting {
   readonly #ports: HostingPorts
   #window: PairingWindow | null = null
   #state = closed
+  /** Set while a burnt code is still answered. */
+  #stopClock: (() => void) | null = null
   #answer: (isWelcome: boolean) => void = () => undefined
 
   constructor(ports: HostingPorts) {
@@ -70,7 +72,7 @@ export class Hosting {
 
   /** Whether the port must be open. A device that tries a burnt code learns why it fails. */
   get isOpen(): boolean {
-    return ['waiting', 'asking', 'joining', 'burnt'].includes(this.#state.state)
+    return this.#stopClock !== null || ['waiting', 'asking', 'joining'].includes(this.#state.state)
   }
 
   /** Each call shows a new code and invalidates the previous one. */
@@ -112,11 +114,18 @@ export class Hosting {
 
   /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
-    if (this.#state.state === 'burnt') this.#ports.listener.admitPairing(null)
+    if (this.#stopClock !== null) this.#shut()
     this.#window?.close()
     this.#answer(false)
     if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
     return this.#state
+  }
+
+  #shut(): void {
+    this.#stopClock?.()
+    this.#stopClock = null
+    this.#ports.listener.admitPairing(null)
+    this.#ports.changed()
   }
 
   /** Describes only this device, not the group, because the user has not approved the newcomer yet. */
@@ -133,10 +142,11 @@ export class Hosting {
     const { newcomer, bring } = asked
     const { present } = newcomer
     const host = { id: member().selfId, name: name(), bring: false }
-    if (present !== undefined) {
+    // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
+    if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
         asked.refuse(
-          `This device is in another group. To join ${name()}, let it leave that one first.`,
+          `To ${name()}, this device is in its group already. If it is a copy, remove it there first.`,
         )
         return this.#show(closed)
       }
@@ -188,6 +198,7 @@ export class Hosting {
         break
       }
       case 'burnt':
+        this.#stopClock ??= this.#ports.clock.after(windowMs, () => this.#shut())
         this.#show({ ...closed, state: 'burnt', detail: burnt(state.hosts) })
         break
       case 'expired':

@@ -162,10 +162,12 @@ export class Newcomer {
     const { id: hostId, name: host } = paired.newcomer
     const refused = this.#ports.addsAnother() ? alsoAdding : this.#refusal()
     const card = this.#card(newDeviceId(this.#ports.random), credential.pin)
-    if (refused !== null || (card.hasNotes && !bring && card.present === undefined)) {
+    const isRelinking = card.present?.others.includes(hostId) ?? false
+    if (refused !== null || (card.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
       return fail(refused === null ? hasOwnNotes : { kind: 'not-now', message: refused })
     }
+    this.close() // A code of its own would keep the port on that code's key.
     const ended = (state: 'joined' | 'failed', detail: string) =>
       this.#show({ ...closed, state, detail })
     this.#show({ ...closed, state: 'joining', detail: `${host} is asked to let this device in.` })

@@ -1,6 +1,9 @@
 import { cp, rm } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device.ts'
+import { systemClock } from '../../../src-main/host/system-clock.ts'
+import { windowMs } from '../../../src-main/identity/pairing.ts'
+import type { Clock } from '../../../src-shared/base/clock.ts'
 import { applied, Household, refusal, textOf, until, value, wait } from '../support/devices.ts'
 
 let house = new Household()
@@ -80,6 +83,23 @@ test('a device that is alone lets one in too, and listens only while it shows th
   await letIn(a, n)
 })
 
+test('nor does it listen for ever after a stranger has used its code up', async () => {
+  const timers: (() => void)[] = []
+  const after: Clock['after'] = (ms, call) => {
+    if (ms === windowMs) timers.push(call)
+    return systemClock.after(ms, call)
+  }
+  const a = await house.start('A', undefined, { clock: { ...systemClock, after } })
+  const n = await house.start('N')
+  const { code, address } = value(await a.pairing.host())
+  const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
+  for (let tries = 0; tries < 3; tries++) await n.pairing.add(wrong)
+  await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
+  timers.at(-1)?.()
+  await until('the port is closed', () => a.pairing.port === null)
+  expect((await a.pairing.state()).state).toBe('burnt')
+})
+
 test('a device without a leader lets nobody in', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   await house.stop(b)
@@ -119,6 +139,33 @@ test('so does one that was restored from a backup, after the other has recovered
   value(await a.group.recover('A'))
   await letIn(a, b)
   expect(await textOf(b, id)).toBe('after the backup')
+})
+
+test('so does one that a Recover left behind, and its notes are asked about', async () => {
+  const dir = await house.newDir()
+  const a = await house.start('A')
+  let b = await house.start('B', dir)
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  await until('A may', async () => (await a.group.recovering()).allowed)
+  value(await a.group.recover('A'))
+  await house.settled([a])
+  b = await house.start('B', dir)
+  const { id } = value(await b.notes.create({ body: 'of B' }, { ms: 0 }))
+  expect(refusal(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  await letIn(a, b)
+  await until('its note came along', async () => (await textOf(a, id)) === 'of B')
+})
+
+test('a code of its own is void once a device has typed that of a member', async () => {
+  const [a, n] = [await house.start('A'), await house.start('N')]
+  const { code, address } = value(await n.pairing.open())
+  const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
+  for (let tries = 0; tries < 3; tries++) await a.pairing.add(wrong)
+  await until('it is void', async () => (await n.pairing.state()).state === 'burnt')
+  await letIn(a, n)
+  expect(refusal(await a.pairing.add(wrong)).message).not.toContain('Wrong codes were tried')
 })
 
 test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {

@@ -98,8 +98,8 @@ export const joiningMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src-main/app/api/pairing-api.ts',
-        from: "if (this.#newcomer.state.state === 'joining' || isAnswered) {",
-        to: 'if (false) {',
+        from: "if (this.#newcomer.state.state === 'joining' || isAnswered)",
+        to: 'if (false)',
       },
     ],
     world: 'joining',
