@@ -128,7 +128,8 @@ test('the doctor says of a member that was killed that Quire is not open there',
   await newcomer.end('SIGKILL')
   await until('it to be missed', async () => {
     const { body } = await member.call<StatusBody>('GET', '/v1/status')
-    return body.members.some(({ name, online }) => name === 'NAS' && online === false)
+    // False while this one still leads; null once there is no leader to report it.
+    return body.members.some(({ name, online }) => name === 'NAS' && online !== true)
   })
   const { status, body } = await member.call<{
     findings: { what: string; state: string; detail: string }[]
