@@ -196,12 +196,14 @@ async function heardFrom(
 ): Promise<Outcome<null, Refused>> {
   const record = () => member.machine.state.members.get(id)
   const isGone = () => record() === undefined || record()?.removedAt !== null
+  // Nobody can add this device while it waits here, and that may be its only way back.
+  const isStopped = () => refusalOf(member) !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
     if (member.isRemoved) {
       const message = `This device left its group before ${name} answered.`
       return fail({ kind: 'removed', message })
     }
-    if (member.leaderId !== null && !member.isClosed) continue
+    if (member.leaderId !== null && !isStopped()) continue
     const message = `${name} was added, and your devices do not agree on anything at the moment. It goes on by itself when they do.`
     return fail({ kind: 'unavailable', message })
   }
@@ -213,7 +215,10 @@ async function heardFrom(
         : `${name} was added, but does not join, so that was taken back. It says: ${refusal}`
     return fail({ kind: 'not-now', message })
   }
-  await member.conditions.until(() => member.roster.joined(id) === 'whole', movedInMs)
+  await member.conditions.until(
+    () => member.roster.joined(id) === 'whole' || isStopped(),
+    movedInMs,
+  )
   return ok(null)
 }
 

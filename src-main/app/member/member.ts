@@ -481,6 +481,7 @@ export class Member {
     this.texts.stop()
     this.courier.stop()
     if (this.#isClosed) return
+    this.conditions.check()
     const closing = async (): Promise<void> => {
       const stopping = this.replica.stop()
       this.machine.release()
