@@ -343,6 +343,10 @@ test('seed 808900432: a copy that is let in a moment before its original has ack
 test.each([
   [809500178, 'a sole voter that has not met its copy yet is not at rest'],
   [809501037, 'a host that is still being added itself is waited for'],
+  [809600035, 'a host that is rejected while its newcomer moves in can be added again at once'],
+  [809600897, 'two devices that have both moved are told where the other is'],
+  [809601021, 'where only rejected copies are left, one of them recovers'],
+  [809611450, 'a device that is waited for may just become usable'],
 ])('seed %i: %s', async (seed) => {
   expect((await runJoining(seed)).violations).toEqual([])
 })

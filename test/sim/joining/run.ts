@@ -3,6 +3,7 @@ import type { Report } from '../run.ts'
 import type { Machine } from './machine.ts'
 import { reunite } from './reunion.ts'
 import { wayBack } from './way-back.ts'
+import { addressOf, port } from './wires.ts'
 import { JoiningWorld } from './world.ts'
 
 /** Changes of their disks that a newcomer and its host make until both are members, with a few to spare. */
@@ -81,4 +82,18 @@ async function heal(world: JoiningWorld): Promise<void> {
   const pausedUntil = Math.max(...world.kept.map(({ life }) => life?.pausedUntil ?? 0))
   await world.run(100 + Math.max(0, pausedUntil - world.schedule.now) / 1_000)
   for (const machine of world.kept) world.start(machine)
+  await introduceMoved(world)
+}
+
+/** This world has no discovery. Of devices that have each moved to another computer, a person types the new addresses. */
+async function introduceMoved(world: JoiningWorld): Promise<void> {
+  const moved = world.kept.filter(({ host, number }) => host !== addressOf(number))
+  if (moved.length < 2) return
+  await world.run(20_000) // a start on a share takes that long
+  for (const { device } of moved) {
+    for (const other of moved) {
+      if (other.device === null || other.device === device) continue
+      await world.ask(device?.group.reach(other.device.id, `${other.host}:${port}`), 30_000)
+    }
+  }
 }

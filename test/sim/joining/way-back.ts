@@ -78,13 +78,12 @@ async function takeWay(
   const { device, name } = machine
   const status = await statusOf(world, device)
   if (status === null) return
-  const isLastOne = world.kept.length === 1 && status.trouble?.includes('If all others are lost')
-  const way = isLastOne ? 'recover' : waysNamed(status)[0]
+  const way = (await areAllRejected(world)) ? 'recover' : waysNamed(status)[0]
   world.tell(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
   switch (way) {
     case undefined:
       // It may have come to rest since, or a dead link may not have timed out yet.
-      if ((await isUsable(world, machine)) || (await namesWaySoon(world, machine))) return
+      if ((await isUsable(world, machine)) || (await getsOnSoon(world, machine))) return
       return world.accuse('every state has a way back', await describe(world, machine))
     case 'restart':
       return world.crash(machine, 10)
@@ -110,10 +109,19 @@ async function takeWay(
   }
 }
 
-async function namesWaySoon(world: JoiningWorld, machine: Machine): Promise<boolean> {
+/** No device is left that could add the others, and each says what to do then. */
+async function areAllRejected(world: JoiningWorld): Promise<boolean> {
+  for (const { device } of world.kept) {
+    const status = await statusOf(world, device)
+    if (!status?.trouble?.includes('If all others are lost')) return false
+  }
+  return true
+}
+
+async function getsOnSoon(world: JoiningWorld, machine: Machine): Promise<boolean> {
   await world.run(maimedMsMax)
   const status = await statusOf(world, machine.device)
-  return status !== null && waysNamed(status).length > 0
+  return (status !== null && waysNamed(status).length > 0) || isUsable(world, machine)
 }
 
 async function describe(world: JoiningWorld, { name, device }: Machine): Promise<string> {
