@@ -29,6 +29,15 @@ async function bytesAt(device: Device, path: string): Promise<Buffer | null> {
   return Buffer.concat(pieces)
 }
 
+/** Bytes are freed on a later tick, several side by side. So one more deletion may overtake an earlier one, but two do not. */
+async function earlierBytesFreed(device: Device, dir: string): Promise<void> {
+  for (const name of ['gone.png', 'gone too.png']) {
+    const { hash } = value(await device.files.put(name, [png(name)], wait)).facts
+    value(await device.files.mark(name, 'purged'))
+    await until('its bytes are gone', () => !existsSync(join(dir, 'files', hash)))
+  }
+}
+
 async function factsOf(device: Device, note: string): Promise<readonly FileFacts[]> {
   return value(await device.notes.read(note, { linearizable: false })).files
 }
@@ -111,7 +120,8 @@ test('who joins a group brings its pictures, and notes go on showing their own',
 })
 
 test('a file is deleted by command, comes back from the trash, and its bytes go when no name is left', async () => {
-  const device = await household.start('Files')
+  const dir = await household.newDir()
+  const device = await household.start('Files', dir)
   const note = applied(await device.notes.create({ body: 'see ![[b.png]]' }, wait)).id
   for (const name of ['a.png', 'b.png']) value(await device.files.put(name, [png('same')], wait))
   const list = async (unused: boolean | null) =>
@@ -125,6 +135,7 @@ test('a file is deleted by command, comes back from the trash, and its bytes go 
   expect((await device.files.list({ note: null, unused: true }))[0]?.isTrashed).toBe(true)
   value(await device.files.mark('A.png', 'kept'))
   value(await device.files.mark('a.png', 'purged'))
+  await earlierBytesFreed(device, dir)
   expect(await bytesAt(device, 'a.png')).toBeNull()
   expect((await bytesAt(device, 'b.png'))?.equals(png('same'))).toBe(true)
   value(await device.files.mark('b.png', 'purged'))
@@ -170,9 +181,6 @@ test('a file that was deleted for ever and added again outlives the replay of it
   value(await before.files.put('b.png', [png('back')], wait))
   await household.stop(before)
   const device = await household.start('Again', dir)
-  // When a later deletion has freed its bytes, the replayed one has had its turn.
-  const { hash } = value(await device.files.put('c.png', [png('gone')], wait)).facts
-  value(await device.files.mark('c.png', 'purged'))
-  await until('its bytes are gone', async () => !existsSync(join(dir, 'files', hash)))
+  await earlierBytesFreed(device, dir)
   expect(await bytesAt(device, 'b.png')).toEqual(png('back'))
 })
