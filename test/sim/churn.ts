@@ -108,6 +108,9 @@ export function changeBare(world: World): void {
 function mayRemove(world: World, member: Member): boolean {
   if (world.removing !== null && world.removing !== member.id) return false
   if (!world.dice.chance(15)) return false
+  // Without an invitation a newcomer knows only the founders, and listens to nobody else.
+  const isOnlyWayIn = member.isFounder && world.profile.founders === 1
+  if (isOnlyWayIn && world.all.some(({ durable }) => durable.log.last === 0)) return false
   world.removing = member.id
   return true
 }

@@ -228,3 +228,7 @@ test('seed 808100840: a deleted word of a purged note may be rescued twice, thou
 test('seed 809016359: states are compared at rest, also if the group moves on while a paused member wakes its texts', async () => {
   expect((await runSeed(809016359)).violations).toEqual([])
 })
+
+test('seed 809052485: the only founder is not removed while a newcomer knows nobody else', async () => {
+  expect((await runSeed(809052485)).violations).toEqual([])
+})
