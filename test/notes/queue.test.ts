@@ -150,3 +150,26 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
   })
   fc.assert(property, { numRuns: 2_000 })
 })
+
+test.each([
+  ['deleted', '', 'a\nnew\nd\n'],
+  ['replaced', 'other\n', 'a\nother\nnew\nd\n'],
+])('a rewritten line stays a line if the lines around it are %s meanwhile', (_, put, expected) => {
+  const text = 'a\nb\nold\nc\nd\n'
+  const rewritten = normalise([4, [3, 'new'], 5])
+  const removed = normalise([2, [8, put], 2])
+  expect(bothWays(text, rewritten, removed)).toEqual([expected, expected])
+  expect(bothWays(text, removed, rewritten)).toEqual([expected, expected])
+})
+
+test('a rewritten line gets no second line end if the other side only joins it to the next', () => {
+  const [text, rewritten] = ['old\nb\n', normalise([[3, 'new'], 3])]
+  expect(bothWays(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
+})
+
+test.each<[string, string, Changes, Changes, string]>([
+  ['with CR LF', 'a\r\nb\r\nc', [3, [1, 'new'], 3], [3, [3], 1], 'a\r\nnew\r\nc'],
+  ['for two lines, the second deleted', 'a\nb\nc', [[3, 'new'], 2], [2, [2], 1], 'new\nc'],
+])('a rewritten line keeps a line end %s', (_, text, own, foreign, expected) => {
+  expect(bothWays(text, own, foreign)).toEqual([expected, expected])
+})

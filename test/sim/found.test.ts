@@ -232,3 +232,7 @@ test('seed 809016359: states are compared at rest, also if the group moves on wh
 test('seed 809052485: the only founder is not removed while a newcomer knows nobody else', async () => {
   expect((await runSeed(809052485)).violations).toEqual([])
 })
+
+test('seed 809071586: a merged line is not joined to the next by a live deletion of what it replaced', async () => {
+  expect((await runSeed(809071586)).violations).toEqual([])
+})

@@ -23,9 +23,55 @@ export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
   const equal = equalReplacements(text, own, foreign)
   const [mine, theirs] =
     equal.size === 0
-      ? [belowNewLines(text, own, foreign), belowNewLines(text, foreign, own)]
+      ? [keepingLines(text, own, foreign), keepingLines(text, foreign, own)]
       : [without(text, own, equal), without(text, foreign, equal)]
   return { own: map(mine, theirs, true), foreign: map(theirs, mine) }
+}
+
+/** The same change, cut into sections so that mapping it over `other` joins fewer lines. */
+function keepingLines(text: string, changes: Changes, other: Changes): Changes {
+  return belowNewLines(text, withLineEnds(text, changes, other), other)
+}
+
+/**
+ * Replacing all of a line keeps its line end, and so does a diff. If the other side removes that line, the new text would be
+ * joined to the next one. So there the replacement takes the line end in, and inserts one of its own.
+ */
+function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
+  const removed = lineRemovals(text, other).reverse()
+  if (removed.length === 0) return changes
+  let [to, taken] = [0, 0]
+  const sections = changes.map((section, at): Section => {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    if (typeof section === 'number') return section - taken
+    while ((removed.at(-1)?.to ?? Number.POSITIVE_INFINITY) <= to) removed.pop()
+    const [length, ...lines] = section
+    const end = /^\r?\n/.exec(text.slice(to, to + 2))?.[0] ?? ''
+    const next = changes[at + 1]
+    const isWholeLine = length > 0 && isLineStart(text, from)
+    const isRemoved = (removed.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
+    const isEndKept = typeof next === 'number' && next >= end.length
+    taken = isWholeLine && isRemoved && isEndKept && lines.at(-1) ? end.length : 0
+    return taken === 0 ? section : [length + taken, insertedBy(section) + end]
+  })
+  return normalise(sections)
+}
+
+/** The ranges of whole lines that are deleted, or replaced by whole lines, in order. */
+function lineRemovals(text: string, changes: Changes): { from: number; to: number }[] {
+  let to = 0
+  return changes.flatMap((section) => {
+    const from = to
+    to += typeof section === 'number' ? section : section[0]
+    if (typeof section === 'number' || from === to) return []
+    const leavesLines = section.length === 1 || section.at(-1) === ''
+    return leavesLines && isLineStart(text, from) && isLineStart(text, to) ? { from, to } : []
+  })
+}
+
+function isLineStart(text: string, at: number): boolean {
+  return at === 0 || text[at - 1] === '\n'
 }
 
 /**
@@ -33,8 +79,9 @@ export function mapBoth(text: string, own: Changes, foreign: Changes): Mapped {
  * last line would be joined to their first. So such a replacement is split, and its text goes below them.
  */
 function belowNewLines(text: string, changes: Changes, other: Changes): Changes {
-  const isLineStart = (at: number) => at === 0 || text[at - 1] === '\n'
-  const places = lineInsertions(other).filter(isLineStart).reverse()
+  const places = lineInsertions(other)
+    .filter((at) => isLineStart(text, at))
+    .reverse()
   if (places.length === 0) return changes
   let to = 0
   return changes.flatMap((section): Section[] => {
@@ -42,7 +89,7 @@ function belowNewLines(text: string, changes: Changes, other: Changes): Changes 
     to += typeof section === 'number' ? section : section[0]
     let last = from
     while ((places.at(-1) ?? to) < to) last = places.pop() as number
-    if (typeof section === 'number' || last === from || !isLineStart(from)) return [section]
+    if (typeof section === 'number' || last === from || !isLineStart(text, from)) return [section]
     const [, ...lines] = section
     return lines.at(-1) ? [[last - from], [to - last, ...lines]] : [section]
   })
