@@ -84,7 +84,7 @@ export class Install {
   readonly #settingsFile: RewrittenFile
   #cutOff: string | null = null
   /** Not stored: after another crash, the same words report a new loss. */
-  #readLoss: string | null = null
+  #dismissedLoss: string | null = null
   /** Ends the delay in `show`. */
   #asked: () => void = () => undefined
   #isClosed = false
@@ -269,7 +269,7 @@ export class Install {
 
   dismiss(notice: 'caution' | 'loss'): void {
     if (notice === 'caution') this.#keep({ isCautionRead: true })
-    else this.#readLoss = this.#loss()
+    else this.#dismissedLoss = this.#loss()
     this.#events.status()
   }
 
@@ -324,7 +324,7 @@ export class Install {
       dataDir: this.#ports.dataDir,
       parent: this.#memberships.parent,
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
-      loss: loss === this.#readLoss ? null : loss,
+      loss: loss === this.#dismissedLoss ? null : loss,
       isApart: this.#neighbourhood.isApart,
     })
   }

@@ -54,7 +54,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
         <>
           <p>{words}</p>
           <Last pairing={pairing} />
-          {why !== null ? <Button onClick={() => void open()}>Show a code</Button> : null}
+          <Button onClick={() => void open()}>Show a code</Button>
           {why === 'alone' ? null : <JoinByCode />}
         </>
       )}

@@ -240,7 +240,7 @@ export class PairingApi {
     const { current, entering } = this.#ports.memberships
     const { identity, roster, isRemoved, isSilent } = current
     const isAlone = roster.memberIds().length <= 1 && !isRemoved
-    if (!isSilent && (!isAlone || this.#hosting.isOpen)) return identity.credential
+    if (!isSilent && (!isAlone || this.#hosting.needsPort)) return identity.credential
     return entering?.member.identity.credential ?? null
   }
 }

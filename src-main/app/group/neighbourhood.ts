@@ -12,6 +12,7 @@ import { type Announcement, Discovery, isNewcomer } from '../../net/discovery.ts
 import type { PeerListener } from '../../net/listener.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { AddDevice, Refused } from '../api/device-api.ts'
+import { mayJoin } from '../joining/inviting.ts'
 import type { Member } from '../member/member.ts'
 import type { FirewallFacts } from './doctor.ts'
 import { firewallName, openingCommand } from './firewall-words.ts'
@@ -86,10 +87,12 @@ export class Neighbourhood {
 
   /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
   newcomers(): readonly Nearby[] {
-    const { identity, isRemoved, leaderId } = this.#ports.member()
-    const isOut = isRemoved || leaderId === null
+    const member = this.#ports.member()
+    const { clusterId } = member.identity
     return this.#heard()
-      .filter((found) => isNewcomer(found, identity.clusterId) || (isOut && found.state === 'host'))
+      .filter(
+        (found) => isNewcomer(found, clusterId) || (found.state === 'host' && mayJoin(member)),
+      )
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
         return { ref, name, state: shown, address: addresses[0] ?? '' }

@@ -54,8 +54,7 @@ export class Hosting {
   readonly #ports: HostingPorts
   #window: PairingWindow | null = null
   #state = closed
-  /** Set while a burnt code is still answered. */
-  #stopClock: (() => void) | null = null
+  #stopAnsweringBurnt: (() => void) | null = null
   #answer: (isWelcome: boolean) => void = () => undefined
 
   constructor(ports: HostingPorts) {
@@ -70,9 +69,12 @@ export class Hosting {
     return this.#state.state === 'waiting'
   }
 
-  /** Whether the port must be open. A device that tries a burnt code learns why it fails. */
-  get isOpen(): boolean {
-    return this.#stopClock !== null || ['waiting', 'asking', 'joining'].includes(this.#state.state)
+  /** A device that tries a burnt code learns why it fails. */
+  get needsPort(): boolean {
+    return (
+      this.#stopAnsweringBurnt !== null ||
+      ['waiting', 'asking', 'joining'].includes(this.#state.state)
+    )
   }
 
   /** Each call shows a new code and invalidates the previous one. */
@@ -114,7 +116,7 @@ export class Hosting {
 
   /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
-    if (this.#stopClock !== null) this.#shut()
+    if (this.#stopAnsweringBurnt !== null) this.#shut()
     this.#window?.close()
     this.#answer(false)
     if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
@@ -122,8 +124,8 @@ export class Hosting {
   }
 
   #shut(): void {
-    this.#stopClock?.()
-    this.#stopClock = null
+    this.#stopAnsweringBurnt?.()
+    this.#stopAnsweringBurnt = null
     this.#ports.listener.admitPairing(null)
     this.#ports.changed()
   }
@@ -159,13 +161,13 @@ export class Hosting {
       return this.#show(closed)
     }
     this.#show({ ...closed, state: 'joining', detail: `${newcomer.name} is coming in.` })
-    let isAnswered = false
+    let isLeftToLetIn = false
     const admitted = await asAdding(async () => {
       const can = await member().group.canChange()
-      isAnswered = can.ok
+      isLeftToLetIn = can.ok
       return can.ok ? letIn(inviting(), asked, bring) : can
     })
-    if (!admitted.ok && !isAnswered) asked.refuse(admitted.error.message)
+    if (!admitted.ok && !isLeftToLetIn) asked.refuse(admitted.error.message)
     this.#show(
       admitted.ok
         ? { ...closed, state: 'joined', detail: `${newcomer.name} is in the group now.` }
@@ -198,7 +200,7 @@ export class Hosting {
         break
       }
       case 'burnt':
-        this.#stopClock ??= this.#ports.clock.after(windowMs, () => this.#shut())
+        this.#stopAnsweringBurnt ??= this.#ports.clock.after(windowMs, () => this.#shut())
         this.#show({ ...closed, state: 'burnt', detail: burnt(state.hosts) })
         break
       case 'expired':

@@ -49,14 +49,14 @@ function differingRange(before: string, after: string): Hunk | null {
 function wholeLines(before: string, after: string, range: Hunk): Hunk {
   const start = range.from === 0 ? 0 : before.lastIndexOf('\n', range.from - 1) + 1
   let { to, otherTo } = range
-  while (to < before.length && !(endsLine(before, to) && endsLine(after, otherTo))) {
+  while (to < before.length && !(isLineStart(before, to) && isLineStart(after, otherTo))) {
     to++
     otherTo++
   }
   return { from: start, to, otherFrom: start, otherTo }
 }
 
-function endsLine(text: string, at: number): boolean {
+export function isLineStart(text: string, at: number): boolean {
   return at === 0 || text.charCodeAt(at - 1) === 0x0a
 }
 

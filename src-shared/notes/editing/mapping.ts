@@ -6,6 +6,7 @@ import {
   normalise,
   type Section,
 } from '../replicated/splice.ts'
+import { isLineStart } from './diff.ts'
 import { map } from './text.ts'
 
 export interface Mapped {
@@ -68,10 +69,6 @@ function lineRemovals(text: string, changes: Changes): { from: number; to: numbe
     const leavesLines = section.length === 1 || section.at(-1) === ''
     return leavesLines && isLineStart(text, from) && isLineStart(text, to) ? { from, to } : []
   })
-}
-
-function isLineStart(text: string, at: number): boolean {
-  return at === 0 || text[at - 1] === '\n'
 }
 
 /**
