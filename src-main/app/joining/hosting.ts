@@ -147,9 +147,7 @@ export class Hosting {
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
-        asked.refuse(
-          `To ${name()}, this device is in its group already. If it is a copy, remove it there first.`,
-        )
+        asked.refuse(`This device is in the group of ${name()} already, and goes on as it was.`)
         return this.#show(closed)
       }
       asked.linked(host)
