@@ -11,9 +11,12 @@ import { createLooks } from './app/appearance.ts'
 import { createLayout } from './app/layout-store.ts'
 import { openBridge } from './bridge.ts'
 import { createDevices } from './devices/devices-store.ts'
+import { shortenParseSlices } from './notes/editor/parse-slices.ts'
 import { createNotes } from './notes/notes.ts'
 import { createStatus } from './status/status-store.ts'
 import { createNotices } from './ui/announce.ts'
+
+shortenParseSlices()
 
 const looks = createLooks()
 const bridge = openBridge()

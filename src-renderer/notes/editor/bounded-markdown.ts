@@ -24,12 +24,16 @@ export const lineUnitsMax = 4_096
 export const paragraphUnitsMax = 4_096
 /** Code and HTML up to this length are parsed as one block. Longer code gets no syntax highlighting. */
 export const blockUnitsMax = 65_536
-/** In a longer note no code is highlighted: finding the code blocks scans the whole text in one step. */
+/** In a longer note, or one with more lines, no code is highlighted: finding the code blocks scans the whole tree in one step. */
 export const colouredUnitsMax = 524_288
+export const colouredLinesMax = 5_000
 /** Maximum length of a line that closes a fence. */
 const fenceUnitsMax = 256
-/** A note with more lines is plain text: the parser closes a list, or the note, in one step that grows with its lines. */
-export const linesMax = 20_000
+/**
+ * A note with more lines is plain text: the parser closes a list, a quote or the note in one step that grows with its nodes.
+ * A line that begins with several marks of quotes or lists counts once for each.
+ */
+export const linesMax = 10_000
 /** Maximum depth of quotes and lists; deeper content is plain text. */
 export const nestingMax = 24
 
@@ -58,7 +62,7 @@ class WholeLines extends Parser {
     fragments: readonly TreeFragment[],
     ranges: readonly { from: number; to: number }[],
   ): PartialParse {
-    if (input instanceof DocInput && input.doc.lines > linesMax) {
+    if (hasMoreLines(input, linesMax)) {
       return plainText(this.#parser.parse('').type, input.length)
     }
     const whole = fragments.flatMap((fragment) => {
@@ -69,6 +73,21 @@ class WholeLines extends Parser {
     })
     return this.#parser.createParse(input, whole, ranges)
   }
+}
+
+const containerMark = /[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])[ \t])/y
+
+/** Counts as `linesMax` says. */
+function hasMoreLines(input: Input, max: number): boolean {
+  if (!(input instanceof DocInput) || input.length < max) return false
+  let count = input.doc.lines
+  for (const lines = input.doc.iterLines(); count <= max && !lines.next().done; ) {
+    let marks = 0
+    containerMark.lastIndex = 0
+    while (marks < nestingMax && containerMark.test(lines.value)) marks++
+    count += Math.max(0, marks - 1)
+  }
+  return count > max
 }
 
 /** A finished parse that found no Markdown. */
@@ -236,5 +255,7 @@ const tagMarks: MarkdownExtension = {
 
 const colouredCode: MarkdownExtension = {
   wrap: (parse, input, fragments, ranges) =>
-    input.length > colouredUnitsMax ? parse : colourCode(parse, input, fragments, ranges),
+    input.length > colouredUnitsMax || hasMoreLines(input, colouredLinesMax)
+      ? parse
+      : colourCode(parse, input, fragments, ranges),
 }

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import {
   blockUnitsMax,
   boundedMarkdown,
+  colouredLinesMax,
   colouredUnitsMax,
   linesMax,
   lineUnitsMax,
@@ -62,6 +63,12 @@ test('a note of more than `linesMax` lines is plain, until it is short enough ag
   expect(String(ensureSyntaxTree(shorter, shorter.doc.length, 10_000))).toContain('Emphasis')
 })
 
+test.each(['>>', '> - ', '  1. * '])('a line that begins with %j counts twice', (marks) => {
+  const doc = `*a*${`\n${marks}b`.repeat(linesMax / 2 - 1)}\n`
+  expect(around(doc, 1)).toContain('Emphasis')
+  expect(around(`${doc}\n`, 1)).toEqual(['Document'])
+})
+
 test('code in a fence is code, with a long line in it too', () => {
   const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineUnitsMax)}\n# b\n\`\`\`\n\n# c\n`
   expect(around(doc, doc.indexOf('# b') + 1)).toContain('FencedCode')
@@ -79,6 +86,12 @@ test('code is highlighted unless one of its lines is above the limit', async () 
   const withComment = (units: number) => `let a\n${'// a note'.padEnd(units)}`
   expect(await inFence('js', withComment(codeLineUnitsMax))).toBe('let')
   expect(await inFence('js', withComment(codeLineUnitsMax + 1))).toBe('CodeText')
+})
+
+test('code is highlighted unless the note has more than `colouredLinesMax` lines', async () => {
+  const withLines = (lines: number) => `let a${'\n'.repeat(lines - 4)}`
+  expect(await inFence('js', withLines(colouredLinesMax))).toBe('let')
+  expect(await inFence('js', withLines(colouredLinesMax + 1))).toBe('CodeText')
 })
 
 test('only the listed languages are highlighted, and Markdown is none of them', async () => {
@@ -108,7 +121,8 @@ test.each([
   ['```js\n', '```\n'],
   ['~~~~\n```\n', '```\n~~~~~ \n'],
 ])('a fence that begins with %j and is closed far below is code up to there', (begin, end) => {
-  const doc = `before\n\n${begin}${many}# a\n\n${many}${end}# b\n\n*c*\n`
+  const code = prose.repeat(2_000)
+  const doc = `before\n\n${begin}${code}# a\n\n${code}${end}# b\n\n*c*\n`
   expect(around(doc, doc.indexOf('# a') + 2)).toContain('LongCode')
   expect(around(doc, doc.indexOf('# b') + 2)).toContain('ATXHeading1')
   expect(around(doc, doc.indexOf('*c*') + 1)).toContain('Emphasis')
