@@ -14,6 +14,7 @@ import { createStore } from '../../ui/store.ts'
 import { actDone } from '../editor/acts.ts'
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { difference, fromOldEnds, hasOldEnds, sizeOf, textOf, toOldEnds } from './difference.ts'
+import { firstState } from './first-state.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
 
 /** The draft could not become a note. The message is meant for the user. */
@@ -23,6 +24,8 @@ export class NotCreated extends Error {
 
 /** Steps in one push; the rest follows in the next. */
 export const pushStepsMax = 200
+/** The device copies the text for each step of a push, all in one turn. So a long text gets fewer steps. UTF-16 units. */
+export const pushUnitsMax = 16 * 1024 * 1024
 /** Minimum interval between updates of `status.foreign` for the same author, in ms. */
 export const foreignGapMs = 1_000
 /** How long a refused push waits before it is tried again, in ms. */
@@ -62,6 +65,8 @@ export class NoteSession {
   /** Restored after a reload: the previous page or a duplicate tab may already have sent all the steps. */
   #isRestored = false
   #resuming = false
+  /** Counts calls of `resume`. One that comes while a long text is being opened may mean a new connection. */
+  #resumes = 0
   #creating: Promise<NoteId> | null = null
   #cancelRetry: (() => void) | null = null
 
@@ -157,6 +162,10 @@ export class NoteSession {
 
   get isAttached(): boolean {
     return this.#view !== null
+  }
+
+  get #isOpening(): boolean {
+    return this.status.get().phase === 'opening'
   }
 
   get #isOver(): boolean {
@@ -261,13 +270,11 @@ export class NoteSession {
       if (this.#id !== null) await this.#sendTitle()
       return
     }
+    this.#resumes++
     if (this.#resuming || this.#isOver) return
     this.#resuming = true
-    this.#held = []
     try {
-      const opened = await this.#ports.call('notes/open', { id })
-      if (opened.ok) await this.#stand(opened.value)
-      else this.#refused(opened.error)
+      await this.#open(id)
     } catch (error) {
       if (!(error instanceof LostConnection)) throw error // the next connection resumes again
     } finally {
@@ -280,33 +287,48 @@ export class NoteSession {
 
   /** Shows the text while the device is still starting. */
   async openEarly(): Promise<void> {
-    const isWaiting = () => this.status.get().phase === 'opening'
-    if (this.#id === null || !isWaiting()) return
+    if (this.#id === null || !this.#isOpening) return
     const text = await this.#ports.call('notes/first-text', { id: this.#id }).catch(() => null) // `resume` reports errors
-    if (text !== null && isWaiting()) this.#beginWith(text, true)
+    if (text === null) return
+    const state = await this.#firstState(text)
+    if (this.#isOpening) this.#beginWith(text, state, true)
   }
 
   gone(): void {
     this.#cancelRetry?.()
-    const { phase } = this.status.get()
-    this.status.merge({ phase: phase === 'opening' ? 'missing' : 'gone' })
+    this.status.merge({ phase: this.#isOpening ? 'missing' : 'gone' })
   }
 
   // ---- the main process's text -----------------------------------------------------------------------------------
 
-  #beginWith(text: string, isEarly: boolean): void {
+  async #open(id: NoteId): Promise<void> {
+    this.#held = []
+    const opened = await this.#ports.call('notes/open', { id })
+    if (!opened.ok) return this.#refused(opened.error)
+    if (!this.#isOpening) return this.#stand(opened.value)
+    const { text, version, epoch } = opened.value
+    const resumes = this.#resumes
+    const state = await this.#firstState(text)
+    if (this.#isOver) return
+    if (resumes !== this.#resumes || !this.#isOpening) return this.#open(id)
+    this.#offset = version
+    this.#epoch = epoch
+    this.#beginWith(text, state, false)
+  }
+
+  #firstState(text: string): Promise<EditorState> {
+    const pause = () => new Promise<void>((resume) => this.#ports.after(0, resume))
+    return firstState(text, (doc) => this.#stateOf(doc), pause)
+  }
+
+  #beginWith(text: string, state: EditorState, isEarly: boolean): void {
     this.#hasOldEnds = hasOldEnds(text)
-    this.#base = textOf(text)
-    this.#state = this.#stateOf(this.#base)
+    this.#base = state.doc
+    this.#state = state
     this.status.merge({ phase: 'open', isEarly, problem: null })
   }
 
   async #stand(opened: OpenedNote): Promise<void> {
-    if (this.status.get().phase === 'opening') {
-      this.#offset = opened.version
-      this.#epoch = opened.epoch
-      return this.#beginWith(opened.text, false)
-    }
     this.#hasOldEnds = hasOldEnds(opened.text)
     const { id } = opened.summary
     const missed = opened.epoch === this.#epoch ? await this.#missed(id) : null
@@ -399,8 +421,7 @@ export class NoteSession {
    * the main process broadcasts steps before they are durable.
    */
   #mustHold(batch: StepBatch): boolean {
-    if (this.#resuming || this.#held.length > 0 || this.status.get().phase === 'opening')
-      return true
+    if (this.#resuming || this.#held.length > 0 || this.#isOpening) return true
     const isForeign = batch.steps.some((step) => step.author !== this.#ports.author)
     return isForeign ? this.#view?.composing === true : this.#unanswered > 0
   }
@@ -427,7 +448,8 @@ export class NoteSession {
     const id = this.#id
     if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
     if (this.status.get().phase !== 'open' || this.#cancelRetry !== null) return
-    const unsent = sendableUpdates(this.#state).slice(0, pushStepsMax)
+    const count = Math.min(pushStepsMax, Math.ceil(pushUnitsMax / (this.#base.length || 1)))
+    const unsent = sendableUpdates(this.#state).slice(0, count)
     if (unsent.length === 0) return
     const steps = unsent.map(({ author, changes }) => {
       const made = changes.toJSON() as Changes

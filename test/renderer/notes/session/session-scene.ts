@@ -17,7 +17,7 @@ export class Authority {
   /** Of its life. */
   epoch = 'first'
   steps: TextStep[] = []
-  /** Calls wait here until the test lets them go: a network of its own pace. */
+  /** Calls and pauses wait here until the test lets them go: a network of its own pace. */
   readonly waiting: (() => void)[] = []
   readonly pushes: StepBatch[] = []
   readonly titles: (string | null)[] = []
@@ -44,7 +44,10 @@ export class Authority {
         draftId: id,
         window: () => 'page-1',
         extensions: actHistory(),
-        after: () => () => {},
+        after: (ms, then) => {
+          if (ms === 0) this.waiting.push(then)
+          return () => {}
+        },
         created: () => {},
       },
       isDraft ? null : id,

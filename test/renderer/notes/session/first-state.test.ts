@@ -1,0 +1,62 @@
+import { EditorState } from '@codemirror/state'
+import { expect, test } from 'vitest'
+import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
+import { firstState, pieceUnits } from '../../../../src-renderer/notes/session/first-state.ts'
+import { Authority, View } from './session-scene.ts'
+
+async function opened(text: string) {
+  let pauses = 0
+  const pause = async () => void pauses++
+  const { doc } = await firstState(text, (doc) => EditorState.create({ doc }), pause)
+  return { doc, pauses }
+}
+
+test('only a text above `pieceUnits` takes several turns', async () => {
+  expect((await opened('x'.repeat(pieceUnits))).pauses).toBe(0)
+  expect((await opened('x'.repeat(pieceUnits + 1))).pauses).toBeGreaterThan(0)
+})
+
+test.each(['\n', '\r', '\r\n', '\n\n', '😀'])('a piece may end at or inside %j', async (mark) => {
+  for (const before of [pieceUnits - 2, pieceUnits - 1, pieceUnits]) {
+    const text = `${'x'.repeat(before)}${mark}`.repeat(3)
+    expect((await opened(text)).doc.toJSON()).toEqual(textOf(text).toJSON())
+  }
+})
+
+const long = 'a line\n'.repeat(pieceUnits)
+
+/** The device has answered, and the session has made its first pause. */
+async function halfOpen() {
+  const authority = new Authority(long)
+  const session = authority.session('window-1')
+  void session.resume()
+  authority.waiting.pop()?.()
+  await new Promise((resolve) => setImmediate(resolve))
+  expect(session.status.get().phase).toBe('opening')
+  return { authority, session }
+}
+
+test('what is written elsewhere while a long text opens is not missed', async () => {
+  const { authority, session } = await halfOpen()
+  authority.elsewhere(0, 0, 'new ')
+  await authority.settle()
+  expect(session.text === `new ${long}`).toBe(true)
+})
+
+test('a device that restarts while a long text opens is asked for the text again', async () => {
+  const { authority, session } = await halfOpen()
+  authority.epoch = 'second'
+  authority.text = textOf(`new ${long}`)
+  void session.resume()
+  await authority.settle()
+  new View(session).type(0, '!')
+  await authority.settle()
+  expect(authority.text.toString() === `!new ${long}`).toBe(true)
+})
+
+test('a note that is deleted while its long text opens stays missing', async () => {
+  const { authority, session } = await halfOpen()
+  session.gone()
+  await authority.settle()
+  expect(session.status.get().phase).toBe('missing')
+})
