@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { advance } from '../../src-shared/notes/editing/advance.ts'
+import { advance, longTextLength } from '../../src-shared/notes/editing/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../src-shared/notes/editing/opening.ts'
 import { answered, bury } from '../../src-shared/notes/editing/refused-commands.ts'
@@ -22,6 +22,16 @@ test('[D4] a foreign change maps what is pending, and windows get it as it looks
   expect(update?.author).toBe(two)
   expect(splice(before, update?.changes ?? [])).toBe(desk.text)
   expect(desk.pending).toMatchObject({ base: 2, baseText: 'one two three' })
+})
+
+test('the outbox is given a change instead of the text, unless it has very many sections', () => {
+  const isGiven = (places: number) => {
+    const desk = Desk.open(started('x'.repeat(places * 10)), one)
+    const changes = Array.from({ length: places }, () => [9, [1]] as const).flat()
+    desk.apply([change({ client: two, seq: 1, base: 1, changes })])
+    return desk.document.baseChange !== null
+  }
+  expect([longTextLength / 2, longTextLength / 2 + 1].map(isGiven)).toEqual([true, false])
 })
 
 test('at one place our own text stays with what we typed before it', () => {

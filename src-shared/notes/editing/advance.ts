@@ -40,11 +40,15 @@ export function advance(
   if (moved.pending === pending) return moved
   const changes = path?.map((change) => change.changes) ?? []
   // The outbox replays these changes instead of storing the text, so they must give exactly that text.
-  // If they replace much of a long text, they save little, and the comparison would hold up other calls.
-  const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
-  const isWorthIt = weight <= Math.max(longTextLength, note.body.length / 2)
-  const isKnown = path !== null && !isCreated && isWorthIt && walk.text === note.body
+  const isKnown = path !== null && !isCreated && areSmall(changes, note) && walk.text === note.body
   return { ...moved, baseChange: isKnown ? { from: pending.baseText, changes } : null }
+}
+
+/** Changes of much of a long text, or of very many places, save little, and comparing their result would hold up other calls. */
+function areSmall(changes: readonly Changes[], { body }: Note): boolean {
+  if (changes.some((each) => each.length > longTextLength)) return false
+  const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
+  return weight <= Math.max(longTextLength, body.length / 2)
 }
 
 /** From this length on, a merge may cause a noticeable delay. UTF-16 units. */
