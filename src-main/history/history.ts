@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { noOffload, type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import { noOffload, type Offload, offloadFor, turnUnitsMax } from '../../src-shared/base/offload.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import type { AppliedChange, Kept, Note } from '../../src-shared/notes/replicated/note.ts'
@@ -14,7 +14,7 @@ import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
 import { type NotePast, pastOf } from './past.ts'
 import { verified } from './verified.ts'
-import { following, unitsOf, type WaitingStep } from './waiting-steps.ts'
+import { countWithin, following, unitsOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
 /** Delay before applied commands are written, in ms, so that they are batched. */
@@ -285,7 +285,9 @@ export class History {
     const waiting = this.#waiting.get(id)
     if (waiting === undefined) return
     const { steps, note } = waiting
-    const count = steps.length
+    const offload = this.#options.offload ?? noOffload
+    const count = countWithin(steps, turnUnitsMax(offload))
+    const isPart = count < steps.length
     const state = await this.#files.state(id).catch((error: unknown) => {
       if (error instanceof NewerHistory) return null
       throw error
@@ -294,14 +296,12 @@ export class History {
     if (state === null) return this.#dropWaiting(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
     const units = frames.reduce((sum, frame) => sum + unitsOf(frame), 0)
-    const bytes = await offloadFor(this.#options.offload ?? noOffload, units).run(
-      encodeFrames,
-      frames,
-    )
+    const bytes = await offloadFor(offload, units).run(encodeFrames, frames)
     await this.#files.append(id, state, { bytes, walk })
     if (this.#waiting.get(id) !== waiting) return // dropped during the write
     for (const { step } of steps.splice(0, count)) this.#waitingUnits -= unitsOf(step)
     if (steps.length === 0) this.#waiting.delete(id)
+    else if (isPart && !this.#isHurried) await this.#write(id)
   }
 
   /** Rewrites a note's file without the forgotten versions, but only once its queued steps are written. */

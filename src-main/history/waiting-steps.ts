@@ -13,6 +13,16 @@ export interface WaitingStep {
   readonly after: HistoryMark
 }
 
+/** How many of the first steps have at most `unitsMax` together; at least one. */
+export function countWithin(steps: readonly WaitingStep[], unitsMax: number): number {
+  let units = 0
+  const over = steps.findIndex(({ step }) => {
+    units += unitsOf(step)
+    return units > unitsMax
+  })
+  return over < 0 ? steps.length : Math.max(1, over)
+}
+
 /** Returns the frames to append for the steps that the file lacks, and the file's state after them. */
 export function following(
   start: Walk,

@@ -4,15 +4,23 @@ export interface Offload {
   readonly unitsMin: number
   /** Arguments and result are copied as by `structuredClone`. Rejects with what `work` throws. */
   run<A extends readonly unknown[], R>(work: (...args: A) => R, ...args: A): Promise<R>
+  /** Resolves after the calls that wait have had their turn. */
+  pause(): Promise<void>
 }
 
 /** Does all work in the calling thread. */
 export const noOffload: Offload = {
   unitsMin: Number.POSITIVE_INFINITY,
   run: async (work, ...args) => work(...args),
+  pause: async () => undefined,
 }
 
 /** The offload for work of this size. */
 export function offloadFor(offload: Offload, units: number): Offload {
   return units < offload.unitsMin ? noOffload : offload
+}
+
+/** How much text one turn may copy, in UTF-16 units. */
+export function turnUnitsMax({ unitsMin }: Offload): number {
+  return 8 * unitsMin
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { encodeHeader, headerBytes } from '../../src-main/history/frames.ts'
+import { encodeFrames, encodeHeader, headerBytes } from '../../src-main/history/frames.ts'
 import {
   fetchedBytesMax,
   flushMs,
@@ -9,6 +9,7 @@ import {
 } from '../../src-main/history/history.ts'
 import { textAt, versionsOf } from '../../src-main/history/past.ts'
 import { checkpointChanges } from '../../src-main/history/waiting-steps.ts'
+import { noOffload, type Offload, turnUnitsMax } from '../../src-shared/base/offload.ts'
 import { bodyBytesMax, recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../sim/editing/dice.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
@@ -46,6 +47,22 @@ test('every revision is there with its text, its author and its place in the log
     { rev: 2, index: 2 },
     { rev: 1, index: 1 },
   ])
+})
+
+test('long commands go to the thread a few at a time, and one flush writes them all', async () => {
+  const sizes: unknown[] = []
+  const run: Offload['run'] = async (work, ...args) => {
+    if (Object.is(work, encodeFrames)) sizes.push((args[0] as readonly unknown[]).length)
+    return work(...args)
+  }
+  const offload = { ...noOffload, unitsMin: 10_000, run }
+  const { history } = openHistory(new LyingDisk(), [], offload)
+  const text = (share: number) => 'x'.repeat(share * turnUnitsMax(offload))
+  const author = new Author().begin(text(2), history)
+  for (let n = 0; n < 3; n++) author.edit(0, 0, text(0.4), history)
+  await history.flush()
+  expect(sizes).toEqual([1, 2, 1])
+  expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
 test('far more revisions than the note itself remembers, with texts in full here and there', async () => {

@@ -1,5 +1,6 @@
 import { History } from '../../src-main/history/history.ts'
 import { completeName, encodeFile, readHistory } from '../../src-main/history/history-file.ts'
+import { noOffload } from '../../src-shared/base/offload.ts'
 import { applyNote } from '../../src-shared/notes/replicated/apply.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
@@ -88,10 +89,15 @@ export class TurningClock extends HandClock {
   }
 }
 
-export function openHistory(disk: LyingDisk, notes: Iterable<Note> = []) {
+export function openHistory(disk: LyingDisk, notes: Iterable<Note> = [], offload = noOffload) {
   const failures: unknown[] = []
   const clock = new TurningClock()
-  const history = new History(disk, { clock, dir: 'history', failed: (e) => failures.push(e) })
+  const history = new History(disk, {
+    clock,
+    dir: 'history',
+    offload,
+    failed: (e) => failures.push(e),
+  })
   history.begin(notes)
   return { history, clock, failures }
 }

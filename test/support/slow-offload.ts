@@ -11,6 +11,7 @@ export function slowOffload(clock: Pick<Clock, 'after'>): Offload {
       await new Promise<void>((resume) => clock.after(40, resume))
       return sent(work(...copies))
     },
+    pause: () => new Promise((resume) => clock.after(1, resume)),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
   encodeFiles,
@@ -20,10 +21,16 @@ export interface Freezing {
   readonly seriesSeen: ReadonlySet<DeviceId>
   /** Loads the text of a resting note. */
   whole(note: RestingNote): Promise<Note>
+  /** Encodes long notes. */
+  readonly offload: Offload
 }
 
 /** For a state whose texts are all in memory. */
-export const allAwake: Freezing = { seriesSeen: new Set(), whole: async (note) => awake(note) }
+export const allAwake: Freezing = {
+  seriesSeen: new Set(),
+  whole: async (note) => awake(note),
+  offload: noOffload,
+}
 
 /**
  * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. A resting text is
@@ -35,13 +42,15 @@ export function frozenRecords(frozen: FrozenNotesState, freezing = allAwake): Re
 
 function* recordsSince(
   frozen: FrozenNotesState,
-  { seriesSeen, whole }: Freezing,
+  { seriesSeen, whole, offload }: Freezing,
   since: number,
 ): Generator<StateRecord | Promise<StateRecord>> {
+  const encode = (note: Note) =>
+    note.body.length < offload.unitsMin ? encodeNote(note) : offload.run(encodeNote, note)
   yield* encodeHead(frozen)
   for (const note of frozen.notes) {
     if (touchedAt(note) <= since) continue
-    yield isAwake(note) ? encodeNote(note) : whole(note).then(encodeNote)
+    yield isAwake(note) ? encode(note) : whole(note).then(encode)
   }
   if (since > 0) yield* goneSince(frozen, seriesSeen, since)
   for (const series of frozen.series) yield encodeSeries(series)

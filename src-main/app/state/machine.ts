@@ -1,8 +1,7 @@
 import { assert, unreachable } from '../../../src-shared/base/assert.ts'
 import { type DeviceId, isDeviceId, type NoteId } from '../../../src-shared/base/ids.ts'
-import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
+import { noOffload, type Offload, turnUnitsMax } from '../../../src-shared/base/offload.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
-import { decodeMemberContext, type MemberContext } from '../../../src-shared/members/context.ts'
 import type { MemberChange } from '../../../src-shared/members/table.ts'
 import {
   type Applied,
@@ -31,6 +30,7 @@ import {
 import type { HeldNote, RestingNote } from '../../../src-shared/notes/resting.ts'
 import type { ConfChangeV2, ConfState, Entry, SnapshotMetadata } from '../../raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../../replica/ports.ts'
+import { contextOf } from './change-context.ts'
 import { allAwake, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
 
@@ -111,7 +111,13 @@ export class StateMachine implements Machine {
   }
 
   async apply(entries: readonly Entry[]): Promise<void> {
+    let copiedUnits = 0
     for (const entry of entries) {
+      if (copiedUnits > turnUnitsMax(this.#offload)) {
+        this.#events.settled()
+        await this.#offload.pause()
+        copiedUnits = 0
+      }
       const assembling = this.#assembling(entry)
       const assembled = assembling === null ? undefined : await assembling
       let applied = this.#take(entry, assembled)
@@ -123,6 +129,8 @@ export class StateMachine implements Machine {
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
+      // The smallest change copies the whole text.
+      if (applied.kind === 'note') copiedUnits += applied.note?.body.length ?? 0
       this.#events.applied(applied, entry)
     }
     this.#events.settled()
@@ -146,6 +154,7 @@ export class StateMachine implements Machine {
     return frozenRecords(freeze(this.#state), {
       seriesSeen: new Set(this.#seriesSeen),
       whole: (note) => this.#texts.whole(note),
+      offload: this.#offload,
     })
   }
 
@@ -281,18 +290,3 @@ class Outdated extends Error {
 
 /** For a state whose texts are all in memory. */
 const noneRests: TextLoader = { wake: () => null, whole: allAwake.whole }
-
-type Context =
-  | { readonly kind: 'known'; readonly value: MemberContext }
-  | { readonly kind: 'newer'; readonly version: number }
-
-/** A missing or malformed context refers to no device, so that all members apply the change alike. */
-function contextOf(change: ConfChangeV2): Context {
-  const none: MemberContext = { id: '0', name: null, addresses: null, pin: null, by: '0' }
-  const bytes = change.context
-  if (bytes === null || bytes.length === 0) return { kind: 'known', value: none }
-  const decoded = decodeMemberContext(bytes)
-  if (decoded.ok) return { kind: 'known', value: decoded.value }
-  if (decoded.error.kind === 'newer') return { kind: 'newer', version: decoded.error.version }
-  return { kind: 'known', value: none }
-}

@@ -22,7 +22,12 @@ export function threads(clock: Clock, log: ThreadLog): Offload {
   return {
     unitsMin: offloadUnitsMin,
     run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
+    pause: () => pause(clock),
   }
+}
+
+function pause(clock: Clock): Promise<void> {
+  return new Promise((resume) => clock.after(1, resume))
 }
 
 /** A worker that starts on demand and runs one job at a time. If it fails, the main thread does the job. */
@@ -51,11 +56,11 @@ class Thread {
       const { program, purpose, works } = await import('./worker.ts')
       if (!works.includes(work)) throw new Error(`worker.ts does not list ${work.name}`)
       // Copying the arguments and the result takes a while too, so each gets a turn of its own.
-      await this.#pause()
+      await pause(this.#clock)
       this.#worker ??= this.#watched(new Worker(new URL(program), { workerData: purpose }))
       const job = { work: works.indexOf(work), args: packed(args) }
       const result = unpacked(await resultOf<Parcel<R>>(this.#worker, job))
-      await this.#pause()
+      await pause(this.#clock)
       this.#log.debug(`app: ${work.name} ran in a thread`)
       this.#stopLingering = this.#clock.after(lingerMs, () => this.#end())
       return result
@@ -76,10 +81,6 @@ class Thread {
   #end(): void {
     void this.#worker?.terminate()
     this.#worker = null
-  }
-
-  #pause(): Promise<void> {
-    return new Promise((resume) => this.#clock.after(1, resume))
   }
 }
 

@@ -7,6 +7,7 @@ import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.t
 import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { encodeFrames } from '../../history/frames.ts'
 import { walked } from '../../history/walk.ts'
 import { encodeRecord } from '../../store/record-file.ts'
@@ -23,6 +24,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   decodedMarkdown,
   encodeCommand,
   encodeFrames,
+  encodeNote,
   encodeRecord,
   rebased,
   rebasedFile,

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { threadTriesMax } from '../../../src-main/app/writing/planned-edit.ts'
-import type { Offload } from '../../../src-shared/base/offload.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { rebased } from '../../../src-shared/notes/editing/rebase.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -138,7 +138,9 @@ test('a write whose thread returns after the device has closed is not called sav
     if (Object.is(work, rebased)) await whileWorking()
     return work(...args)
   }
-  const device = await house.start('Laptop', undefined, { offload: { unitsMin: 60_000, run } })
+  const device = await house.start('Laptop', undefined, {
+    offload: { ...noOffload, unitsMin: 60_000, run },
+  })
   const { id } = applied(await device.notes.create({ body: page }, wait))
   whileWorking = () => house.stop(device)
   const put = await device.notes.putText(id, { baseRev: null, body: edited }, now)

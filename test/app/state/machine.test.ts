@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest'
+import { StateMachine } from '../../../src-main/app/state/machine.ts'
+import { noOffload, type Offload, turnUnitsMax } from '../../../src-shared/base/offload.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { at, create, noteId, one } from '../../notes/commands.ts'
+import { value } from '../support/devices.ts'
+
+const unitsMin = 1_000
+
+/** A note of `length` is created and edited three times, in one batch. `told` lists what happened, in order. */
+async function applyAll(length: number) {
+  const told: string[] = []
+  const offload: Offload = {
+    unitsMin,
+    run: (work, ...args) => {
+      told.push(work.name)
+      return noOffload.run(work, ...args)
+    },
+    pause: async () => void told.push('pause'),
+  }
+  const ignore = () => undefined
+  const machine = new StateMachine(
+    {
+      applied: () => told.push('applied'),
+      settled: () => told.push('settled'),
+      members: ignore,
+      restored: ignore,
+      outdated: ignore,
+    },
+    offload,
+  )
+  const edits = [1, 2, 3].map((base): NoteCommand => {
+    const changes = replacing(length, base, base + 1, 'y')
+    return { kind: 'note.change', noteId, client: one, seq: base + 1, at, base, changes }
+  })
+  const commands = [create({ seq: 1, body: 'x'.repeat(length) }), ...edits]
+  const entries = commands.flatMap((command) => value(encodeCommand(command)))
+  await machine.apply(
+    entries.map((data, place) => ({ type: 'EntryNormal', term: 1, index: place + 1, data })),
+  )
+  return { machine, told }
+}
+
+test('a batch of edits lets other calls in whenever it has copied more than `turnUnitsMax`', async () => {
+  const half = turnUnitsMax({ ...noOffload, unitsMin }) / 2
+  const toldAt = async (length: number) => (await applyAll(length)).told.join(' ')
+  expect(await toldAt(half)).toBe('applied applied applied settled pause applied settled')
+  expect(await toldAt(half + 1)).toBe('applied applied settled pause applied applied settled')
+})
+
+test('a long note is encoded for a snapshot in a thread', async () => {
+  for (const length of [unitsMin - 1, unitsMin]) {
+    const { machine, told } = await applyAll(length)
+    await Promise.all(machine.freeze().records(0))
+    expect(told.includes('encodeNote')).toBe(length === unitsMin)
+  }
+})
