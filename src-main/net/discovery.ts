@@ -62,10 +62,12 @@ export interface DiscoveryOptions {
 
 /**
  * Whether a found device may be added to our group: it is in another group, or it is waiting to join. Members never wait; a
- * removed device does, and still announces its old group.
+ * removed device does, and still announces its old group. `mayJoin`: this device is out of its group, so a member that offers to let
+ * one in counts too.
  */
-export function isNewcomer({ clusterId, state }: FoundDevice, own: ClusterId): boolean {
-  return clusterId !== own || state === 'waiting'
+export function isNewcomer(found: FoundDevice, own: ClusterId, mayJoin: boolean): boolean {
+  const { clusterId, state } = found
+  return clusterId !== own || state === 'waiting' || (state === 'host' && mayJoin)
 }
 
 /** One device as it was heard from one address. */

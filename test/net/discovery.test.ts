@@ -232,7 +232,11 @@ test('who may be added: a device of another group, and one that shows a code, th
   answer({ instance: 'a'.repeat(16), txt: { ...txt, c: clusterA, s: 'other' } })
   answer({ instance: 'b'.repeat(16), txt: { ...txt, c: clusterA, s: 'waiting' } })
   answer({ instance: 'c'.repeat(16), txt: { ...txt, c: clusterB, s: 'other' } })
-  expect(discovery.list().map((found) => isNewcomer(found, clusterA))).toEqual([false, true, true])
+  answer({ instance: 'd'.repeat(16), txt: { ...txt, c: clusterA, s: 'host' } })
+  const listed = (mayJoin: boolean) =>
+    discovery.list().map((found) => isNewcomer(found, clusterA, mayJoin))
+  expect(listed(false)).toEqual([false, true, true, false])
+  expect(listed(true)).toEqual([false, true, true, true])
 })
 
 test('[N8] a third host cannot move or rename another device: its answer stands beside it', () => {

@@ -90,9 +90,7 @@ export class Neighbourhood {
     const member = this.#ports.member()
     const { clusterId } = member.identity
     return this.#heard()
-      .filter(
-        (found) => isNewcomer(found, clusterId) || (found.state === 'host' && mayJoin(member)),
-      )
+      .filter((found) => isNewcomer(found, clusterId, mayJoin(member)))
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
         return { ref, name, state: shown, address: addresses[0] ?? '' }

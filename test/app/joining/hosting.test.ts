@@ -65,13 +65,13 @@ test('a newcomer with notes is asked first whether they come along, and the code
   expect((await a.pairing.state()).state).toBe('waiting')
 })
 
-async function letIn(a: Device, n: Device): Promise<void> {
+async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
   const before = n.id
   const { adding } = await asked(a, n, true)
   await Promise.race([until('somebody is asked', isAsked(a)), adding.then(value)])
   await a.pairing.answer(true)
   expect(value(await adding).deviceId).not.toBe(before)
-  await house.settled([a, n])
+  await house.settled([a, n, ...others])
 }
 
 test('a device that is alone lets one in too, and listens only while it shows the code', async () => {
@@ -156,6 +156,24 @@ test('so does one that a Recover left behind, and its notes are asked about', as
   expect(refusal(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
   await letIn(a, b)
   await until('its note came along', async () => (await textOf(a, id)) === 'of B')
+})
+
+test('a copy that types the code of a member comes in as a new device, and its original stays', async () => {
+  const [dir, copyDir] = [await house.newDir(), await house.newDir()]
+  const a = await house.start('A')
+  let b = await house.start('B', dir)
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  await cp(dir, copyDir, { recursive: true })
+  b = await house.start('B', dir)
+  applied(await a.notes.create({ body: 'after the copy' }, wait))
+  await house.settled([a, b])
+  const copy = await house.start('B', copyDir, { listen: { host: '127.0.0.2', port: 0 } })
+  await until('the copy knows', async () => (await copy.status()).trouble?.includes('copy'))
+  await letIn(a, copy, b)
+  const { id } = applied(await b.notes.create({ body: 'of the original' }, wait))
+  await until('it is on the copy', async () => (await textOf(copy, id)) === 'of the original')
 })
 
 test('a code of its own is void once a device has typed that of a member', async () => {
