@@ -82,6 +82,7 @@ function hasMoreLines(input: Input, max: number): boolean {
   if (!(input instanceof DocInput) || input.length < max) return false
   let count = input.doc.lines
   for (const lines = input.doc.iterLines(); count <= max && !lines.next().done; ) {
+    if (lines.value.length > lineUnitsMax) continue
     let marks = 0
     containerMark.lastIndex = 0
     while (marks < nestingMax && containerMark.test(lines.value)) marks++

@@ -1,6 +1,6 @@
 /**
  * Shortens the turns in which the editor parses in the background. @codemirror/language 6.13 has no option for their length: it
- * works for 100 ms unless `navigator.scheduling.isInputPending()` stops it. A browser without that call gets shorter turns anyway.
+ * works for 100 ms unless `navigator.scheduling.isInputPending()` stops it. Only Chromium has that call; elsewhere nothing changes.
  */
 
 /** In ms. The rest of a 50 ms turn is for finishing the tree and drawing it. */

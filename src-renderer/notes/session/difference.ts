@@ -4,6 +4,7 @@ import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 
 /** A fine-grained diff, so that concurrent edits between the changed ranges keep their positions. */
 export function difference(from: Text, to: Text): ChangeSet {
+  if (from === to) return ChangeSet.empty(from.length)
   return ChangeSet.fromJSON(diff(from.toString(), to.toString()))
 }
 

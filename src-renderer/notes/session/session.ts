@@ -55,6 +55,8 @@ export class NoteSession {
   #offset = 0
   /** Identifies the run of the main process that the version numbers belong to. */
   #epoch: string | null = null
+  /** What `openEarly` showed, until the note is open. Mostly the text is then the same, and need not be split and compared. */
+  #early: { readonly text: string; readonly doc: Text } | null = null
   #view: ViewLike | null = null
   #held: StepBatch[] = []
   #pushing = false
@@ -291,7 +293,9 @@ export class NoteSession {
     const text = await this.#ports.call('notes/first-text', { id: this.#id }).catch(() => null) // `resume` reports errors
     if (text === null) return
     const state = await this.#firstState(text)
-    if (this.#isOpening) this.#beginWith(text, state, true)
+    if (!this.#isOpening) return
+    this.#early = { text, doc: state.doc }
+    this.#beginWith(text, state, true)
   }
 
   gone(): void {
@@ -310,7 +314,8 @@ export class NoteSession {
     const resumes = this.#resumes
     const state = await this.#firstState(text)
     if (this.#isOver) return
-    if (resumes !== this.#resumes || !this.#isOpening) return this.#open(id)
+    if (resumes !== this.#resumes) return this.#open(id)
+    if (!this.#isOpening) return this.#stand(opened.value)
     this.#offset = version
     this.#epoch = epoch
     this.#beginWith(text, state, false)
@@ -338,7 +343,9 @@ export class NoteSession {
       if (!kept.ok) return this.#refused(kept.error)
     }
     this.#epoch = opened.epoch
-    if (missed === null) this.#resyncByDiff(opened.version, textOf(opened.text))
+    const known = this.#early?.text === opened.text ? this.#early.doc : null
+    this.#early = null
+    if (missed === null) this.#resyncByDiff(opened.version, known ?? textOf(opened.text))
     else {
       this.#take(missed.steps)
       this.#unanswered = 0
@@ -448,7 +455,8 @@ export class NoteSession {
     const id = this.#id
     if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
     if (this.status.get().phase !== 'open' || this.#cancelRetry !== null) return
-    const count = Math.min(pushStepsMax, Math.ceil(pushUnitsMax / (this.#base.length || 1)))
+    const units = Math.max(1, this.#base.length, this.#state.doc.length)
+    const count = Math.min(pushStepsMax, Math.ceil(pushUnitsMax / units))
     const unsent = sendableUpdates(this.#state).slice(0, count)
     if (unsent.length === 0) return
     const steps = unsent.map(({ author, changes }) => {

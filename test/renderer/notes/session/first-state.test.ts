@@ -1,5 +1,5 @@
 import { EditorState } from '@codemirror/state'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
 import { firstState, pieceUnits } from '../../../../src-renderer/notes/session/first-state.ts'
 import { Authority, View } from './session-scene.ts'
@@ -57,6 +57,25 @@ test('a device that restarts while a long text opens is asked for the text again
 test('a note that is deleted while its long text opens stays missing', async () => {
   const { authority, session } = await halfOpen()
   session.gone()
+  const asked = vi.spyOn(authority, 'call')
   await authority.settle()
+  expect(asked).not.toHaveBeenCalled()
   expect(session.status.get().phase).toBe('missing')
 })
+
+test.each(['', 'new '])(
+  'a long early text gives way to the real one, with %j before it',
+  async (more) => {
+    const authority = new Authority(long)
+    const session = authority.session('window-1')
+    void session.openEarly()
+    authority.waiting.pop()?.()
+    await new Promise((resolve) => setImmediate(resolve))
+    if (more !== '') authority.elsewhere(0, 0, more)
+    void session.resume()
+    await authority.settle()
+    new View(session).type(0, '!')
+    await authority.settle()
+    expect(authority.text.toString() === `!${more}${long}`).toBe(true)
+  },
+)
