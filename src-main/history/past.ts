@@ -1,5 +1,6 @@
 /** Queries on a note's history: the author and the text of each revision. */
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { spliceAll } from '../../src-shared/notes/editing/text.ts'
 import { keptFrom } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
@@ -88,22 +89,28 @@ export function versionsOf({ known }: NotePast): readonly PastVersion[] {
   return [...known.values()].map(({ version }) => version).sort((a, b) => b.rev - a.rev)
 }
 
-/** Null: not known here, or forgotten. Undone from the nearest later text that is known in full. */
+/** Null: not known here, or forgotten. */
 export function textAt(past: NotePast, rev: number): string | null {
-  if (rev === 0) return ''
+  const way = wayBackTo(past, rev)
+  return way && spliceAll(way.text, way.undoing)
+}
+
+export function hasTextAt(past: NotePast, rev: number): boolean {
+  return wayBackTo(past, rev) !== null
+}
+
+/** The nearest later text that is known in full, and the changes that lead from it to `rev`. */
+function wayBackTo(past: NotePast, rev: number): { text: string; undoing: Changes[] } | null {
+  if (rev === 0) return { text: '', undoing: [] }
   if (rev < keptFrom(past.note)) return null
-  let from = rev
-  while (!past.texts.has(from)) {
-    from++
-    if (from > past.note.rev || past.known.get(from)?.changes === undefined) return null
+  const undoing: Changes[] = []
+  for (let at = rev; ; at++) {
+    const text = past.texts.get(at)
+    if (text !== undefined) return { text, undoing: undoing.reverse() }
+    const step = past.known.get(at + 1)
+    if (at >= past.note.rev || step === undefined || step.changes === null) return null
+    undoing.push(invert(step.changes, step.removed))
   }
-  let text = past.texts.get(from) as string
-  for (let at = from; at > rev; at--) {
-    const step = past.known.get(at)
-    if (step === undefined || step.changes === null) return null
-    text = splice(text, invert(step.changes, step.removed))
-  }
-  return text
 }
 
 /** Every older text that is known, newest first: each undone from the one after it. */

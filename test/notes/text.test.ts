@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compose, composeAll, map } from '../../src-shared/notes/editing/text.ts'
+import {
+  compose,
+  composeAll,
+  map,
+  spliceAll,
+  splicedUnitsMax,
+} from '../../src-shared/notes/editing/text.ts'
 import { sectionsMax } from '../../src-shared/notes/replicated/limits.ts'
 import {
   areEqual,
@@ -206,4 +212,21 @@ test('idle and equal are what they say', () => {
   expect(areEqual([1, [2, 'a']], [1, [2, 'a', '']])).toBe(false)
   expect(areEqual([1], [[1]])).toBe(false)
   expect(insertedLength([3, 'ab', '', 'c'])).toBe(5)
+})
+
+test('`spliceAll` gives the text of single splices, below and above `splicedUnitsMax`', () => {
+  const steps = fc.array(fc.tuple(fc.nat(40), fc.nat(5), fc.constantFrom('', 'a', '\r\n', '\n\n')))
+  const lengths = fc.constantFrom(0, 50, splicedUnitsMax / 4)
+  const property = fc.property(lengths, steps, (length, edits) => {
+    const first = 'ab\r\n'.repeat(10).padEnd(length, 'x')
+    let last = first
+    const all = edits.map(([place, deleted, inserted]) => {
+      const from = Math.min(place, last.length)
+      const changes = replacing(last.length, from, Math.min(from + deleted, last.length), inserted)
+      last = splice(last, changes)
+      return changes
+    })
+    expect(spliceAll(first, all) === last).toBe(true)
+  })
+  fc.assert(property)
 })

@@ -1,10 +1,12 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
+import { liveMs } from '../../src-main/app/writing/group-contact.ts'
 import { longMerge } from '../bench/editing/long-merge.ts'
 import { longNote } from '../bench/editing/long-note.ts'
-import { here, type Place, startGroup } from '../support/headless-device.ts'
+import { here, type Place, startGroup, until } from '../support/headless-device.ts'
 
 test('a long note that both changed in every line is merged in a thread of its own', {
   timeout: 600_000,
@@ -42,4 +44,22 @@ test('a long note is saved also after an update has replaced the files of the pr
   rmSync(join(copy, 'headless'), { recursive: true })
   const made = await device(0).call('POST', '/v1/notes?wait=60000', { body: 'x'.repeat(700_000) })
   expect(made.status).toBe(201)
+})
+
+test('the conflicts of a long note are found in a thread', async () => {
+  const { device, close } = await startGroup(['Laptop'])
+  onTestFinished(close)
+  const id = '1'.repeat(32)
+  const rest = Array.from({ length: 60_000 }, (_, at) => `\nLine ${at}`).join('')
+  const put = (baseRev: number, first: string) =>
+    device(0).call('PUT', `/v1/notes/${id}?wait=60000`, { baseRev, body: first + rest })
+  await device(0).call('POST', '/v1/notes?wait=60000', { id, body: `Meet on Monday${rest}` })
+  await put(1, 'Meet on Tuesday')
+  await wait(liveMs)
+  await put(1, 'Meet on Friday')
+  const { body } = await device(0).call('GET', `/v1/notes/${id}/receipts`)
+  expect(JSON.stringify(body)).toContain('"mine":"Meet on Friday","theirs":"Meet on Tuesday"')
+  await until('the log to name the thread', async () =>
+    readFileSync(join(device(0).dataDir, 'logs/quire.log'), 'utf8').includes('remerged ran in a'),
+  )
 })

@@ -202,7 +202,7 @@ export class Member {
     this.#recount = makeRecount(this, inside)
     this.texts = makeTexts(this, inside)
     this.attachments = makeAttachments(this, inside)
-    this.past = makePast(this)
+    this.past = makePast(this, inside)
     this.steady = makeSteady(this, inside)
     this.view = makeView(this, inside)
     this.#firstRows = makeFirstRows(this, inside)

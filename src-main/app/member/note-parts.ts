@@ -210,8 +210,11 @@ export function makeHistory({ options: { disk, clock, log, offload } }: Inside):
   })
 }
 
-export function makePast({ texts, documents, history, fetcher }: Member): PastView {
-  return new PastView({ note: (id) => texts.note(id), documents, history, fetcher })
+export function makePast(
+  { texts, documents, history, fetcher }: Member,
+  { options: { offload } }: Inside,
+): PastView {
+  return new PastView({ note: (id) => texts.note(id), documents, history, fetcher, offload })
 }
 
 export function makeRecount(member: Member, { options: { clock } }: Inside): DigestRecount {

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { HistoryPage, KeptPast, PastText, Review } from '../../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -9,10 +10,11 @@ import {
 } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { History } from '../../history/history.ts'
-import { type NotePast, textAt, versionsOf } from '../../history/past.ts'
+import { hasTextAt, type NotePast, textAt, versionsOf } from '../../history/past.ts'
 import { type ListVersions, noSuchNote, type Refused } from '../api/device-api.ts'
 import type { Documents } from '../writing/documents.ts'
 import type { PastFetcher } from './past-fetcher.ts'
+import { type ReviewedPast, withMerges } from './remerge.ts'
 import { reviewsOf } from './reviews.ts'
 
 export interface PastViewPorts {
@@ -21,6 +23,7 @@ export interface PastViewPorts {
   readonly documents: Documents
   readonly history: History
   readonly fetcher: Pick<PastFetcher, 'fetch'>
+  readonly offload: Offload
 }
 
 /** Answers queries about a note's history. Fetches missing history from other members on demand. */
@@ -52,7 +55,7 @@ export class PastView {
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
     if (rev < keptFrom(note)) return fail(forgotten)
     let past = await this.#ports.history.read(note)
-    if (textAt(past, rev) === null) past = (await this.#whole(id)) ?? past
+    if (!hasTextAt(past, rev)) past = (await this.#whole(id)) ?? past
     const text = textAt(past, rev)
     const version = past.known.get(rev)?.version
     if (text === null || version === undefined) return fail(notHere)
@@ -87,12 +90,13 @@ export class PastView {
   }
 
   /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
-  async forReview(note: Note): Promise<NotePast> {
+  async forReview(note: Note): Promise<ReviewedPast> {
     const past = await this.#ports.history.read(note)
     const isKnown = note.receipts.every(
-      (receipt) => receipt.kind === 'title' || textAt(past, receipt.base) !== null,
+      (receipt) => receipt.kind === 'title' || hasTextAt(past, receipt.base),
     )
-    return isKnown ? past : ((await this.#whole(note.id)) ?? past)
+    const whole = isKnown ? null : await this.#whole(note.id)
+    return withMerges(whole ?? past, this.#ports.offload)
   }
 
   async #whole(id: NoteId): Promise<NotePast | null> {

@@ -3,30 +3,23 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { merge, type Span } from '../../../src-shared/notes/editing/merging/merge.ts'
+import type { Span } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { placeAfter } from '../../../src-shared/notes/editing/places.ts'
 import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
 import type { Receipt, TextReceipt } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
-  misfit,
   normalise,
   replacing,
   type Section,
-  splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import { changesBetween, type NotePast, pastWith, textAt } from '../../history/past.ts'
+import { changesBetween, type NotePast, pastWith } from '../../history/past.ts'
 import type { Refused } from '../api/device-api.ts'
+import type { Conflict, ReviewedPast } from './remerge.ts'
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
 export const contextLengthMax = 60
-
-/** A conflict's range in the current text, and what each side wrote there. */
-interface Met extends Span {
-  readonly mine: string
-  readonly theirs: string
-}
 
 /** The revision that the merge made, or 'title': a note has at most one title receipt. */
 export function reviewId(receipt: Receipt): string {
@@ -34,7 +27,7 @@ export function reviewId(receipt: Receipt): string {
 }
 
 /** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
-export function reviewsOf(past: NotePast, document: Document): readonly Review[] {
+export function reviewsOf(past: ReviewedPast, document: Document): readonly Review[] {
   const { note } = past
   return note.receipts.map((receipt) => {
     const { rev, client: deviceId, at } = receipt
@@ -60,7 +53,7 @@ function authorsOf({ known }: NotePast, { over, client }: TextReceipt): readonly
   return [...authors].sort()
 }
 
-function shown({ from, to, mine, theirs }: Met, text: string): ReviewPlace {
+function shown({ from, to, mine, theirs }: Conflict, text: string): ReviewPlace {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
   const newline = text.indexOf('\n', to)
   const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
@@ -74,30 +67,21 @@ function shown({ from, to, mine, theirs }: Met, text: string): ReviewPlace {
   }
 }
 
-/** Null: the history needed is not on this device, or the changes were too long for the receipt. */
+/** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
 function metPlaces(
-  past: NotePast,
+  past: ReviewedPast,
   document: Document,
-  receipt: TextReceipt,
-): readonly Met[] | null {
-  const { base, over, rev, changes } = receipt
-  const [text, theirText] = [textAt(past, base), textAt(past, over[1])]
-  if (text === null || theirText === null || changes === null) return null
-  // Apply does not check a receipt's changes, because it lacks the base text.
-  if (misfit(changes, text) !== null) return null
-  const mineText = splice(text, changes)
-  const merged = merge(text, theirText, mineText)
-  // Another version of the app may have merged differently. Then map the ranges from the text that was committed first.
-  const isSame = merged.text === textAt(past, rev)
-  const since = changesSince(past, document, isSame ? rev : over[1])
+  { index, over, rev }: TextReceipt,
+): readonly Conflict[] | null {
+  const merged = past.merges.get(index)
+  if (merged === undefined) return null
+  const since = changesSince(past, document, merged.isSame ? rev : over[1])
   if (since === null) return null
-  const found: Met[] = []
-  for (const place of merged.places) {
-    const now = since.reduce(placeAfter, isSame ? place.merged : place.committed)
+  const found: Conflict[] = []
+  for (const conflict of merged.conflicts) {
+    const now = since.reduce<Span>(placeAfter, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
-    const mine = mineText.slice(place.own.from, place.own.to)
-    const theirs = theirText.slice(place.committed.from, place.committed.to)
-    found.push({ ...now, mine, theirs })
+    found.push({ ...conflict, ...now })
   }
   return found
 }
@@ -125,7 +109,7 @@ export interface Ask {
 
 /** The document with the review resolved. A chosen text replaces only the range of its conflict. */
 export function withChoice(
-  past: NotePast,
+  past: ReviewedPast,
   document: Document,
   { id, as, places }: Ask,
   at: string,
@@ -142,7 +126,7 @@ export function withChoice(
 
 /** Null: the conflicts are unknown here, or their number differs from the number of choices. */
 function chosen(
-  past: NotePast,
+  past: ReviewedPast,
   document: Document,
   receipt: TextReceipt,
   as: ReviewChoice | readonly PlaceChoice[],
@@ -165,7 +149,7 @@ function chosen(
     : normalise([...sections, text.length - done])
 }
 
-function wordsOf(place: Met, now: string, as: PlaceChoice | ReviewChoice | undefined): string {
+function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | undefined): string {
   if (as === 'mine' || as === 'theirs') return place[as]
   return typeof as === 'object' ? as.text : now
 }

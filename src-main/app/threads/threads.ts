@@ -4,6 +4,7 @@ import type { Offload } from '../../../src-shared/base/offload.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import type { Log } from '../../replica/ports.ts'
+import { remerged } from '../past/remerge.ts'
 import { type Parcel, packed, unpacked } from './parcel.ts'
 import type { Job } from './worker.ts'
 
@@ -12,7 +13,7 @@ export const offloadUnitsMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, rebased, rebasedFile]
+const merging: readonly unknown[] = [advance, rebased, rebasedFile, remerged]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

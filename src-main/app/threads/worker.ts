@@ -11,6 +11,7 @@ import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.
 import { encodeFrames } from '../../history/frames.ts'
 import { walked } from '../../history/walk.ts'
 import { encodeRecord } from '../../store/record-file.ts'
+import { remerged } from '../past/remerge.ts'
 import { decodedMarkdown } from '../transfer/markdown-file.ts'
 import { type Parcel, packed, unpacked } from './parcel.ts'
 
@@ -28,6 +29,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeRecord,
   rebased,
   rebasedFile,
+  remerged,
   textHash,
   walked,
   writeJson,

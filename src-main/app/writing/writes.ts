@@ -8,7 +8,6 @@ import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import type { NotePast } from '../../history/past.ts'
 import {
   type ChangeText,
   type EditNote,
@@ -19,6 +18,7 @@ import {
   type Wait,
   type Written,
 } from '../api/device-api.ts'
+import type { ReviewedPast } from '../past/remerge.ts'
 import { reviewedElsewhere, withChoice } from '../past/reviews.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import type { Documents } from './documents.ts'
@@ -99,7 +99,7 @@ export class Writes {
   }
 
   /** Ends the review of a merge; `past` is the note's. */
-  resolve(past: NotePast, ask: ResolveReview, wait: Wait): Promise<Result> {
+  resolve(past: ReviewedPast, ask: ResolveReview, wait: Wait): Promise<Result> {
     const { review: id, as, places } = ask
     return this.#edit(past.note.id, wait, (document, at) =>
       withChoice(past, document, { id, as, places }, at),

@@ -3,7 +3,7 @@
  * diverge. The only file of this module that imports @codemirror/state; the others use its JSON form.
  */
 import { ChangeSet } from '@codemirror/state'
-import { type Changes, normalise } from '../replicated/splice.ts'
+import { type Changes, lengthBefore, normalise, splice } from '../replicated/splice.ts'
 
 /** One change set with the effect of `first` followed by `second`. */
 export function compose(first: Changes, second: Changes): Changes {
@@ -23,6 +23,17 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
     sets = pairs
   }
   return fromSet(sets[0] as ChangeSet)
+}
+
+/** Each splice copies the text. Above this many UTF-16 units in all, composing the change sets first is faster. */
+export const splicedUnitsMax = 4 * 1024 * 1024
+
+/** Applies consecutive change sets. */
+export function spliceAll(text: string, changes: readonly Changes[]): string {
+  const [first, ...rest] = changes
+  const copied = rest.reduce((sum, each) => sum + lengthBefore(each), 0)
+  if (first === undefined || copied <= splicedUnitsMax) return changes.reduce(splice, text)
+  return splice(text, composeAll([first, ...rest]))
 }
 
 /**
