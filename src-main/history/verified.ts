@@ -13,8 +13,9 @@ import {
 } from './frames.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
-/** Verification yields to the event loop after this many steps. */
-export const stepsPerTurn = 64
+/** Verification yields to the event loop after this many steps, or sooner if they have copied this many UTF-16 units. */
+const stepsPerTurn = 64
+const unitsPerTurn = 4 * 1024 * 1024
 
 /** The state that a history must reach, and its first kept version. */
 export interface HistoryGoal {
@@ -48,7 +49,10 @@ export async function verified(
   let frames = [...start.frames]
   let steps = 0
   while (walk.index < mark.index) {
-    if (++steps % stepsPerTurn === 0) await rest()
+    if (++steps >= Math.min(stepsPerTurn, unitsPerTurn / text.length)) {
+      await rest()
+      steps = 0
+    }
     const read = readFrame(bytes, at)
     if (read.kind !== 'frame') return null
     at += read.length

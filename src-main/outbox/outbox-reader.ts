@@ -126,7 +126,7 @@ function hasCommands({ kept, commands }: OutboxChange): boolean {
 
 function pendingIn({ notes }: Said): readonly PendingNote[] {
   return [...notes].flatMap(([noteId, history]) =>
-    isPending(history) ? [history.updates.reduce(updated, noneOf(noteId))] : [],
+    isPending(history) ? [updated(noneOf(noteId), history.updates)] : [],
   )
 }
 

@@ -1,9 +1,10 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { commonEnd, commonStart } from '../../src-shared/notes/editing/common-ends.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { spliceAll } from '../../src-shared/notes/editing/text.ts'
 import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
-import { type Changes, splice, weightOf } from '../../src-shared/notes/replicated/splice.ts'
+import { type Changes, weightOf } from '../../src-shared/notes/replicated/splice.ts'
 
 /** An entry that is known to be committed. */
 export interface AgreedPlace extends LogPlace {
@@ -54,17 +55,23 @@ export function updateFrom(
   return { noteId, base, text, ...(changes?.length ? { changes } : {}), ...queue }
 }
 
-export function updated(before: PendingNote, update: OutboxChange): PendingNote {
-  const { noteId, base, sentCount, kept, commands, changes = [] } = update
-  const [at, deleted, inserted] = update.text
-  const { baseText: text } = before
-  return {
-    noteId,
-    base,
-    baseText: changes.reduce(splice, text.slice(0, at) + inserted + text.slice(at + deleted)),
-    commands: [...before.commands.slice(kept[0], kept[0] + kept[1]), ...commands],
-    sentCount,
+/** The state after consecutive updates. */
+export function updated(before: PendingNote, updates: readonly OutboxChange[]): PendingNote {
+  let pending = before
+  let { baseText } = before
+  let waiting: Changes[] = []
+  for (const { base, sentCount, kept, commands, text, changes = [] } of updates) {
+    const [at, deleted, inserted] = text
+    if (deleted > 0 || inserted !== '') {
+      const whole = spliceAll(baseText, waiting)
+      baseText = whole.slice(0, at) + inserted + whole.slice(at + deleted)
+      waiting = []
+    }
+    waiting.push(...changes)
+    const older = pending.commands.slice(kept[0], kept[0] + kept[1])
+    pending = { ...pending, base, sentCount, commands: [...older, ...commands] }
   }
+  return { ...pending, baseText: spliceAll(baseText, waiting) }
 }
 
 /** Replaces the text between the common prefix and the common suffix. */

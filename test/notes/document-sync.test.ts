@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { advance, longTextLength } from '../../src-shared/notes/editing/advance.ts'
+import { advance, replayedSectionsMax } from '../../src-shared/notes/editing/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../src-shared/notes/editing/opening.ts'
 import { answered, bury } from '../../src-shared/notes/editing/refused-commands.ts'
@@ -31,7 +31,7 @@ test('the outbox is given a change instead of the text, unless it has very many 
     desk.apply([change({ client: two, seq: 1, base: 1, changes })])
     return desk.document.baseChange !== null
   }
-  expect([longTextLength / 2, longTextLength / 2 + 1].map(isGiven)).toEqual([true, false])
+  expect([replayedSectionsMax / 2, replayedSectionsMax / 2 + 1].map(isGiven)).toEqual([true, false])
 })
 
 test('at one place our own text stays with what we typed before it', () => {

@@ -48,7 +48,7 @@ test('whatever is put one after the other, reading the updates back gives each',
     fc.property(pendings, (states) => {
       let [before, read] = [noneOf(id), noneOf(id)]
       for (const pending of states) {
-        read = updated(read, stored(before, pending))
+        read = updated(read, [stored(before, pending)])
         expect(read).toEqual(pending)
         before = pending
       }
@@ -68,5 +68,7 @@ test('what stays is not written again, and of a text only the agreed change', ()
   const changes = [replacing(long.length, 999, 999, '!')]
   const update = stored(before, one, changes)
   expect(update).toMatchObject({ text: [0, 0, ''], changes, kept: [0, 2], commands: [] })
-  expect(updated(before, update)).toEqual(one)
+  expect(updated(before, [update])).toEqual(one)
+  const other = { ...one, baseText: one.baseText.slice(1_000) }
+  expect(updated(before, [update, stored(one, other)])).toEqual(other)
 })

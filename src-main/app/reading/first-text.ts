@@ -19,6 +19,9 @@ import { decodedConfChange } from '../../replica/conf-change.ts'
 import type { StateRecord } from '../../replica/ports.ts'
 import type { HostDisk } from '../directory/layout.ts'
 
+/** Each edit in the log copies the text, all in one turn. Above this many UTF-16 units the note is left to the start. */
+export const copiedUnitsMax = 64 * 1024 * 1024
+
 /** Reads single notes while the device starts. The start waits meanwhile, or both would end at the same time. */
 export class FirstTexts {
   readonly #disk: Disk
@@ -88,8 +91,14 @@ async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<Note
     ({ index, term }) => index === agreed.index && term === agreed.term,
   )
   const commit = Math.max(hardState.commit, hasAgreed ? agreed.index : 0)
-  const committed = entries.filter(({ index }) => index <= commit)
-  return committed.every((entry) => tryToApply(reading.state, entry)) ? reading.state : null
+  let copied = 0
+  for (const entry of entries.filter(({ index }) => index <= commit)) {
+    const before = awakeNote(reading.state, id)
+    if (!tryToApply(reading.state, entry)) return null
+    if (awakeNote(reading.state, id) !== before) copied += before?.body.length ?? 0
+    if (copied > copiedUnitsMax) return null
+  }
+  return reading.state
 }
 
 /** False for an entry in a newer format, and for a removal, which decides whether later commands count. */

@@ -78,6 +78,8 @@ export class StateMachine implements Machine {
   #isWaiting = false
   /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
   #seriesSeen = new Set<DeviceId>()
+  /** Since the last pause, also of earlier batches: they may share a turn. The smallest change copies its whole text. */
+  #copiedUnits = 0
   #texts: TextLoader = noneRests
   #released: () => void = () => undefined
   readonly #whenReleased: Promise<void>
@@ -111,13 +113,7 @@ export class StateMachine implements Machine {
   }
 
   async apply(entries: readonly Entry[]): Promise<void> {
-    let copiedUnits = 0
     for (const entry of entries) {
-      if (copiedUnits > turnUnitsMax(this.#offload)) {
-        this.#events.settled()
-        await this.#offload.pause()
-        copiedUnits = 0
-      }
       const assembling = this.#assembling(entry)
       const assembled = assembling === null ? undefined : await assembling
       let applied = this.#take(entry, assembled)
@@ -129,9 +125,12 @@ export class StateMachine implements Machine {
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
-      // The smallest change copies the whole text.
-      if (applied.kind === 'note') copiedUnits += applied.note?.body.length ?? 0
       this.#events.applied(applied, entry)
+      if (applied.kind === 'note') this.#copiedUnits += applied.note?.body.length ?? 0
+      if (this.#copiedUnits <= turnUnitsMax(this.#offload)) continue
+      this.#copiedUnits = 0
+      this.#events.settled()
+      await this.#offload.pause()
     }
     this.#events.settled()
   }

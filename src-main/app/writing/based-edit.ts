@@ -3,6 +3,7 @@ import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
 import { type Rebased, rebased, type SinceBase } from '../../../src-shared/notes/editing/rebase.ts'
+import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import {
@@ -17,7 +18,6 @@ import {
   misfit,
   readChanges,
   replacing,
-  splice,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Refused } from '../api/device-api.ts'
@@ -40,11 +40,8 @@ export type IsLive = (rev: number) => boolean
 export function textAt(note: Note | null, rev: number): string | null {
   if (rev === 0) return note === null ? '' : null
   if (note === null || rev > note.rev) return null
-  let text = note.body
-  for (const change of changesSince(note, rev)?.toReversed() ?? []) {
-    text = splice(text, invert(change.changes, change.removed))
-  }
-  return changesSince(note, rev) === null ? null : text
+  const undoing = changesSince(note, rev)?.map(({ changes, removed }) => invert(changes, removed))
+  return undoing === undefined ? null : spliceAll(note.body, undoing.reverse())
 }
 
 function changesSince(note: Note, rev: number): Note['recent'] | null {

@@ -44,9 +44,12 @@ export function advance(
   return { ...moved, baseChange: isKnown ? { from: pending.baseText, changes } : null }
 }
 
+/** The outbox is given the text instead of a change with more sections. */
+export const replayedSectionsMax = 20_000
+
 /** Changes of much of a long text, or of very many places, save little, and comparing their result would hold up other calls. */
 function areSmall(changes: readonly Changes[], { body }: Note): boolean {
-  if (changes.some((each) => each.length > longTextLength)) return false
+  if (changes.some((each) => each.length > replayedSectionsMax)) return false
   const weight = changes.reduce((sum, each) => sum + weightOf(each), 0)
   return weight <= Math.max(longTextLength, body.length / 2)
 }

@@ -11,7 +11,7 @@ import { bodyBytesMax, sectionsMax } from '../replicated/limits.ts'
 import { type Changes, isIdle, lengthAfter, splice, split, weightOf } from '../replicated/splice.ts'
 import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
-import { compose } from './text.ts'
+import { compose, spliceAll } from './text.ts'
 
 /** Above this `weightOf`, a new command is started, because each keystroke maps and saves the whole last command. */
 export const composedWeightMax = 4_000
@@ -137,12 +137,9 @@ export function textOf(pending: PendingNote): string {
 }
 
 export function textAfter(text: string, commands: readonly NoteCommand[]): string {
-  let after = text
-  for (const command of commands) {
-    if (command.kind === 'note.create') after = command.body
-    else if (command.kind === 'note.change') after = splice(after, command.changes)
-  }
-  return after
+  const [first] = commands
+  const changes = commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : []))
+  return spliceAll(first?.kind === 'note.create' ? first.body : text, changes)
 }
 
 /** The length of `textOf(pending)`, without building the text. */

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { handlers } from '../../../src-main/app/api/handlers.ts'
-import { readOneText } from '../../../src-main/app/reading/first-text.ts'
+import { copiedUnitsMax, readOneText } from '../../../src-main/app/reading/first-text.ts'
 import { withDisk } from '../../../src-main/host/node-disk.ts'
 import { fillDirectory } from '../../support/filled-directory.ts'
 import { applied, Household, value, wait } from '../support/devices.ts'
@@ -50,5 +50,24 @@ test('the files give every answered edit at once, and no note that is trashed or
     expect(await readOneText(disk, selfId, id)).toBeNull()
     applied(await notes.purge(id, wait))
     expect(await readOneText(disk, selfId, id)).toBeNull()
+  })
+})
+
+test('a text whose edits would copy more than `copiedUnitsMax` is left to the start', async () => {
+  const dataDir = await house.newDir()
+  const { notes, id: selfId } = await house.start('Laptop', dataDir)
+  const edits = 256
+  const body = (n: number) =>
+    String(n)
+      .padEnd(4)
+      .padEnd(copiedUnitsMax / edits, 'x')
+  const { id } = applied(await notes.create({ body: body(0) }, wait))
+  const edit = (n: number) => notes.putText(id, { body: body(n), baseRev: null }, wait)
+  await withDisk(dataDir, async (disk) => {
+    for (let n = 1; n <= edits; n++) applied(await edit(n))
+    expect((await readOneText(disk, selfId, id)) === body(edits)).toBe(true)
+    // The last edit may be read from the outbox instead of the log.
+    for (const n of [0, 1]) applied(await edit(n))
+    expect((await readOneText(disk, selfId, id))?.length).toBeUndefined()
   })
 })

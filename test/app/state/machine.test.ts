@@ -9,7 +9,7 @@ import { value } from '../support/devices.ts'
 
 const unitsMin = 1_000
 
-/** A note of `length` is created and edited three times, in one batch. `told` lists what happened, in order. */
+/** A note of `length` is created and edited three times, one entry at a time. `told` lists what happened, in order. */
 async function applyAll(length: number) {
   const told: string[] = []
   const offload: Offload = {
@@ -24,7 +24,7 @@ async function applyAll(length: number) {
   const machine = new StateMachine(
     {
       applied: () => told.push('applied'),
-      settled: () => told.push('settled'),
+      settled: ignore,
       members: ignore,
       restored: ignore,
       outdated: ignore,
@@ -37,17 +37,17 @@ async function applyAll(length: number) {
   })
   const commands = [create({ seq: 1, body: 'x'.repeat(length) }), ...edits]
   const entries = commands.flatMap((command) => value(encodeCommand(command)))
-  await machine.apply(
-    entries.map((data, place) => ({ type: 'EntryNormal', term: 1, index: place + 1, data })),
-  )
+  for (const [place, data] of entries.entries()) {
+    await machine.apply([{ type: 'EntryNormal', term: 1, index: place + 1, data }])
+  }
   return { machine, told }
 }
 
-test('a batch of edits lets other calls in whenever it has copied more than `turnUnitsMax`', async () => {
+test('edits let other calls in whenever they have copied more than `turnUnitsMax`', async () => {
   const half = turnUnitsMax({ ...noOffload, unitsMin }) / 2
   const toldAt = async (length: number) => (await applyAll(length)).told.join(' ')
-  expect(await toldAt(half)).toBe('applied applied applied settled pause applied settled')
-  expect(await toldAt(half + 1)).toBe('applied applied settled pause applied applied settled')
+  expect(await toldAt(half)).toBe('applied applied applied pause applied')
+  expect(await toldAt(half + 1)).toBe('applied applied pause applied applied pause')
 })
 
 test('a long note is encoded for a snapshot in a thread', async () => {

@@ -60,7 +60,7 @@ export class Desk {
         return desk.offload.unitsMin
       },
       run: (work, ...args) => this.offload.run(work, ...args),
-      pause: () => this.offload.pause(),
+      pause: noOffload.pause,
     }
     this.machine = new StateMachine(
       {
