@@ -47,16 +47,20 @@ test('a long note is saved also after an update has replaced the files of the pr
 })
 
 test('the conflicts of a long note are found in a thread', async () => {
-  const { device, close } = await startGroup(['Laptop'])
+  const { device, close } = await startGroup(['Laptop', 'Desktop'])
   onTestFinished(close)
   const id = '1'.repeat(32)
   const rest = Array.from({ length: 60_000 }, (_, at) => `\nLine ${at}`).join('')
-  const put = (baseRev: number, first: string) =>
-    device(0).call('PUT', `/v1/notes/${id}?wait=60000`, { baseRev, body: first + rest })
+  const put = (at: number, first: string) =>
+    device(at).call('PUT', `/v1/notes/${id}?wait=60000`, { baseRev: 1, body: first + rest })
+  const isAt = (at: number, rev: number) => async () =>
+    (await device(at).call<{ rev?: number }>('GET', `/v1/notes/${id}`)).body.rev === rev
   await device(0).call('POST', '/v1/notes?wait=60000', { id, body: `Meet on Monday${rest}` })
+  await until('the other to have it', isAt(1, 1))
   await put(1, 'Meet on Tuesday')
-  await wait(liveMs)
-  await put(1, 'Meet on Friday')
+  await until('its edit to arrive', isAt(0, 2))
+  await wait(liveMs + 100)
+  await put(0, 'Meet on Friday')
   const { body } = await device(0).call('GET', `/v1/notes/${id}/receipts`)
   expect(JSON.stringify(body)).toContain('"mine":"Meet on Friday","theirs":"Meet on Tuesday"')
   await until('the log to name the thread', async () =>

@@ -82,6 +82,7 @@ export class PastView {
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
     if (note.receipts.length === 0) return ok([])
     const past = await this.forReview(note)
+    await this.#ports.note(id) // its text may have left memory meanwhile
     const open = documents.find(id)
     if (open === null) return fail(noSuchNote)
     const reviews = reviewsOf(past, open.document)

@@ -1,6 +1,7 @@
 /** A receipt holds what went into a merge, not its conflicts. They are found by merging again. */
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { merge, type Span } from '../../../src-shared/notes/editing/merging/merge.ts'
+import type { TextReceipt } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { type NotePast, textAt } from '../../history/past.ts'
 
@@ -24,15 +25,28 @@ export interface ReviewedPast extends NotePast {
 export async function withMerges(past: NotePast, offload: Offload): Promise<ReviewedPast> {
   const merges = new Map<number, Remerged>()
   for (const receipt of past.note.receipts) {
-    if (receipt.kind !== 'text' || receipt.changes === null) continue
-    const { index, base, over, rev, changes } = receipt
-    const [text, theirs] = [textAt(past, base), textAt(past, over[1])]
-    // Apply does not check a receipt's changes, because it lacks the base text.
-    if (text === null || theirs === null || misfit(changes, text) !== null) continue
-    const thread = offloadFor(offload, Math.max(text.length, theirs.length))
-    merges.set(index, await thread.run(remerged, text, theirs, changes, textAt(past, rev)))
+    const merged = receipt.kind === 'text' ? await mergeOf(receipt, past, offload) : null
+    if (merged !== null) merges.set(receipt.index, merged)
   }
   return { ...past, merges }
+}
+
+/** A window asks again after each keystroke, and a long text takes seconds to merge. Edits keep a note's receipts the same objects. */
+const known = new WeakMap<TextReceipt, Promise<Remerged>>()
+
+function mergeOf(receipt: TextReceipt, past: NotePast, offload: Offload): Promise<Remerged> | null {
+  const before = known.get(receipt)
+  if (before !== undefined) return before
+  const { base, over, rev, changes } = receipt
+  const [text, theirs] = [textAt(past, base), textAt(past, over[1])]
+  if (text === null || theirs === null || changes === null) return null
+  // Apply does not check a receipt's changes, because it lacks the base text.
+  if (misfit(changes, text) !== null) return null
+  const result = textAt(past, rev)
+  const thread = offloadFor(offload, Math.max(text.length, theirs.length))
+  const merging = thread.run(remerged, text, theirs, changes, result)
+  if (result !== null) known.set(receipt, merging)
+  return merging
 }
 
 /** `result` is what the merge gave at the time. Another version of the app may have merged differently. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { withMerges } from '../../../src-main/app/past/remerge.ts'
 import { reviewedElsewhere, reviewsOf, withChoice } from '../../../src-main/app/past/reviews.ts'
 import { pastOf } from '../../../src-main/history/past.ts'
-import { noOffload } from '../../../src-shared/base/offload.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import type { PlaceChoice, Review } from '../../../src-shared/ipc/contract.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
@@ -65,6 +65,21 @@ test('each place shows what both made of it, what stands there now, and the line
       },
     ])
   }
+})
+
+test('a receipt is merged again only once, however often the note is edited and its review asked for', async () => {
+  const { log, mine } = merged()
+  let runs = 0
+  const run: Offload['run'] = (work, ...args) => {
+    runs++
+    return noOffload.run(work, ...args)
+  }
+  const asking = ['x', 'y', 'z'].map((letter) => {
+    mine.type('', letter).settle()
+    return withMerges(pastOf(log.note, []), { ...noOffload, unitsMin: 0, run })
+  })
+  expect((await Promise.all(asking)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
+  expect(runs).toBe(1)
 })
 
 test('mine and theirs take the place of what both made of it, and of nothing else', async () => {
