@@ -25,15 +25,25 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
   return fromSet(sets[0] as ChangeSet)
 }
 
-/** Each splice copies the text. Above this many UTF-16 units in all, composing the change sets first is faster. */
+/** Each splice copies the text. Composing first must save more than this many UTF-16 units. */
 export const splicedUnitsMax = 4 * 1024 * 1024
+/** Composing a section or an inserted line takes about as long as copying this many units. */
+const unitsPerPart = 1_000
 
-/** Applies consecutive change sets. */
+/** Applies consecutive canonical change sets [T1]. */
 export function spliceAll(text: string, changes: readonly Changes[]): string {
   const [first, ...rest] = changes
   const copied = rest.reduce((sum, each) => sum + lengthBefore(each), 0)
-  if (first === undefined || copied <= splicedUnitsMax) return changes.reduce(splice, text)
+  const saved = changes.reduce((sum, each) => sum - unitsPerPart * partsOf(each), copied)
+  if (first === undefined || saved <= splicedUnitsMax) return changes.reduce(splice, text)
   return splice(text, composeAll([first, ...rest]))
+}
+
+function partsOf(changes: Changes): number {
+  return changes.reduce<number>(
+    (sum, each) => sum + (typeof each === 'number' ? 1 : each.length),
+    0,
+  )
 }
 
 /**
