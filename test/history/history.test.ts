@@ -8,6 +8,7 @@ import {
   waitingUnitsMax,
 } from '../../src-main/history/history.ts'
 import { textAt, versionsOf } from '../../src-main/history/past.ts'
+import { unitsPerTurn, verified } from '../../src-main/history/verified.ts'
 import { checkpointChanges } from '../../src-main/history/waiting-steps.ts'
 import { noOffload, type Offload, turnUnitsMax } from '../../src-shared/base/offload.ts'
 import { bodyBytesMax, recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
@@ -63,6 +64,17 @@ test('long commands go to the thread a few at a time, and one flush writes them 
   await history.flush()
   expect(sizes).toEqual([1, 2, 1])
   expect(await textsOf(history, author)).toEqual(author.texts)
+})
+
+test('verifying the history of a long text rests whenever it has copied `unitsPerTurn`', async () => {
+  const { history } = openHistory(new LyingDisk())
+  const author = new Author().begin('x'.repeat(unitsPerTurn / 4), history)
+  for (let n = 0; n < 11; n++) author.edit(n, n + 1, 'y', history)
+  const { rev, index, chain } = author.note
+  let rests = 0
+  const goal = { mark: { rev, index, chain }, kept: null }
+  expect(await verified(await fileOf(history), goal, async () => void rests++)).not.toBeNull()
+  expect(rests).toBe(3)
 })
 
 test('far more revisions than the note itself remembers, with texts in full here and there', async () => {

@@ -91,18 +91,21 @@ async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<Note
     ({ index, term }) => index === agreed.index && term === agreed.term,
   )
   const commit = Math.max(hardState.commit, hasAgreed ? agreed.index : 0)
-  let copied = 0
-  for (const entry of entries.filter(({ index }) => index <= commit)) {
-    const before = awakeNote(reading.state, id)
-    if (!tryToApply(reading.state, entry)) return null
-    if (awakeNote(reading.state, id) !== before) copied += before?.body.length ?? 0
-    if (copied > copiedUnitsMax) return null
-  }
-  return reading.state
+  const committed = entries.filter(({ index }) => index <= commit)
+  return tryToApply(reading.state, committed) ? reading.state : null
 }
 
-/** False for an entry in a newer format, and for a removal, which decides whether later commands count. */
-function tryToApply(state: NotesState, entry: Entry): boolean {
-  if (entry.type === 'EntryNormal') return applyEntry(state, entry.data, entry).kind !== 'newer'
-  return decodedConfChange(entry).changes.every(({ type }) => type !== 'ConfChangeRemoveNode')
+/** False at an entry in a newer format, at a removal, which decides whether later commands count, and above `copiedUnitsMax`. */
+function tryToApply(state: NotesState, entries: readonly Entry[]): boolean {
+  let copied = 0
+  return entries.every((entry) => {
+    if (entry.type !== 'EntryNormal') {
+      return decodedConfChange(entry).changes.every(({ type }) => type !== 'ConfChangeRemoveNode')
+    }
+    const applied = applyEntry(state, entry.data, entry)
+    if (applied.kind === 'note' && applied.command.kind === 'note.change') {
+      copied += applied.note?.body.length ?? 0
+    }
+    return applied.kind !== 'newer' && copied <= copiedUnitsMax
+  })
 }

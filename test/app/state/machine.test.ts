@@ -9,7 +9,7 @@ import { value } from '../support/devices.ts'
 
 const unitsMin = 1_000
 
-/** A note of `length` is created and edited three times, one entry at a time. `told` lists what happened, in order. */
+/** A note of `length` is created and edited three times, in two batches. `told` lists what happened, in order. */
 async function applyAll(length: number) {
   const told: string[] = []
   const offload: Offload = {
@@ -24,7 +24,7 @@ async function applyAll(length: number) {
   const machine = new StateMachine(
     {
       applied: () => told.push('applied'),
-      settled: ignore,
+      settled: () => told.push('settled'),
       members: ignore,
       restored: ignore,
       outdated: ignore,
@@ -37,17 +37,21 @@ async function applyAll(length: number) {
   })
   const commands = [create({ seq: 1, body: 'x'.repeat(length) }), ...edits]
   const entries = commands.flatMap((command) => value(encodeCommand(command)))
-  for (const [place, data] of entries.entries()) {
-    await machine.apply([{ type: 'EntryNormal', term: 1, index: place + 1, data }])
-  }
+  const log = entries.map(
+    (data, place) => ({ type: 'EntryNormal', term: 1, index: place + 1, data }) as const,
+  )
+  await machine.apply(log.slice(0, 1))
+  await machine.apply(log.slice(1))
   return { machine, told }
 }
 
 test('edits let other calls in whenever they have copied more than `turnUnitsMax`', async () => {
   const half = turnUnitsMax({ ...noOffload, unitsMin }) / 2
   const toldAt = async (length: number) => (await applyAll(length)).told.join(' ')
-  expect(await toldAt(half)).toBe('applied applied applied pause applied')
-  expect(await toldAt(half + 1)).toBe('applied applied pause applied applied pause')
+  expect(await toldAt(half)).toBe('applied settled applied applied settled pause applied settled')
+  expect(await toldAt(half + 1)).toBe(
+    'applied settled applied settled pause applied applied settled pause settled',
+  )
 })
 
 test('a long note is encoded for a snapshot in a thread', async () => {

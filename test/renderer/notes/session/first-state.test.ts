@@ -1,5 +1,5 @@
-import { EditorState } from '@codemirror/state'
-import { expect, test, vi } from 'vitest'
+import { EditorState, Text } from '@codemirror/state'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
 import { firstState, pieceUnits } from '../../../../src-renderer/notes/session/first-state.ts'
 import { Authority, View } from './session-scene.ts'
@@ -72,8 +72,11 @@ test.each(['', 'new '])(
     authority.waiting.pop()?.()
     await new Promise((resolve) => setImmediate(resolve))
     if (more !== '') authority.elsewhere(0, 0, more)
+    const splits = vi.spyOn(Text, 'of')
+    onTestFinished(() => splits.mockRestore())
     void session.resume()
     await authority.settle()
+    expect(splits.mock.calls.some(([lines]) => lines.length > pieceUnits)).toBe(more !== '')
     new View(session).type(0, '!')
     await authority.settle()
     expect(authority.text.toString() === `!${more}${long}`).toBe(true)
