@@ -22,7 +22,11 @@ export function sizeOf(changes: ChangeSet): number {
  * is preserved.
  */
 export function textOf(text: string): Text {
-  return Text.of(text.split(hasOldEnds(text) ? '\r' : '\n'))
+  return Text.of(text.split(lineEndOf(text)))
+}
+
+export function lineEndOf(text: string): string {
+  return hasOldEnds(text) ? '\r' : '\n'
 }
 
 /** Old files end their lines with a carriage return alone. */

@@ -1,6 +1,6 @@
 import { type EditorState, Text } from '@codemirror/state'
 import { sliceMs } from '../editor/parse-slices.ts'
-import { hasOldEnds } from './difference.ts'
+import { lineEndOf } from './difference.ts'
 
 /** A longer text is opened in several turns. UTF-16 units. */
 export const pieceUnits = 32_768
@@ -14,7 +14,7 @@ export async function firstState(
   stateOf: (doc: Text) => EditorState,
   pause: () => Promise<void>,
 ): Promise<EditorState> {
-  const lineEnd = hasOldEnds(text) ? '\r' : '\n'
+  const lineEnd = lineEndOf(text)
   const pieceAt = (at: number) => Text.of(text.slice(at, at + pieceUnits).split(lineEnd))
   let doc = pieceAt(0)
   if (text.length <= pieceUnits) return stateOf(doc)
