@@ -119,21 +119,25 @@ test('a removed device that cannot be reached comes back by the code of a member
   await letIn(a, b)
 })
 
-test('so does one that was restored from a backup, after the other has recovered', async () => {
+async function pairWithBackup() {
   const [dir, backup] = [await house.newDir(), await house.newDir()]
   const a = await house.start('A')
-  let b = await house.start('B', dir)
+  const b = await house.start('B', dir)
   await house.pair(a, b)
   await house.settled([a, b])
   await house.stop(b)
   await cp(dir, backup, { recursive: true })
-  b = await house.start('B', dir)
+  return { a, b: await house.start('B', dir), dir, backup }
+}
+
+test('so does one that was restored from a backup, after the other has recovered', async () => {
+  const { a, b: original, dir, backup } = await pairWithBackup()
   const { id } = applied(await a.notes.create({ body: 'after the backup' }, wait))
-  await house.settled([a, b])
-  await house.stop(b)
+  await house.settled([a, original])
+  await house.stop(original)
   await rm(dir, { recursive: true })
   await cp(backup, dir, { recursive: true })
-  b = await house.start('B', dir)
+  const b = await house.start('B', dir)
   await until('B stands still', async () => (await b.status()).trouble?.includes('older copy'))
   await until('A may', async () => (await a.group.recovering()).allowed)
   value(await a.group.recover('A'))
@@ -159,17 +163,10 @@ test('so does one that a Recover left behind, and its notes are asked about', as
 })
 
 test('a copy that types the code of a member comes in as a new device, and its original stays', async () => {
-  const [dir, copyDir] = [await house.newDir(), await house.newDir()]
-  const a = await house.start('A')
-  let b = await house.start('B', dir)
-  await house.pair(a, b)
-  await house.settled([a, b])
-  await house.stop(b)
-  await cp(dir, copyDir, { recursive: true })
-  b = await house.start('B', dir)
+  const { a, b, backup } = await pairWithBackup()
   applied(await a.notes.create({ body: 'after the copy' }, wait))
   await house.settled([a, b])
-  const copy = await house.start('B', copyDir, { listen: { host: '127.0.0.2', port: 0 } })
+  const copy = await house.start('B', backup, { listen: { host: '127.0.0.2', port: 0 } })
   await until('the copy knows', async () => (await copy.status()).trouble?.includes('copy'))
   await letIn(a, copy, b)
   const { id } = applied(await b.notes.create({ body: 'of the original' }, wait))
