@@ -24,8 +24,6 @@ export class NotCreated extends Error {
 
 /** Steps in one push; the rest follows in the next. */
 export const pushStepsMax = 200
-/** The device copies the text for each step of a push, all in one turn. So a long text gets fewer steps. UTF-16 units. */
-export const pushUnitsMax = 16 * 1024 * 1024
 /** Minimum interval between updates of `status.foreign` for the same author, in ms. */
 export const foreignGapMs = 1_000
 /** How long a refused push waits before it is tried again, in ms. */
@@ -455,9 +453,7 @@ export class NoteSession {
     const id = this.#id
     if (id === null || this.#pushing || this.#resuming || this.#held.length > 0) return
     if (this.status.get().phase !== 'open' || this.#cancelRetry !== null) return
-    const units = Math.max(1, this.#base.length, this.#state.doc.length)
-    const count = Math.min(pushStepsMax, Math.ceil(pushUnitsMax / units))
-    const unsent = sendableUpdates(this.#state).slice(0, count)
+    const unsent = sendableUpdates(this.#state).slice(0, pushStepsMax)
     if (unsent.length === 0) return
     const steps = unsent.map(({ author, changes }) => {
       const made = changes.toJSON() as Changes

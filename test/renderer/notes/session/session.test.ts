@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { inOneGo, undoAct } from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
-import { pushStepsMax, pushUnitsMax } from '../../../../src-renderer/notes/session/session.ts'
+import { pushStepsMax } from '../../../../src-renderer/notes/session/session.ts'
 import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
@@ -397,14 +397,6 @@ test('a push carries at most its limit of steps, and the rest follows', async ()
   await authority.settle()
   expect(authority.pushes.map(({ steps }) => steps.length)).toEqual([pushStepsMax, 1])
   expect(authority.text.length).toBe(pushStepsMax + 1)
-})
-
-test('a push to a long text has fewer steps', async () => {
-  const authority = new Authority('x'.repeat(pushUnitsMax / 4))
-  const view = await openView(authority)
-  for (let at = 0; at < 6; at += 1) view.type(at, 'y')
-  await authority.settle()
-  expect(authority.pushes.map(({ steps }) => steps.length)).toEqual([1, 4, 1])
 })
 
 test('an event that was missed is noticed and fetched', async () => {
