@@ -23,7 +23,7 @@ export const flushMs = 1_000
 export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */
 export const retryMs = 5_000
-/** Above this many unwritten UTF-16 units, all queued steps are dropped, to be fetched from other devices. */
+/** If the disk refuses writes, all queued steps are dropped above this many UTF-16 units, to be fetched from other devices. */
 export const waitingUnitsMax = 32 * 1024 * 1024
 /** Largest history file that is sent to another device. */
 export const fetchedBytesMax = 64 * 1024 * 1024
@@ -77,6 +77,8 @@ export class History {
   #writtenBefore: number | null = null
   #stopTimer: (() => void) | null = null
   #turn: Promise<unknown> = Promise.resolve()
+  /** The last write found the disk full or read-only. */
+  #isRefused = false
   #isStopped = false
   /** The deadline of `close` has passed. */
   #isHurried = false
@@ -119,7 +121,7 @@ export class History {
     waiting.note = note
     this.#waiting.set(note.id, waiting)
     this.#waitingUnits += unitsOf(step)
-    if (this.#waitingUnits > waitingUnitsMax) this.#forgetWaiting()
+    if (this.#isRefused && this.#waitingUnits > waitingUnitsMax) this.#forgetWaiting()
     this.#arm(flushMs)
   }
 
@@ -256,7 +258,8 @@ export class History {
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
     } catch (error) {
-      if (isTransient(error)) return this.#arm(retryMs)
+      this.#isRefused = isTransient(error)
+      if (this.#isRefused) return this.#arm(retryMs)
       this.#isStopped = true
       this.#options.failed(error)
     }
@@ -298,6 +301,7 @@ export class History {
     const units = frames.reduce((sum, frame) => sum + unitsOf(frame), 0)
     const bytes = await offloadFor(offload, units).run(encodeFrames, frames)
     await this.#files.append(id, state, { bytes, walk })
+    this.#isRefused = false
     if (this.#waiting.get(id) !== waiting) return // dropped during the write
     for (const { step } of steps.splice(0, count)) this.#waitingUnits -= unitsOf(step)
     if (steps.length === 0) this.#waiting.delete(id)

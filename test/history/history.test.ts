@@ -14,7 +14,7 @@ import { noOffload, type Offload, turnUnitsMax } from '../../src-shared/base/off
 import { bodyBytesMax, recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../sim/editing/dice.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
-import { Author, completeName, noteId, openHistory, readHistory } from './support.ts'
+import { Author, completeName, createAll, noteId, openHistory, readHistory } from './support.ts'
 
 /** The texts of all revisions as the history gives them. */
 async function textsOf(history: History, author: Author): Promise<(string | null)[]> {
@@ -331,8 +331,37 @@ test('a note that was deleted for ever while this device was away leaves no past
   expect(await disk.list('history')).toEqual([])
 })
 
+/** Lets the history of a new note meet a full disk, which then has space again. */
+async function refuseOnce(disk: LyingDisk, history: History): Promise<void> {
+  new Author().begin('', history)
+  disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
+  await history.flush()
+  disk.fault = () => null
+}
+
+test.each([
+  ['takes writes', 'nothing', 1, false],
+  ['refused the last write', 'refuse', 0, false],
+  ['refused the last write', 'refuse', 1, true],
+  ['has taken a write again', 'recover', 1, false],
+])('a disk that %s (%s), %i over the limit: versions are dropped: %s', async (...given) => {
+  const [, before, over, isDropped] = given
+  const disk = new LyingDisk()
+  const { history } = openHistory(disk)
+  if (before !== 'nothing') await refuseOnce(disk, history)
+  if (before === 'recover') await history.flush()
+  const long = 'x'.repeat(bodyBytesMax)
+  const bodies = [...Array(waitingUnitsMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
+  createAll(history, bodies, 2)
+  await history.flush()
+  expect((await history.lacking(1)).length > 0).toBe(isDropped)
+})
+
 test('what waited of a note that was deleted for ever takes no room from other versions', async () => {
-  const { history } = openHistory(new LyingDisk())
+  const disk = new LyingDisk()
+  const { history } = openHistory(disk)
+  await refuseOnce(disk, history)
+  history.gone(noteId)
   for (let units = 0; units < waitingUnitsMax; units += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)
     history.gone(noteId)

@@ -80,6 +80,17 @@ export class Author {
   }
 }
 
+/** Creates a note for each text, at the log indexes from `first` on. */
+export function createAll(history: History, bodies: readonly string[], first: number): void {
+  for (const [n, body] of bodies.entries()) {
+    const place = { index: first + n, term: 1 }
+    const command = create({ noteId: String(place.index).padStart(32, '0'), seq: 1, body })
+    const { note, change } = applyNote(newState(), command, place)
+    if (note === null) throw new Error('no note')
+    history.applied({ command, note, change }, place)
+  }
+}
+
 /** Time passes where somebody waits for it: `after(0)` is the next turn. */
 export class TurningClock extends HandClock {
   override after(ms: number, call: () => void): () => void {
