@@ -110,9 +110,14 @@ export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): 
 
 /** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
 export async function placeFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
-  const fresh = `${name}${temporarySuffix}`
   // Durably, so that no crash can put the remains of an earlier attempt in place.
-  await removeForGood(disk, fresh)
+  await removeForGood(disk, `${name}${temporarySuffix}`)
+  await placeInTidyDir(disk, name, bytes)
+}
+
+/** Like `placeFile`, for a caller that has removed the temporary files of earlier attempts for good. */
+export async function placeInTidyDir(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
+  const fresh = `${name}${temporarySuffix}`
   await writeAll(disk, fresh, 0, bytes)
   await syncOrFail(disk, fresh)
   await disk.rename(fresh, name)

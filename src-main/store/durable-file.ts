@@ -1,7 +1,7 @@
 import type { Adapter } from 'lowdb'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { Disk } from '../disk/disk.ts'
-import { placeFile } from '../disk/durable.ts'
+import { placeInTidyDir } from '../disk/durable.ts'
 import { decodeRecord, encodeRecord, type RecordFault, type RecordKind } from './record-file.ts'
 
 export interface FilePlace {
@@ -14,7 +14,7 @@ export interface FilePlace {
 /**
  * Our lowdb adapter. lowdb's own renames without fsync, so a power cut leaves empty files. This one syncs before the rename, so
  * a reader finds the complete old or new file. The rename is durable after `syncDir`, which the caller runs once for many
- * files.
+ * files. The caller also removes what a failed write leaves behind: to look for that before each write is slow.
  */
 export class DurableFile<T> implements Adapter<T> {
   readonly #place: FilePlace
@@ -40,7 +40,7 @@ export class DurableFile<T> implements Adapter<T> {
   async write(data: T): Promise<void> {
     const { disk, name } = this.#place
     const bytes = await this.#offload.run(encodeRecord, this.#kind, data)
-    await placeFile(disk, name, bytes)
+    await placeInTidyDir(disk, name, bytes)
     this.size = bytes.length
   }
 }

@@ -1,6 +1,11 @@
 import { Low } from 'lowdb'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
-import { makeDurableDir, smallFileBytesMax } from '../disk/durable.ts'
+import {
+  makeDurableDir,
+  removeForGood,
+  smallFileBytesMax,
+  temporarySuffix,
+} from '../disk/durable.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
 
 const listName = 'list.json'
@@ -29,5 +34,6 @@ export async function writeListFile<Row>(
 ): Promise<void> {
   await makeDurableDir(disk, dir)
   const place = { disk, name: `${dir}/${listName}` }
+  await removeForGood(disk, place.name + temporarySuffix)
   await new Low(new DurableFile<readonly Row[]>('list', place), rows).write()
 }

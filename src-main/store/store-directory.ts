@@ -4,7 +4,14 @@ import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
-import { ifThere, makeDurableDir, removeIfThere, syncDirOrFail } from '../disk/durable.ts'
+import {
+  ifThere,
+  makeDurableDir,
+  removeForGood,
+  removeIfThere,
+  syncDirOrFail,
+  temporarySuffix,
+} from '../disk/durable.ts'
 import { DurableFile } from './durable-file.ts'
 import { asideDir, type Imprint, isImprintOf, noteNameOf, type StoredNote } from './note-file.ts'
 import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
@@ -75,16 +82,17 @@ export class StoreDirectory {
       await makeDurableDir(this.#disk, this.#dir)
       this.#hasDir = true
     }
-    for (const file of this.#litter) await removeIfThere(this.#disk, file)
+    for (const file of this.#litter) await removeForGood(this.#disk, file)
     this.#litter = []
     if (this.#damaged.length > 0) await this.#setAside()
   }
 
-  /** Durable when it resolves. When it rejects each note's file is old or new: write all of them again. */
+  /** Durable when it resolves. When it rejects each note's file is old or new: tidy, and write all of them again. */
   async write(notes: ReadonlyMap<NoteId, { readonly note: Note | null }>): Promise<void> {
     // If the round fails, the files may exist with unknown content. An empty chain records that: it matches no note.
     for (const id of notes.keys())
       this.#files.set(id, { index: 0, size: 0, ...this.#files.get(id), chain: '' })
+    this.#litter = Array.from(notes.keys(), (id) => this.#fileOf(id) + temporarySuffix)
     const written = new Map<NoteId, Imprint | null>()
     const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
@@ -102,6 +110,7 @@ export class StoreDirectory {
       write,
     )
     await syncDirOrFail(this.#disk, this.#dir)
+    this.#litter = []
     for (const [id, imprint] of written) {
       if (imprint === null) this.#files.delete(id)
       else this.#files.set(id, imprint)

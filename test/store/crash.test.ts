@@ -15,7 +15,7 @@ async function work(disk: WatchedDisk, seed: number, history: History): Promise<
   const { store, clock } = opened(disk)
   store.reconcile(stateAt(history, Number.POSITIVE_INFINITY).values(), history.length)
   let durable = 0
-  const until = history.length + 25
+  const until = history.length + 35
   for (let index = history.length + 1; index <= until; index++) {
     const number = random.below(6)
     const isPurge = random.below(5) === 0

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { retryMs } from '../../src-main/store/file-store.ts'
+import { readListFile, writeListFile } from '../../src-main/store/list-file.ts'
 import { versions } from '../../src-main/store/record-file.ts'
 import { settleMs } from '../../src-main/store/waiting-notes.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
@@ -184,4 +185,24 @@ test('a file that the disk did not read once holds no note until it is written a
   store.reflect(one)
   await store.flush()
   expect(store.holds(one)).toBe(true)
+})
+
+test('what a refused write left behind does not end up in the next, shorter file', async () => {
+  const disk = new WatchedDisk()
+  const { store } = begun(disk)
+  store.reflect(note(1, 1, { body: 'long '.repeat(100) }))
+  disk.fails = (verb) => (verb === 'rename' ? 'full' : null)
+  await expect(store.flush()).rejects.toMatchObject({ failure: 'full' })
+  disk.fails = () => null
+  store.reflect(note(1, 2, { body: 'short' }))
+  await store.close()
+  expect(await loaded(disk)).toMatchObject({ notes: [{ body: 'short' }], damaged: [] })
+})
+
+test('nor does the rest of a longer list', async () => {
+  const disk = new WatchedDisk()
+  await disk.makeDir(dir)
+  disk.put(`${dir}/list.json.tmp`, new Uint8Array(999))
+  await writeListFile(disk, dir, ['a row'])
+  expect(await readListFile(disk, dir)).toEqual(['a row'])
 })
