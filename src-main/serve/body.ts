@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http'
-import { setTimeout as pause } from 'node:timers/promises'
+import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/promises'
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
@@ -28,6 +28,7 @@ export async function readJson<T>(
   if (bytes === null) {
     return fail(problemResponse('too-large', `a request body has at most ${jsonBytesMax} bytes`))
   }
+  await gathered()
   const value = await parsed(bytes)
   if (!value.ok) return fail(problemResponse('malformed', value.error))
   const result = shape.safeParse(value.value)
@@ -52,6 +53,19 @@ function readBytes(request: IncomingMessage, max: number): Promise<Uint8Array | 
     request.once('end', () => resolve(Buffer.concat(parts)))
     request.once('error', reject)
   })
+}
+
+let gathering: Promise<void> | null = null
+
+/**
+ * Resolves when all sockets that are ready have been read. Requests that arrived together then go on together, and share one
+ * write of the outbox and of the log. Otherwise the first would start a batch of its own.
+ */
+function gathered(): Promise<void> {
+  gathering ??= endOfTurn().then(() => {
+    gathering = null
+  })
+  return gathering
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
