@@ -150,11 +150,19 @@ function patternOfUnit(unit: string): string {
 function patternOfSign(sign: string): string {
   if (/^\s/u.test(sign)) return '\\s+'
   if (/^['’ʼ]$/.test(sign)) return "['’ʼ]"
-  const forms = accented.get(sign.toLowerCase()) ?? (pointed.test(sign) ? '' : undefined)
-  if (forms !== undefined) return `[${sign}${forms}]\\p{M}*`
+  const forms = accented.get(sign.toLowerCase())
+  if (forms !== undefined) return `[${sign}${forms}]${accents}*`
+  if (pointed.test(sign)) return `${sign}\\p{M}*`
   const apart = sign.normalize('NFD')
   return apart === sign ? escapePattern(sign) : `(?:${sign}|${apart})`
 }
+
+/**
+ * The combining marks that Latin, Greek and Cyrillic letters take. With `\p{M}` after each letter, V8 needs ten times as long
+ * to compile a word: a millisecond or more.
+ */
+const accents =
+  '[\\u0300-\\u036f\\u0483-\\u0489\\u1ab0-\\u1aff\\u1dc0-\\u1dff\\u20d0-\\u20ff\\ufe00-\\ufe0f\\ufe20-\\ufe2f]'
 
 /** Scripts whose vowels are points that most people leave out. */
 const pointed = /[\p{sc=Hebr}\p{sc=Arab}]/u

@@ -82,6 +82,12 @@ test('a letter finds itself with any accent, and an accent that was typed is mea
   expect(await find('munchen zizkov')).toEqual(['d'])
 })
 
+test('accents between the letters of a word are passed over, in each block of them', async () => {
+  const marks = [...'\u0300\u036f\u0483\u1ab0\u1dc0\u20d7\ufe0f\ufe20', '\u0323\u0302']
+  const notes = marks.map((mark, n) => note(String(n), '', `vie${mark}t`))
+  expect(await search(notes, { query: 'viet', limit: 10 }, free)).toHaveLength(marks.length)
+})
+
 test('every term must be there, in any order', async () => {
   const notes = [note('a', 'one', 'two three'), note('b', 'one', 'three')]
   expect(ids(await search(notes, { query: 'two  one', limit: 10 }, free))).toEqual(['a'])
