@@ -47,3 +47,24 @@ test('a note that merging made longer than anybody may type can be shortened sti
   }
   expect(['y', 'yy', 'yyy'].map(replaced)).toEqual([true, true, false])
 })
+
+test.each([
+  ['cuts into a character that the first inserted', [5, [1], 1], 'splits a surrogate pair'],
+  ['writes into it', [6, [0, 'x'], 1], 'splits a surrogate pair'],
+  ['was made for the text before the first', [5, [0, 'x']], 'do not add up'],
+  ['changes nothing, and has the wrong length', [5], 'do not add up'],
+])('a push whose second step %s is refused', (_, changes, reason) => {
+  const both = [[5, [0, '🙂']], changes].map((each) => ({ author: 'w', changes: each }))
+  expect(push(opened(), 0, both, at)).toMatchObject({
+    error: { kind: 'refused', reason: expect.stringContaining(reason) },
+  })
+})
+
+test('and so is one whose second step cuts into a character of the text', () => {
+  const document = { ...opened(), text: 'hel🙂' }
+  const both = [
+    [[0, 'x'], 5],
+    [5, [1]],
+  ].map((changes) => ({ author: 'w', changes }))
+  expect(push(document, 0, both, at)).toMatchObject({ error: { kind: 'refused' } })
+})

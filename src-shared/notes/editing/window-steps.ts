@@ -2,10 +2,20 @@
  * Windows are collaborative editing clients of their device: they send steps made at a version and receive the steps they missed.
  */
 import { fail, type Outcome, ok } from '../../base/outcome.ts'
-import { fitsInBytes } from '../../base/utf8.ts'
+import { fitsInBytes, isWellFormed } from '../../base/utf8.ts'
 import type { MergedFrom } from '../replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../replicated/limits.ts'
-import { insertsWithin, isIdle, misfit, readChanges, splice } from '../replicated/splice.ts'
+import {
+  insertedBy,
+  insertsWithin,
+  isIdle,
+  lengthAfter,
+  lengthBefore,
+  misfit,
+  readChanges,
+  type Section,
+  splice,
+} from '../replicated/splice.ts'
 import {
   type Document,
   type EditRefused,
@@ -42,25 +52,33 @@ export function push(
     return fail(missed === null ? { kind: 'reopen' } : { kind: 'behind', missed })
   }
   if (isGone(document)) return refuse('the note was deleted')
-  let text = document.text
+  let { length } = document.text
   const steps: TextStep[] = []
   for (const { author, changes: value } of given) {
     const changes = readChanges(value)
     if (changes === null) return refuse('that is not a change')
-    const fault = misfit(changes, text)
-    if (fault !== null) return refuse(fault)
-    const before = text.length
-    text = splice(text, changes)
-    if (text.length > before && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
+    if (lengthBefore(changes) !== length) return refuse('the lengths do not add up to the text')
+    length = lengthAfter(changes)
     steps.push({ author, changes })
   }
   const shown = withSteps(document, steps)
   const [first, ...rest] = steps.map((step) => step.changes).filter((changes) => !isIdle(changes))
   if (first === undefined) return ok(shown)
+  // Only the sum of the steps meets the text, because each splice copies all of it.
   const edit = composeAll([first, ...rest])
+  const fault = misfit(edit, document.text)
+  if (fault !== null) return refuse(fault)
+  if (rest.length > 0 && !edit.every(isWhole)) return refuse('a boundary splits a surrogate pair')
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
+  const text = splice(document.text, edit)
+  if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
   const pending = addChanges(document.pending, { at, ...saying(document) }, edit, merged)
   return ok({ ...shown, pending, text })
+}
+
+/** A step may have cut into a character that an earlier one inserted. */
+function isWhole(section: Section): boolean {
+  return typeof section === 'number' || isWellFormed(insertedBy(section))
 }
 
 const tooLarge = { kind: 'too-large' } as const
