@@ -363,7 +363,9 @@ export class NoteSession {
    */
   #resyncByDiff(version: number, text: Text): void {
     const steps = sendableUpdates(this.#state)
-    const maybeThere = [this.#unanswered, ...(this.#isRestored ? [steps.length] : [])]
+    const maybeThere = this.#isRestored
+      ? pushEnds(this.#unanswered, steps.length)
+      : [this.#unanswered]
     let [there, changes] = [0, difference(this.#base, text)]
     let withSent = this.#base
     for (const [at, step] of steps.slice(0, Math.max(...maybeThere)).entries()) {
@@ -530,4 +532,11 @@ export class NoteSession {
       extensions: [collab(this.#ports.author), this.#ports.extensions],
     })
   }
+}
+
+/** After how many of these steps a push of the previous page may have ended. It had `sent` under way, which may have been refused. */
+function pushEnds(sent: number, steps: number): readonly number[] {
+  const ends = [sent, steps]
+  for (let end = pushStepsMax; end < steps; end += pushStepsMax) ends.push(end, sent + end)
+  return ends
 }

@@ -3,6 +3,7 @@ import { ChangeSet, type EditorState, Text, type Transaction } from '@codemirror
 import { LostConnection } from '../../../../src-renderer/bridge.ts'
 import { actHistory } from '../../../../src-renderer/notes/editor/acts.ts'
 import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
+import type { SessionPorts } from '../../../../src-renderer/notes/session/session-ports.ts'
 import { fail, ok } from '../../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
@@ -37,23 +38,24 @@ export class Authority {
   }
 
   session(author: string, isDraft = false): NoteSession {
-    const session = new NoteSession(
-      {
-        call: ((name: keyof Calls, ask: never) => this.call(name, ask)) as never,
-        author,
-        draftId: id,
-        window: () => 'page-1',
-        extensions: actHistory(),
-        after: (ms, then) => {
-          if (ms === 0) this.waiting.push(then)
-          return () => {}
-        },
-        created: () => {},
-      },
-      isDraft ? null : id,
-    )
+    const session = new NoteSession(this.ports(author), isDraft ? null : id)
     this.sessions.push(session)
     return session
+  }
+
+  ports(author: string): SessionPorts {
+    return {
+      call: ((name: keyof Calls, ask: never) => this.call(name, ask)) as never,
+      author,
+      draftId: id,
+      window: () => 'page-1',
+      extensions: actHistory(),
+      after: (ms, then) => {
+        if (ms === 0) this.waiting.push(then)
+        return () => {}
+      },
+      created: () => {},
+    }
   }
 
   call(name: keyof Calls, ask: unknown): Promise<unknown> {

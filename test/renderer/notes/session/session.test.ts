@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { inOneGo, undoAct } from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
-import { pushStepsMax } from '../../../../src-renderer/notes/session/session.ts'
+import { NoteSession, pushStepsMax } from '../../../../src-renderer/notes/session/session.ts'
 import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
@@ -494,3 +494,30 @@ test('whatever the order of typing, cuts, lost answers and foreign changes, all 
     { numRuns: 150 },
   )
 })
+
+test.each([
+  [0, pushStepsMax],
+  [0, 2 * pushStepsMax],
+  [1, 1 + pushStepsMax],
+  [1, pushStepsMax],
+])(
+  'stored with %i steps under way, %i arrived before the reload: each keystroke is there once',
+  async (sent, arrived) => {
+    const authority = new Authority('Title\n')
+    const view = await openView(authority)
+    authority.isCut = true
+    for (let n = 0; n < 2 * pushStepsMax + 50; n++) view.type(view.text.length, `${n} `)
+    const words = view.session.unsentWords
+    if (words === null) throw new Error('nothing is unsent')
+    const typed = view.text.slice('Title\n'.length)
+    // The device has restarted, with a part of the steps and another device's edit.
+    const restarted = new Authority(
+      `The title\n${typed.slice(0, typed.indexOf(` ${arrived} `) + 1)}`,
+    )
+    restarted.epoch = 'second'
+    const session = NoteSession.restored(restarted.ports('window-1'), { ...words, sent })
+    void session.resume()
+    await restarted.settle()
+    expect(restarted.text.toString()).toBe(`The title\n${typed}`)
+  },
+)
