@@ -63,20 +63,9 @@ if (place !== null) {
 
 /** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */
 async function facesLoaded(): Promise<void> {
-  const { face } = looks.get()
-  const text = {
-    serif: 'Source Serif 4 Variable',
-    sans: 'Inter Variable',
-    mono: 'JetBrains Mono Variable',
-  }[face]
-  const loading = [
-    `400 16px "${text}"`,
-    `650 16px "${text}"`,
-    '400 13px "Inter Variable"',
-    '400 13px "JetBrains Mono Variable"',
-  ]
+  const faces = ['Inter', 'Source Serif 4', 'JetBrains Mono']
   await Promise.race([
-    Promise.allSettled(loading.map((font) => document.fonts.load(font))),
+    Promise.allSettled(faces.map((face) => document.fonts.load(`1em "${face} Variable"`))),
     new Promise((resolve) => setTimeout(resolve, facesMsMax)),
   ])
 }
