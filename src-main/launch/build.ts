@@ -111,6 +111,12 @@ async function build(into: string): Promise<void> {
       output: {
         format: 'cjs',
         comments: false,
+        // V8 keeps the source in memory, and with one letter beyond Latin-1 it takes two bytes for each.
+        minify: {
+          compress: false,
+          mangle: false,
+          codegen: { removeWhitespace: false, asciiOnly: true },
+        },
         strict: true,
         // With a fixed name, a running device would start the worker of a later build.
         entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
