@@ -17,8 +17,10 @@ import { verified } from './verified.ts'
 import { countWithin, following, unitsOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
-/** Delay before applied commands are written, in ms, so that they are batched. */
+/** Applied commands are written when none has come for this long, in ms, so that they are batched. */
 export const flushMs = 1_000
+/** Without such a pause, the first of them waits this long. */
+export const putOffMsMax = 10_000
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */
@@ -75,7 +77,9 @@ export class History {
   #index = 0
   /** Everything up to this index was written in an earlier run; null: not read yet. */
   #writtenBefore: number | null = null
-  #stopTimer: (() => void) | null = null
+  #timer: { readonly at: number; cancel(): void } | null = null
+  /** When the first and the last command since the last flush were reported; null: none was. */
+  #burst: { readonly first: number; last: number } | null = null
   #turn: Promise<unknown> = Promise.resolve()
   /** The last write found the disk full or read-only. */
   #isRefused = false
@@ -122,6 +126,9 @@ export class History {
     this.#waiting.set(note.id, waiting)
     this.#waitingUnits += unitsOf(step)
     if (this.#isRefused && this.#waitingUnits > waitingUnitsMax) this.#forgetWaiting()
+    const now = this.#options.clock.now()
+    this.#burst ??= { first: now, last: now }
+    this.#burst.last = now
     this.#arm(flushMs)
   }
 
@@ -215,8 +222,9 @@ export class History {
 
   /** Writes all queued commands. They are not necessarily synced. */
   async flush(): Promise<void> {
-    this.#stopTimer?.()
-    this.#stopTimer = null
+    this.#timer?.cancel()
+    this.#timer = null
+    this.#burst = null
     if (!this.#isStopped) await this.#inTurn(() => this.#writeAll())
   }
 
@@ -229,15 +237,28 @@ export class History {
     if (!this.#isStopped) await this.#inTurn(() => this.#mark()).catch(() => undefined)
     stopClock()
     this.#isStopped = true
-    this.#stopTimer?.()
+    this.#timer?.cancel()
   }
 
+  /** Looks at what is due after `ms`, unless an earlier look is planned. */
   #arm(ms: number): void {
-    if (this.#isStopped || this.#stopTimer !== null) return
-    this.#stopTimer = this.#options.clock.after(ms, () => {
-      this.#stopTimer = null
-      void this.flush()
+    const { clock } = this.#options
+    const at = clock.now() + ms
+    if (this.#isStopped || (this.#timer !== null && this.#timer.at <= at)) return
+    this.#timer?.cancel()
+    const cancel = clock.after(ms, () => {
+      this.#timer = null
+      const waitMs = this.#flushAt() - clock.now()
+      if (waitMs > 0) this.#arm(waitMs)
+      else void this.flush()
     })
+    this.#timer = { at, cancel }
+  }
+
+  /** Erasing waits for no pause. */
+  #flushAt(): number {
+    if (this.#burst === null || this.#purged.size + this.#forgetting.size > 0) return 0
+    return Math.min(this.#burst.last + flushMs, this.#burst.first + putOffMsMax)
   }
 
   /** Serializes access to the files. */

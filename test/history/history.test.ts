@@ -4,6 +4,7 @@ import {
   fetchedBytesMax,
   flushMs,
   type History,
+  putOffMsMax,
   syncMs,
   waitingUnitsMax,
 } from '../../src-main/history/history.ts'
@@ -101,6 +102,48 @@ test('nothing is written before its time, and a write that waits is soon on its 
   clock.advance(1)
   for (let turn = 0; turn < 20; turn++) await new Promise((done) => setImmediate(done))
   expect(await disk.list('history')).toMatchObject([{ name: `${noteId}.hist` }])
+})
+
+/** When the disk is first asked to do this, in ms, if `act` is called every 100 ms. An earlier write still awaits its sync. */
+async function firstCall(
+  wanted: string,
+  act: (author: Author, history: History, ms: number) => void,
+) {
+  const disk = new LyingDisk()
+  const { history, clock } = openHistory(disk)
+  const author = new Author().begin('one', history)
+  await history.flush()
+  let isAsked = false
+  disk.fault = ({ verb }) => {
+    isAsked ||= verb === wanted
+    return null
+  }
+  let ms = 0
+  for (; !isAsked; ms += 100) {
+    act(author, history, ms)
+    clock.advance(100)
+    await new Promise((done) => setImmediate(done))
+  }
+  return ms
+}
+
+test.each([
+  [0, flushMs],
+  [3_000, 3_000 + flushMs],
+  [syncMs, putOffMsMax],
+])('%i ms of typing are written after %i ms', async (typingMs, writtenMs) => {
+  const ms = await firstCall('write', (author, history, at) => {
+    if (at <= typingMs) author.edit(0, 0, 'x', history)
+  })
+  expect(ms).toBe(writtenMs)
+})
+
+test('the past of a note that is deleted for ever waits neither for a pause nor for a sync', async () => {
+  const ms = await firstCall('remove', (_, history, at) => {
+    if (at === 0) history.gone(noteId)
+    createAll(history, ['more'], 2 + at)
+  })
+  expect(ms).toBe(flushMs)
 })
 
 test.each([
