@@ -21,6 +21,8 @@ import { beginning } from './walk.ts'
 export const flushMs = 1_000
 /** Without such a pause, the first of them waits this long. */
 export const putOffMsMax = 10_000
+/** Commands of more notes than this take longer to write than a close waits. */
+export const backlogNotesMax = 200
 /** Interval between fsyncs, in ms. Until then the log or another device has the commands. */
 export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */
@@ -91,6 +93,11 @@ export class History {
     this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
     this.#options = options
     this.#syncedAt = options.clock.now()
+  }
+
+  /** Much is unwritten, as during an import. A start gets it from the log again, unless a snapshot has covered it by then. */
+  get hasBacklog(): boolean {
+    return this.#waiting.size > backlogNotesMax && !this.#isRefused
   }
 
   /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
@@ -278,10 +285,12 @@ export class History {
       for (const id of [...this.#waiting.keys()]) if (!this.#isHurried) await this.#write(id)
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
+      this.#isRefused = false
     } catch (error) {
       this.#isRefused = isTransient(error)
       if (this.#isRefused) return this.#arm(retryMs)
       this.#isStopped = true
+      this.#forgetWaiting()
       this.#options.failed(error)
     }
   }

@@ -9,6 +9,8 @@ export interface ReplicaPorts {
   readonly transport: Transport
   readonly machine: Machine
   readonly log: Log
+  /** Somebody would need the applied entries again after a restart, so a snapshot should wait. */
+  readonly needsLog?: () => boolean
 }
 
 export interface ReplicaEvents {

@@ -95,6 +95,7 @@ export class Replica {
       storage: options.storage,
       log: options.ports.log,
       limits: options.snapshotLimits,
+      needsLog: options.ports.needsLog,
       fresh: () => this.snapshot(),
       report: (id, arrived) => this.#node.reportSnapshot(id, arrived),
       failed: (error) => this.#halt(error),

@@ -8,6 +8,8 @@ import type { FrozenState, Journal, Log, Machine, Transport } from './ports.ts'
 /** A snapshot is due after this many applied entries or bytes, whichever comes first. */
 export const snapshotEntries = 5_000
 export const snapshotBytes = 16 * 1024 * 1024
+/** While the log is needed, a snapshot is due after this many times as much. */
+export const heldBackFactor = 10
 /** How much log is kept before a snapshot's index, so that a briefly offline member needs no snapshot. */
 export const trailingEntriesMax = 5_000
 export const trailingBytesMax = 8 * 1024 * 1024
@@ -33,6 +35,7 @@ interface SnapshotsOptions {
   readonly storage: MemoryStorage
   readonly log: Log
   readonly limits: SnapshotLimits | undefined
+  readonly needsLog?: (() => boolean) | undefined
   /** Takes a snapshot of the state as it is now. */
   fresh(): Promise<void>
   report(id: NodeId, arrived: boolean): void
@@ -64,7 +67,8 @@ export class Snapshots {
 
   get isDue(): boolean {
     const { entries, bytes } = this.#limits
-    return this.#entriesSince >= entries || this.#bytesSince >= bytes
+    const factor = this.#options.needsLog?.() ? heldBackFactor : 1
+    return this.#entriesSince >= factor * entries || this.#bytesSince >= factor * bytes
   }
 
   /** Takes one snapshot at a time. If another is due meanwhile, a later apply or tick starts it. */

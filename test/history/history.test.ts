@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { encodeFrames, encodeHeader, headerBytes } from '../../src-main/history/frames.ts'
 import {
+  backlogNotesMax,
   fetchedBytesMax,
   flushMs,
   type History,
@@ -142,6 +143,14 @@ test('the past of a note that is deleted for ever waits neither for a pause nor 
   const ms = await firstCall('remove', (_, history, at) => {
     if (at === 0) history.gone(noteId)
     createAll(history, ['more'], 2 + at)
+  })
+  expect(ms).toBe(flushMs)
+})
+
+test('nor do forgotten versions', async () => {
+  const ms = await firstCall('rename', (author, history, at) => {
+    if (at === 0) author.edit(0, 0, 'x', history).forget(2, history)
+    createAll(history, ['more'], 10 + at)
   })
   expect(ms).toBe(flushMs)
 })
@@ -387,17 +396,30 @@ test.each([
   ['refused the last write', 'refuse', 0, false],
   ['refused the last write', 'refuse', 1, true],
   ['has taken a write again', 'recover', 1, false],
+  ['has taken a removal since', 'remove', 1, false],
 ])('a disk that %s (%s), %i over the limit: versions are dropped: %s', async (...given) => {
   const [, before, over, isDropped] = given
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   if (before !== 'nothing') await refuseOnce(disk, history)
-  if (before === 'recover') await history.flush()
+  if (before === 'remove') history.gone(noteId)
+  if (before === 'recover' || before === 'remove') await history.flush()
   const long = 'x'.repeat(bodyBytesMax)
   const bodies = [...Array(waitingUnitsMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
   createAll(history, bodies, 2)
   await history.flush()
   expect((await history.lacking(1)).length > 0).toBe(isDropped)
+})
+
+test('many unwritten notes are a backlog, unless the disk needs the space of the log', async () => {
+  const disk = new LyingDisk()
+  const { history } = openHistory(disk)
+  createAll(history, Array(backlogNotesMax).fill(''), 2)
+  expect(history.hasBacklog).toBe(false)
+  createAll(history, [''], 2 + backlogNotesMax)
+  expect(history.hasBacklog).toBe(true)
+  await refuseOnce(disk, history)
+  expect(history.hasBacklog).toBe(false)
 })
 
 test('what waited of a note that was deleted for ever takes no room from other versions', async () => {

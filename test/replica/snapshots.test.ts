@@ -4,7 +4,7 @@ import type { ConfState } from '../../src-main/raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import type { SnapshotReader, Transport } from '../../src-main/replica/ports.ts'
-import { type SnapshotLimits, Snapshots } from '../../src-main/replica/snapshots.ts'
+import { heldBackFactor, type SnapshotLimits, Snapshots } from '../../src-main/replica/snapshots.ts'
 import { entriesOf, entryOf, snapshotOf, votersAlone } from '../support/entries.ts'
 import { ListMachine, MemoryJournal, quiet } from '../support/replica-world.ts'
 
@@ -85,7 +85,7 @@ const unlimited: SnapshotLimits = {
 }
 
 /** Has a log of ten entries of ten bytes each, and applied it. */
-function taker(limits: Partial<SnapshotLimits>) {
+function taker(limits: Partial<SnapshotLimits>, needsLog = () => false) {
   const storage = new MemoryStorage()
   const data = new Uint8Array(10)
   const entries = entriesOf(1, ...Array<number>(10).fill(1)).map((entry) => ({ ...entry, data }))
@@ -98,6 +98,7 @@ function taker(limits: Partial<SnapshotLimits>) {
     storage,
     log: quiet,
     limits: { ...unlimited, ...limits },
+    needsLog,
     fresh: async () => undefined,
     report: () => undefined,
     failed: (error) => failures.push(error),
@@ -218,3 +219,15 @@ test('33 (etcd#2819): a snapshot that a full disk has no room for fails nobody; 
     failures: 1,
   })
 })
+
+test.each([{ entries: 1 }, { bytes: 1 }])(
+  'a log that is needed is kept longer than %o, but not for ever',
+  (limits) => {
+    const { snapshots } = taker(limits, () => true)
+    const due = Array.from({ length: heldBackFactor }, () => {
+      snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(1) }])
+      return snapshots.isDue
+    })
+    expect(due.indexOf(true)).toBe(heldBackFactor - 1)
+  },
+)

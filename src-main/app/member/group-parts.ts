@@ -206,7 +206,8 @@ export function makeOutdated(member: Member, inside: Inside): OutdatedMembers {
 export function makeReplica(member: Member, inside: Inside, raw: RawNode): Replica {
   const { random, log, limits } = inside.options
   const { storage, journal, applied, confState } = inside.files
-  const ports = { journal, transport: member.network, machine: member.machine, log }
+  const needsLog = () => member.history.hasBacklog
+  const ports = { journal, transport: member.network, machine: member.machine, log, needsLog }
   const nonce = random.bytes(8)
   const events = inside.replicaEvents
   const snapshotLimits = limits?.snapshots

@@ -1,7 +1,8 @@
 /** The past of notes on real devices: kept where it was made, fetched where a snapshot left it out. */
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
+import { snapshotBytes } from '../../../src-main/replica/snapshots.ts'
 import type { HistoryPage } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, refusal, textOf, until, value, wait } from '../support/devices.ts'
 
@@ -82,4 +83,19 @@ test('a device that gets its notes in a snapshot has their past soon, with nobod
   const there = value(await laptop.versions.list(id, page))
   expect(here).toEqual<HistoryPage>(there)
   expect(value(await newcomer.versions.read(id, 3)).text).toBe('one 1')
+})
+
+test('an import keeps its first versions when the app is closed right after it', async () => {
+  const dir = await household.newDir()
+  const device = await household.start('Laptop', dir)
+  const count = 3_000
+  const bytes = Buffer.from('x'.repeat((1.2 * snapshotBytes) / count))
+  const files = Array.from({ length: count }, (_, n) => ({ path: `${n}.md`, bytes }))
+  value(await device.transfer.importFiles({ run: '1', source: '' }, files))
+  await household.stop(device)
+  const again = await household.start('Laptop', dir)
+  const [note] = await again.notes.all()
+  value(await again.versions.list(note?.id ?? '', page)) // waits for what is being written
+  const written = readdirSync(join(dir, 'history')).filter((name) => name.endsWith('.hist'))
+  expect(written.length).toBe(count)
 })

@@ -111,4 +111,25 @@ export const speedMutants: readonly Mutant[] = [
     to: '{ ...note, body, recent: [] }',
     tests: ['test/notes/resting.test.ts'],
   },
+  {
+    name: 'a snapshot does not wait for the history of an import',
+    file: 'src-main/app/member/group-parts.ts',
+    from: '() => member.history.hasBacklog',
+    to: '() => false',
+    tests: ['test/app/past/history.test.ts'],
+  },
+  {
+    name: 'a sound disk that is behind loses history',
+    file: 'src-main/history/history.ts',
+    from: 'this.#isRefused && this.#waitingUnits',
+    to: 'this.#waitingUnits',
+    tests: ['test/history/history.test.ts'],
+  },
+  {
+    name: 'a note is written over the rest of a refused write',
+    file: 'src-main/store/store-directory.ts',
+    from: 'this.#fileOf(id) + temporarySuffix',
+    to: 'id + temporarySuffix',
+    tests: ['test/store/damaged-files.test.ts'],
+  },
 ]
