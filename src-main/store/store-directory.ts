@@ -7,7 +7,6 @@ import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,
   makeDurableDir,
-  removeForGood,
   removeIfThere,
   syncDirOrFail,
   temporarySuffix,
@@ -82,7 +81,8 @@ export class StoreDirectory {
       await makeDurableDir(this.#disk, this.#dir)
       this.#hasDir = true
     }
-    for (const file of this.#litter) await removeForGood(this.#disk, file)
+    for (const file of this.#litter) await removeIfThere(this.#disk, file)
+    if (this.#litter.length > 0) await syncDirOrFail(this.#disk, this.#dir)
     this.#litter = []
     if (this.#damaged.length > 0) await this.#setAside()
   }
