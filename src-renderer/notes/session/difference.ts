@@ -17,6 +17,18 @@ export function sizeOf(changes: ChangeSet): number {
   return size
 }
 
+/** Whether `later` deletes more than half of the text that `earlier` has inserted. */
+export function undoesMost(later: ChangeSet, earlier: ChangeSet): boolean {
+  const kept: (readonly [number, number])[] = []
+  later.iterGaps((from, _, length) => kept.push([from, from + length]))
+  let [inserted, left] = [0, 0]
+  earlier.iterChangedRanges((_fromA, _toA, from, to) => {
+    inserted += to - from
+    for (const [start, end] of kept) left += Math.max(0, Math.min(to, end) - Math.max(from, start))
+  })
+  return 2 * left < inserted
+}
+
 /**
  * Converts a string to the editor's Text, where each line end is one unit. The CR of a CR LF stays an ordinary character, so it
  * is preserved.

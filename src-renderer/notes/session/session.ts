@@ -13,7 +13,15 @@ import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
 import { actDone } from '../editor/acts.ts'
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
-import { difference, fromOldEnds, hasOldEnds, sizeOf, textOf, toOldEnds } from './difference.ts'
+import {
+  difference,
+  fromOldEnds,
+  hasOldEnds,
+  sizeOf,
+  textOf,
+  toOldEnds,
+  undoesMost,
+} from './difference.ts'
 import { firstState } from './first-state.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
 
@@ -368,12 +376,16 @@ export class NoteSession {
       : [this.#unanswered]
     let [there, changes] = [0, difference(this.#base, text)]
     let withSent = this.#base
+    let sent = ChangeSet.empty(withSent.length)
     for (const [at, step] of steps.slice(0, Math.max(...maybeThere)).entries()) {
       const count = at + 1
       withSent = step.changes.apply(withSent)
+      sent = sent.compose(step.changes)
       // An earlier, shorter push may have arrived in place of the last. Its length is unknown, so it must match exactly.
       if (!maybeThere.includes(count) && !withSent.eq(text)) continue
       const rest = difference(withSent, text)
+      // Words that are missing may never have arrived, and to double them is better than to lose them.
+      if (undoesMost(rest, sent)) continue
       if (sizeOf(rest) < sizeOf(changes)) [there, changes] = [count, rest]
     }
     if (there > 0) this.#dispatch(receiveUpdates(this.#state, steps.slice(0, there)))

@@ -521,3 +521,25 @@ test.each([
     expect(restarted.text.toString()).toBe(`The title\n${typed}`)
   },
 )
+
+test.each([0, pushStepsMax])(
+  'stored with %i steps under way, none arrived: words stay although another device made the same deletion',
+  async (sent) => {
+    const [gone, typed] = ['-'.repeat(pushStepsMax - 8), 'PIN 4711 and what was typed after it']
+    const authority = new Authority(`Title\n${gone}`)
+    const view = await openView(authority)
+    authority.isCut = true
+    for (const _ of gone) view.dispatch(view.state.update({ changes: { from: 6, to: 7 } }))
+    for (const letter of typed.repeat(9)) view.type(view.text.length, letter)
+    const words = view.session.unsentWords
+    if (words === null) throw new Error('nothing is unsent')
+    const restarted = new Authority('The title\n')
+    void NoteSession.restored(restarted.ports('window-1'), {
+      ...words,
+      sent,
+      epoch: 'old',
+    }).resume()
+    await restarted.settle()
+    expect(restarted.text.toString()).toBe(`The title\n${typed.repeat(9)}`)
+  },
+)
