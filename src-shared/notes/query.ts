@@ -162,7 +162,8 @@ function patternOfSign(sign: string): string {
  * to compile a word: a millisecond or more.
  */
 const accents =
-  '[\\u0300-\\u036f\\u0483-\\u0489\\u1ab0-\\u1aff\\u1dc0-\\u1dff\\u20d0-\\u20ff\\ufe00-\\ufe0f\\ufe20-\\ufe2f]'
+  '[\\u0300-\\u036f\\u0483-\\u0489\\u1ab0-\\u1aff\\u1dc0-\\u1dff\\u20d0-\\u20ff' +
+  '\\u2de0-\\u2dff\\ua66f-\\ua67d\\ua69e\\ua69f\\ufe00-\\ufe0f\\ufe20-\\ufe2f]'
 
 /** Scripts whose vowels are points that most people leave out. */
 const pointed = /[\p{sc=Hebr}\p{sc=Arab}]/u

@@ -83,9 +83,12 @@ test('a letter finds itself with any accent, and an accent that was typed is mea
 })
 
 test('accents between the letters of a word are passed over, in each block of them', async () => {
-  const marks = [...'\u0300\u036f\u0483\u1ab0\u1dc0\u20d7\ufe0f\ufe20', '\u0323\u0302']
+  const marks = [
+    ...'\u0300\u036f\u0483\u1ab0\u1dc0\u20d7\u2de0\ua66f\ua69e\ufe0f\ufe20',
+    '\u0323\u0302',
+  ]
   const notes = marks.map((mark, n) => note(String(n), '', `vie${mark}t`))
-  expect(await search(notes, { query: 'viet', limit: 10 }, free)).toHaveLength(marks.length)
+  expect(await search(notes, { query: 'viet', limit: 99 }, free)).toHaveLength(marks.length)
 })
 
 test('every term must be there, in any order', async () => {
