@@ -111,7 +111,7 @@ async function build(into: string): Promise<void> {
       output: {
         format: 'cjs',
         comments: false,
-        // V8 keeps the source in memory, and with one letter beyond Latin-1 it takes two bytes for each.
+        // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
         minify: {
           compress: false,
           mangle: false,
