@@ -19,9 +19,6 @@ import type { Memberships } from '../memberships.ts'
 import { refusalOf } from './access.ts'
 import type { AddDevice, Refused } from './device-api.ts'
 
-/** After a start or a Recover, a sole voter leads once its vote is on the disk. How long that is waited for, in ms. */
-const selfElectionMs = 3_000
-
 export interface PairingPorts {
   readonly clock: Clock
   readonly random: Random
@@ -168,11 +165,6 @@ export class PairingApi {
 
   /** Shows a code on a member, for a new device that cannot be reached; `answer` admits the device that entered it. */
   async host(): Promise<Outcome<PairingState, Refused>> {
-    const member = await this.#ports.memberships.settled()
-    await member.conditions.until(
-      () => member.leaderId !== null || !member.isAlone(),
-      selfElectionMs,
-    )
     const refused = refusalOf(await this.#ports.memberships.settled())
     if (refused !== null) return fail(refused)
     if (this.#newcomer.close().state === 'joining') return fail(beingAdded)

@@ -12,9 +12,15 @@ afterEach(async () => {
   house = new Household()
 })
 
+/** Shows a code. After a start or a Recover even a device that is alone needs a moment to elect itself. */
+async function hosted(device: Device) {
+  await until('it has a leader', async () => (await device.status()).cluster.leaderId !== null)
+  return value(await device.pairing.host())
+}
+
 /** A shows a code, and N types it. */
 async function asked(a: Device, n: Device, bring = false) {
-  const { code, address } = value(await a.pairing.host())
+  const { code, address } = await hosted(a)
   const adding = n.pairing.add({ ref: null, address, code: code ?? '', bring })
   return { adding, code, address }
 }
@@ -76,7 +82,7 @@ async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
 
 test('a device that is alone lets one in too, and listens only while it shows the code', async () => {
   const [a, n] = [await house.start('A'), await house.start('N')]
-  value(await a.pairing.host())
+  await hosted(a)
   expect(a.pairing.port).not.toBe(null)
   await a.pairing.close()
   await until('the port is closed', () => a.pairing.port === null)
@@ -91,7 +97,7 @@ test('nor does it listen for ever after a stranger has used its code up', async 
   }
   const a = await house.start('A', undefined, { clock: { ...systemClock, after } })
   const n = await house.start('N')
-  const { code, address } = value(await a.pairing.host())
+  const { code, address } = await hosted(a)
   const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
   for (let tries = 0; tries < 3; tries++) await n.pairing.add(wrong)
   await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
@@ -185,7 +191,7 @@ test('a code of its own is void once a device has typed that of a member', async
 
 test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {
   const [a, b] = [await house.start('A'), await house.start('B')]
-  const [ofA, ofB] = [value(await a.pairing.host()), value(await b.pairing.host())]
+  const [ofA, ofB] = [await hosted(a), await hosted(b)]
   const type = (on: Device, { code, address }: typeof ofA) =>
     on.pairing.add({ ref: null, address, code: code ?? '', bring: true })
   let isOver = false
@@ -210,7 +216,7 @@ test('a code of a member that wrong tries have used up says so, and the next one
   const [b, n] = [await house.start('B'), await house.start('N')]
   await house.pair(a, b)
   await house.settled([a, b])
-  const { code, address } = value(await a.pairing.host())
+  const { code, address } = await hosted(a)
   const type = (typed: string) => n.pairing.add({ ref: null, address, code: typed, bring: false })
   for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
   await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
@@ -219,5 +225,5 @@ test('a code of a member that wrong tries have used up says so, and the next one
   await house.stop(a)
   const again = await house.start('A', dir)
   await house.settled([again, b])
-  expect(value(await again.pairing.host()).code).toHaveLength(10)
+  expect((await hosted(again)).code).toHaveLength(10)
 })
