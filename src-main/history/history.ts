@@ -85,6 +85,8 @@ export class History {
   #turn: Promise<unknown> = Promise.resolve()
   /** The last write found the disk full or read-only. */
   #isRefused = false
+  /** More than `backlogNotesMax` notes have waited, and the write that takes them has not ended. */
+  #isFarBehind = false
   #isStopped = false
   /** The deadline of `close` has passed. */
   #isHurried = false
@@ -97,7 +99,7 @@ export class History {
 
   /** Much is unwritten, as during an import. A start gets it from the log again, unless a snapshot has covered it by then. */
   get hasBacklog(): boolean {
-    return this.#waiting.size > backlogNotesMax && !this.#isRefused
+    return this.#isFarBehind && !this.#isRefused && !this.#isStopped
   }
 
   /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
@@ -132,6 +134,7 @@ export class History {
     waiting.note = note
     this.#waiting.set(note.id, waiting)
     this.#waitingUnits += unitsOf(step)
+    this.#isFarBehind ||= this.#waiting.size > backlogNotesMax
     if (this.#isRefused && this.#waitingUnits > waitingUnitsMax) this.#forgetWaiting()
     const now = this.#options.clock.now()
     this.#burst ??= { first: now, last: now }
@@ -276,6 +279,7 @@ export class History {
   }
 
   async #writeAll(): Promise<void> {
+    if (this.#isStopped) return // an earlier flush has failed; its emptied queue must not be marked as written
     try {
       await this.#skipWritten()
       for (const id of [...this.#purged]) {
@@ -286,6 +290,7 @@ export class History {
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
       this.#isRefused = false
+      this.#isFarBehind = this.#waiting.size > backlogNotesMax
     } catch (error) {
       this.#isRefused = isTransient(error)
       if (this.#isRefused) return this.#arm(retryMs)

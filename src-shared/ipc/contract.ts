@@ -329,7 +329,7 @@ export interface Diagnostics {
   /** `failed`: this device has stopped and does not retry. */
   readonly disk: 'fine' | 'full' | 'read-only' | 'failed'
   readonly log: { readonly first: number; readonly last: number; readonly entries: number }
-  /** The next snapshot is due when `entriesSince` reaches `entriesMax`, at the latest. */
+  /** The next snapshot is due when `entriesSince` reaches `entriesMax`; sooner for long entries, later during an import. */
   readonly snapshot: {
     readonly index: number
     readonly entriesSince: number

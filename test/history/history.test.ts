@@ -411,6 +411,33 @@ test.each([
   expect((await history.lacking(1)).length > 0).toBe(isDropped)
 })
 
+test('a backlog lasts until its last note is written', async () => {
+  const disk = new LyingDisk()
+  const { history } = openHistory(disk)
+  createAll(history, Array(backlogNotesMax + 1).fill(''), 1)
+  const seen = new Set<boolean>()
+  disk.fault = () => {
+    seen.add(history.hasBacklog)
+    return null
+  }
+  await history.flush()
+  expect([[...seen], history.hasBacklog]).toEqual([[true], false])
+})
+
+test('what a broken disk did not take is not marked as written by a flush that was waiting', async () => {
+  const disk = new LyingDisk()
+  const { history, clock } = openHistory(disk)
+  const author = new Author().begin('one', history)
+  await history.flush()
+  disk.fault = ({ verb, name }) =>
+    verb === 'write' && name.endsWith('.hist') ? { kind: 'fail', failure: 'broken' } : null
+  author.edit(0, 0, 'x', history)
+  const flushing = [history.flush(), history.flush()]
+  clock.advance(syncMs)
+  await Promise.all(flushing)
+  expect(await disk.names('history')).toEqual([`${noteId}.hist`])
+})
+
 test('many unwritten notes are a backlog, unless the disk needs the space of the log', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
