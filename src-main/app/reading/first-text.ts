@@ -15,8 +15,10 @@ import { recoveredFrom } from '../../journal/recovered.ts'
 import { surveyDirectory } from '../../journal/survey.ts'
 import { openOutbox } from '../../outbox/outbox.ts'
 import type { Entry } from '../../raft/entry.ts'
+import { payloadSize } from '../../raft/log/entry-size.ts'
 import { decodedConfChange } from '../../replica/conf-change.ts'
 import type { StateRecord } from '../../replica/ports.ts'
+import { snapshotBytes, snapshotEntries } from '../../replica/snapshots.ts'
 import type { HostDisk } from '../directory/layout.ts'
 
 /** Each edit in the log copies the text, all in one turn. Above this many UTF-16 units the note is left to the start. */
@@ -92,6 +94,8 @@ async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<Note
   )
   const commit = Math.max(hardState.commit, hasAgreed ? agreed.index : 0)
   const committed = entries.filter(({ index }) => index <= commit)
+  // A snapshot was held back or cut short. The start is then slow enough without applying all this twice.
+  if (committed.length > snapshotEntries || payloadSize(committed) > snapshotBytes) return null
   return tryToApply(reading.state, committed) ? reading.state : null
 }
 

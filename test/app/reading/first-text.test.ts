@@ -2,6 +2,7 @@ import { afterAll, expect, test } from 'vitest'
 import { handlers } from '../../../src-main/app/api/handlers.ts'
 import { copiedUnitsMax, readOneText } from '../../../src-main/app/reading/first-text.ts'
 import { withDisk } from '../../../src-main/host/node-disk.ts'
+import { snapshotBytes } from '../../../src-main/replica/snapshots.ts'
 import { fillDirectory } from '../../support/filled-directory.ts'
 import { applied, Household, value, wait } from '../support/devices.ts'
 
@@ -70,4 +71,15 @@ test('a text whose edits would copy more than `copiedUnitsMax` is left to the st
     for (const n of [0, 1]) applied(await edit(n))
     expect((await readOneText(disk, selfId, id))?.length).toBeUndefined()
   })
+})
+
+test('so is any text while the log holds more than a snapshot usually waits for', async () => {
+  const dataDir = await house.newDir()
+  const device = await house.start('Laptop', dataDir)
+  const { id } = applied(await device.notes.create({ body: 'first' }, wait))
+  const bytes = Buffer.from('x'.repeat(snapshotBytes / 2_048))
+  const files = Array.from({ length: 2_048 }, (_, n) => ({ path: `${n}.md`, bytes }))
+  value(await device.transfer.importFiles({ run: '1', source: '' }, files))
+  await house.stop(device)
+  await withDisk(dataDir, async (disk) => expect(await readOneText(disk, device.id, id)).toBeNull())
 })
