@@ -17,16 +17,17 @@ export function sizeOf(changes: ChangeSet): number {
   return size
 }
 
-/** Whether `later` deletes more than half of the text that `earlier` has inserted. */
-export function undoesMost(later: ChangeSet, earlier: ChangeSet): boolean {
-  const kept: (readonly [number, number])[] = []
-  later.iterGaps((from, _, length) => kept.push([from, from + length]))
-  let [inserted, left] = [0, 0]
-  earlier.iterChangedRanges((_fromA, _toA, from, to) => {
-    inserted += to - from
-    for (const [start, end] of kept) left += Math.max(0, Math.min(to, end) - Math.max(from, start))
+/** Whether `later` deletes any of the text that `earlier` has inserted. */
+export function undoes(later: ChangeSet, earlier: ChangeSet): boolean {
+  return insertedBy(earlier.compose(later)) < insertedBy(earlier) + insertedBy(later)
+}
+
+function insertedBy(changes: ChangeSet): number {
+  let units = 0
+  changes.iterChangedRanges((_fromA, _toA, from, to) => {
+    units += to - from
   })
-  return 2 * left < inserted
+  return units
 }
 
 /**

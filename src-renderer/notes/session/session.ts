@@ -20,7 +20,7 @@ import {
   sizeOf,
   textOf,
   toOldEnds,
-  undoesMost,
+  undoes,
 } from './difference.ts'
 import { firstState } from './first-state.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
@@ -385,8 +385,7 @@ export class NoteSession {
       if (!maybeThere.includes(count) && !withSent.eq(text)) continue
       const rest = difference(withSent, text)
       // Words that are missing may never have arrived, and to double them is better than to lose them.
-      if (undoesMost(rest, sent)) continue
-      if (sizeOf(rest) < sizeOf(changes)) [there, changes] = [count, rest]
+      if (sizeOf(rest) < sizeOf(changes) && !undoes(rest, sent)) [there, changes] = [count, rest]
     }
     if (there > 0) this.#dispatch(receiveUpdates(this.#state, steps.slice(0, there)))
     this.#receiveForeign(changes)

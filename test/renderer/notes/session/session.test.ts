@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { inOneGo, undoAct } from '../../../../src-renderer/notes/editor/acts.ts'
 import { toggleTask } from '../../../../src-renderer/notes/editor/markdown-keys.ts'
+import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
 import { NoteSession, pushStepsMax } from '../../../../src-renderer/notes/session/session.ts'
 import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
@@ -543,3 +544,17 @@ test.each([0, pushStepsMax])(
     expect(restarted.text.toString()).toBe(`The title\n${typed.repeat(9)}`)
   },
 )
+
+test('and so do the words in which an unanswered push differs from what another device wrote', async () => {
+  const authority = new Authority('an old line')
+  const view = await openView(authority)
+  authority.isCut = true
+  view.dispatch(view.state.update({ changes: { from: 0, to: 11, insert: 'Call Anna 4711' } }))
+  await authority.settle()
+  Object.assign(authority, { isCut: false, epoch: 'second' })
+  authority.text = textOf('Call Anna 9999')
+  void view.session.resume()
+  await authority.settle()
+  expect(authority.text.toString()).toContain('4711')
+  expect(authority.text.toString()).toContain('9999')
+})
