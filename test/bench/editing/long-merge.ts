@@ -29,6 +29,7 @@ export async function longMerge(bytesWanted: number): Promise<LongMerge> {
     await desktop.start()
     await desktop.call('PUT', path, { body: lines.map((each) => `Note: ${each}`).join('\n') })
     await laptop.start()
+    await laptop.call('GET', '/v1/status') // The first call waits for the log, not for a merge.
 
     const started = performance.now()
     const waits = (await Promise.all([laptop, desktop].map(waitsUntilAgreed))).flat()
