@@ -121,13 +121,17 @@ export class NodeDisk implements Disk {
   async list(dir: string): Promise<readonly DiskEntry[]> {
     const names = await this.names(dir)
     return this.#guard(dir, async (path) => {
-      const sized = async (name: string): Promise<DiskEntry> => {
-        const size = name.endsWith('/') ? 0 : (await promises.lstat(`${path}/${name}`)).size
-        return { name, size }
+      const sized = async (name: string): Promise<DiskEntry[]> => {
+        if (name.endsWith('/')) return [{ name, size: 0 }]
+        // A temporary file may have been renamed since the names were read.
+        return promises
+          .lstat(`${path}/${name}`)
+          .then(({ size }) => [{ name, size }], emptyWhenMissing)
       }
       const entries: DiskEntry[] = []
       for (let at = 0; at < names.length; at += statsAtOnce) {
-        entries.push(...(await Promise.all(names.slice(at, at + statsAtOnce).map(sized))))
+        const found = await Promise.all(names.slice(at, at + statsAtOnce).map(sized))
+        entries.push(...found.flat())
       }
       return entries
     })

@@ -107,3 +107,16 @@ test('an owner that loses the directory while a change waits for its file makes 
     'theirs',
   ])
 })
+
+test('a file that goes away while its directory is listed is left out', async () => {
+  const path = await freshRoot()
+  for (const name of ['list.json.tmp', 'note.json']) writeFileSync(join(path, name), 'abc')
+  class Overtaken extends NodeDisk {
+    override async names(dir: string) {
+      const names = await super.names(dir)
+      rmSync(join(path, 'list.json.tmp'))
+      return names
+    }
+  }
+  expect(await new Overtaken(path).list('')).toEqual([{ name: 'note.json', size: 3 }])
+})
