@@ -19,10 +19,10 @@ export function sizeOf(changes: ChangeSet): number {
 
 /** Whether `later` deletes any of the text that `earlier` has inserted. */
 export function undoes(later: ChangeSet, earlier: ChangeSet): boolean {
-  return insertedBy(earlier.compose(later)) < insertedBy(earlier) + insertedBy(later)
+  return insertedUnits(earlier.compose(later)) < insertedUnits(earlier) + insertedUnits(later)
 }
 
-function insertedBy(changes: ChangeSet): number {
+function insertedUnits(changes: ChangeSet): number {
   let units = 0
   changes.iterChangedRanges((_fromA, _toA, from, to) => {
     units += to - from
