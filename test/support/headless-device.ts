@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
 
-const program = resolve(import.meta.dirname, '../../dist/serve.js')
+const currentProgram = resolve(import.meta.dirname, '../../dist/serve.js')
 
 export interface Ready {
   readonly api: string
@@ -43,6 +43,7 @@ export class HeadlessDevice {
   #process: ChildProcess | null = null
   ready: Ready = { api: '', peer: '', deviceId: '', open: '' }
   errors = ''
+  #program = currentProgram
 
   constructor(name: string, dataDir: string, extra: readonly string[] = [], place = here) {
     this.name = name
@@ -51,10 +52,16 @@ export class HeadlessDevice {
     this.#place = place
   }
 
+  /** Chooses the build for the next starts: a release's (see releases.ts) or, by default, the current one. */
+  use(program = currentProgram): this {
+    this.#program = program
+    return this
+  }
+
   async start(): Promise<this> {
     const own = ['--data-dir', this.dataDir, '--name', this.name]
     const args = [...own, ...this.#place.args, ...this.#extra]
-    const child = this.#place.spawn(program, args)
+    const child = this.#place.spawn(this.#program, args)
     const { stdout, stderr } = child
     if (stdout === null || stderr === null) throw new Error('a device is heard through pipes')
     this.#process = child
@@ -138,10 +145,16 @@ export interface Group {
   close(): Promise<void>
 }
 
-/** Devices of one group, each its own process and folder, paired over the API only. */
-export async function startGroup(names: readonly string[], place = here): Promise<Group> {
+/** Devices of one group, each its own process and folder, paired over the API only. `programs` names those that run a release. */
+export async function startGroup(
+  names: readonly string[],
+  place = here,
+  programs: Readonly<Record<string, string>> = {},
+): Promise<Group> {
   const folder = mkdtempSync(join(tmpdir(), 'quire-test-'))
-  const devices = names.map((name) => new HeadlessDevice(name, join(folder, name), [], place))
+  const devices = names.map((name) =>
+    new HeadlessDevice(name, join(folder, name), [], place).use(programs[name]),
+  )
   const device = (at: number): HeadlessDevice => {
     const found = devices[at]
     if (found === undefined) throw new Error(`there is no device ${at}`)

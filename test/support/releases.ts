@@ -1,0 +1,104 @@
+/** Headless builds of released commits, made from this repository's history and cached in the temp folder. */
+import { execFile, spawnSync } from 'node:child_process'
+import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { promisify } from 'node:util'
+
+const run = promisify(execFile)
+const root = resolve(import.meta.dirname, '../..')
+const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
+
+/** Oldest first. */
+export const releases = ['7101224', '64d3656'] as const
+
+/** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
+export function whyUnavailable(commit: string): string | null {
+  const { status } = spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root })
+  return status === 0 ? null : `release ${commit} is not in this clone's git history`
+}
+
+/** The release's `serve.js`. Skips the calling test, with the reason, where the commit is missing. */
+export async function releaseOrSkip(
+  context: { skip(reason: string): void },
+  commit: string,
+): Promise<string> {
+  const reason = whyUnavailable(commit)
+  if (reason !== null) context.skip(reason)
+  return releaseProgram(commit)
+}
+
+/** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
+export async function releaseProgram(commit: string): Promise<string> {
+  const reason = whyUnavailable(commit)
+  if (reason !== null) throw new Error(reason)
+  const folder = join(cache, `${commit}-${process.version}`)
+  const program = join(folder, 'dist/serve.js')
+  const lock = `${folder}.lock`
+  await mkdir(cache, { recursive: true })
+  while (!existsSync(program)) {
+    if (!takeLock(lock)) {
+      await wait(200)
+      continue
+    }
+    try {
+      if (!existsSync(program)) await build(commit, folder)
+    } finally {
+      rmSync(lock, { force: true })
+    }
+  }
+  return program
+}
+
+/** Runs the release's own build script. The window is replaced by an empty page: its packages may be gone. */
+async function build(commit: string, folder: string): Promise<void> {
+  const work = await mkdtemp(`${folder}.building-`)
+  try {
+    const source = join(work, 'source')
+    const archive = join(work, 'source.tar')
+    await mkdir(source)
+    await run('git', ['archive', '--output', archive, commit], { cwd: root })
+    await run('tar', ['-xf', archive, '-C', source])
+    await symlink(
+      realpathSync(join(root, 'node_modules')),
+      join(source, 'node_modules'),
+      'junction',
+    )
+    await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
+    await writeFile(
+      join(source, 'src-renderer/vite.config.ts'),
+      'export default { root: import.meta.dirname }',
+    )
+    await run(process.execPath, ['--import', 'tsx', 'src-main/launch/build.ts'], { cwd: source })
+    const built = join(work, 'built')
+    await mkdir(built)
+    await rename(join(source, 'dist'), join(built, 'dist'))
+    await rename(join(source, 'package.json'), join(built, 'package.json'))
+    // A cleaner of the temp folder may have left an incomplete build.
+    if (!existsSync(join(folder, 'dist/serve.js'))) {
+      await rm(folder, { recursive: true, force: true })
+      await rename(built, folder)
+    }
+  } finally {
+    await rm(work, { recursive: true, force: true })
+  }
+}
+
+/** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */
+function takeLock(lock: string): boolean {
+  try {
+    writeFileSync(lock, String(process.pid), { flag: 'wx' })
+    return true
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+  }
+  try {
+    const owner = Number(readFileSync(lock, 'utf8'))
+    if (owner > 0) process.kill(owner, 0)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ESRCH') rmSync(lock, { force: true })
+  }
+  return false
+}
