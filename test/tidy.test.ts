@@ -51,6 +51,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-shared/notes/front-matter.ts': { modules: [], packages: ['yaml'] },
   'src-shared/members': { modules: base, packages: [] },
+  'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {
     modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
     packages: ['zod'],

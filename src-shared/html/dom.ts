@@ -1,0 +1,150 @@
+import TurndownService from 'turndown'
+
+/** The part of the DOM that both the browser and Turndown's parser for Node implement. */
+export interface HtmlNode {
+  readonly nodeType: number
+  readonly nodeName: string
+  readonly parentNode: HtmlElement | null
+  readonly firstChild: HtmlNode | null
+  readonly nextSibling: HtmlNode | null
+  readonly ownerDocument: HtmlDocument
+  textContent: string | null
+}
+
+export interface HtmlElement extends HtmlNode {
+  readonly children: ArrayLike<HtmlElement>
+  readonly previousElementSibling: HtmlElement | null
+  readonly nextElementSibling: HtmlElement | null
+  innerHTML: string
+  getAttribute(name: string): string | null
+  hasAttribute(name: string): boolean
+  setAttribute(name: string, value: string): void
+  removeAttribute(name: string): void
+  querySelector(selector: string): HtmlElement | null | undefined
+  querySelectorAll(selector: string): ArrayLike<HtmlElement>
+  appendChild(child: HtmlNode): unknown
+  insertBefore(child: HtmlNode, before: HtmlNode | null): unknown
+  removeChild(child: HtmlNode): unknown
+}
+
+export interface HtmlDocument {
+  readonly implementation: { createHTMLDocument(title: string): HtmlDocument }
+  readonly documentElement: HtmlElement
+  createElement(name: string): HtmlElement
+  createTextNode(text: string): HtmlNode
+}
+
+let inertDocument: HtmlDocument | undefined
+
+/** Turndown chooses the parser for the platform but does not export it, so it is taken from a parsed node. */
+function borrowDocument(): HtmlDocument {
+  let found: HtmlDocument | undefined
+  const replacement = (_: string, node: unknown): string => {
+    found = (node as HtmlNode).ownerDocument
+    return ''
+  }
+  new TurndownService().addRule('document', { filter: 'p', replacement }).turndown('<p>.</p>')
+  return found as HtmlDocument
+}
+
+/** The `html` element of a page or a fragment. The document is inert: it runs no script and loads nothing. */
+export function parseHtml(html: string): HtmlElement {
+  inertDocument ??= borrowDocument()
+  const root = inertDocument.implementation.createHTMLDocument('').documentElement
+  root.innerHTML = html
+  return root
+}
+
+export function selectAll(root: HtmlElement, selector: string): HtmlElement[] {
+  return Array.from(root.querySelectorAll(selector))
+}
+
+export function hasClass(element: HtmlElement, name: string): boolean {
+  return (element.getAttribute('class') ?? '').split(/\s+/).includes(name)
+}
+
+/** A property of the element's own `style` attribute in lower case, or the empty string. */
+export function styleOf(element: HtmlElement, property: string): string {
+  const style = element.getAttribute('style')
+  if (!style) return ''
+  for (const declaration of style.toLowerCase().split(';').reverse()) {
+    const colon = declaration.indexOf(':')
+    if (declaration.slice(0, colon).trim() === property) return declaration.slice(colon + 1).trim()
+  }
+  return ''
+}
+
+export function closest(node: HtmlNode, names: RegExp): HtmlElement | null {
+  let parent = node.parentNode
+  while (parent && !names.test(parent.nodeName)) parent = parent.parentNode
+  return parent
+}
+
+export function remove(node: HtmlNode): void {
+  node.parentNode?.removeChild(node)
+}
+
+export function replace(node: HtmlNode, by: HtmlNode): void {
+  node.parentNode?.insertBefore(by, node)
+  remove(node)
+}
+
+export function moveChildren(from: HtmlElement, to: HtmlElement): void {
+  while (from.firstChild) to.appendChild(from.firstChild)
+}
+
+/** Replaces the element by one of another name that has its children and none of its attributes. */
+export function rename(element: HtmlElement, name: string): HtmlElement {
+  const renamed = element.ownerDocument.createElement(name)
+  moveChildren(element, renamed)
+  replace(element, renamed)
+  return renamed
+}
+
+export function unwrap(element: HtmlElement): void {
+  while (element.firstChild && element.parentNode)
+    element.parentNode.insertBefore(element.firstChild, element)
+  remove(element)
+}
+
+export const markdownAttribute = 'data-quire-markdown'
+
+/** Replaces the node by Markdown that the conversion copies as it is. */
+export function replaceByMarkdown(
+  node: HtmlNode,
+  markdown: string,
+  display: 'inline' | 'block' = 'inline',
+): void {
+  const holder = node.ownerDocument.createElement(display === 'block' ? 'p' : 'span')
+  holder.setAttribute(markdownAttribute, markdown)
+  // Turndown skips elements without text.
+  holder.textContent = '.'
+  replace(node, holder)
+}
+
+const lineElements = /^(DIV|P|LI|TR|H[1-6]|PRE)$/
+
+/** The text with its line breaks, as code is shown. */
+export function textWithLines(element: HtmlElement): string {
+  const lines = ['']
+  const breakLine = (): void => {
+    if (lines.at(-1) !== '') lines.push('')
+  }
+  const visit = (parent: HtmlNode): void => {
+    for (let node = parent.firstChild; node; node = node.nextSibling) {
+      if (node.nodeType === 3) {
+        const text = node.textContent ?? ''
+        const isBetweenBlocks = /^\s*\n\s*$/.test(text) && lines.at(-1) === '' && lines.length > 1
+        if (!(isBetweenBlocks && lineElements.test(node.nextSibling?.nodeName ?? 'DIV')))
+          lines[lines.length - 1] += text
+      } else if (node.nodeName === 'BR') lines.push('')
+      else if (lineElements.test(node.nodeName)) {
+        breakLine()
+        visit(node)
+        breakLine()
+      } else visit(node)
+    }
+  }
+  visit(element)
+  return lines.join('\n').replaceAll('\u00a0', ' ').replace(/\n$/, '')
+}

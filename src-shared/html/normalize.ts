@@ -1,0 +1,221 @@
+/** Rewrites what browsers, word processors and editors express by styles and classes as plain elements. */
+import {
+  closest,
+  type HtmlElement,
+  hasClass,
+  moveChildren,
+  remove,
+  rename,
+  replace,
+  replaceByMarkdown,
+  selectAll,
+  styleOf,
+  textWithLines,
+  unwrap,
+} from './dom.ts'
+import { fencedCode } from './escape.ts'
+
+export const markerAttribute = 'data-quire-marker'
+/** On a list item: `true` or `false`. Makes it a task. */
+export const checkedAttribute = 'data-checked'
+
+const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
+
+function convertMath(root: HtmlElement): void {
+  for (const annotation of selectAll(root, 'annotation')) {
+    if (annotation.getAttribute('encoding') !== 'application/x-tex') continue
+    let whole = closest(annotation, /^math$/i) ?? annotation
+    let isBlock = whole.getAttribute('display') === 'block'
+    for (let up = whole.parentNode; up?.nodeType === 1; up = up.parentNode) {
+      if (!/\b(katex|mwe-math)/.test(up.getAttribute('class') ?? '')) break
+      whole = up
+      isBlock ||= hasClass(up, 'katex-display')
+    }
+    const tex = (annotation.textContent ?? '').trim()
+    if (isBlock) replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
+    else replaceByMarkdown(whole, `$${tex}$`)
+  }
+}
+
+function languageOf(element: HtmlElement): string {
+  const around = [element.querySelector('code'), element, element.parentNode]
+  for (const candidate of around) {
+    if (candidate?.nodeType !== 1) continue
+    const named = /\b(?:language|lang|highlight-source)-([\w+#-]+)/.exec(
+      candidate.getAttribute('class') ?? '',
+    )
+    const language = candidate.getAttribute('data-language') ?? named?.[1]
+    if (language) return language
+  }
+  return ''
+}
+
+function convertCode(root: HtmlElement): void {
+  for (const element of selectAll(root, 'pre,div')) {
+    const isCode =
+      element.nodeName === 'PRE' ||
+      (styleOf(element, 'white-space') === 'pre' && /mono/.test(styleOf(element, 'font-family')))
+    if (!isCode) continue
+    const code = textWithLines(element)
+    if (code.trim() === '') continue
+    if (isInDataTable(element)) {
+      const lines = code.split('\n').filter((line) => line.trim() !== '')
+      const spans = lines.map((line) => (line.includes('`') ? `\`\` ${line} \`\`` : `\`${line}\``))
+      replaceByMarkdown(element, spans.join('\n'), 'block')
+    } else replaceByMarkdown(element, fencedCode(code, languageOf(element)), 'block')
+  }
+}
+
+function isInDataTable(element: HtmlElement): boolean {
+  return closest(element, /^TABLE$/) !== null
+}
+
+export function rowsOf(table: HtmlElement): HtmlElement[] {
+  return Array.from(table.children).flatMap((child) => {
+    if (child.nodeName === 'TR') return [child]
+    return Array.from(child.children).filter((row) => row.nodeName === 'TR')
+  })
+}
+
+/** A table that holds tables, or has one column and no head, only arranges the page. */
+function unwrapLayoutTables(root: HtmlElement): void {
+  for (const table of selectAll(root, 'table')) {
+    const rows = rowsOf(table)
+    const isColumn = rows.every((row) => row.children.length <= 1) && !table.querySelector('th')
+    const isLayout = table.getAttribute('role') === 'presentation' || table.querySelector('table')
+    if (!isColumn && !isLayout) continue
+    for (const row of rows) {
+      for (const cell of Array.from(row.children)) rename(cell, 'div')
+      rename(row, 'div')
+    }
+    rename(table, 'section')
+  }
+}
+
+/** Word writes a list as paragraphs that carry their level in a style and their bullet as text. */
+function convertWordLists(root: HtmlElement): void {
+  let open: HtmlElement[] = []
+  for (const paragraph of selectAll(root, 'p')) {
+    const level = Number(/level(\d)/.exec(styleOf(paragraph, 'mso-list'))?.[1] ?? 0)
+    if (level === 0) continue
+    const bullet = selectAll(paragraph, 'span').find((s) => styleOf(s, 'mso-list') === 'ignore')
+    const name = /^\s*\(?\w+[.)]/.test(bullet?.textContent ?? '') ? 'OL' : 'UL'
+    if (bullet) remove(bullet)
+    const continues = paragraph.previousElementSibling === open[0]
+    open = continues && (level > 1 || open[0]?.nodeName === name) ? open.slice(0, level) : []
+    if (open.length < level) {
+      const list = paragraph.ownerDocument.createElement(name.toLowerCase())
+      const outer = open.at(-1)
+      if (outer) outer.appendChild(list)
+      else paragraph.parentNode?.insertBefore(list, paragraph)
+      open.push(list)
+    }
+    open.at(-1)?.appendChild(rename(paragraph, 'li'))
+  }
+}
+
+function convertStyles(root: HtmlElement): void {
+  for (const element of selectAll(root, 'span,font,b,strong')) {
+    const weight = styleOf(element, 'font-weight')
+    const isBoldElement = element.nodeName === 'B' || element.nodeName === 'STRONG'
+    if (isBoldElement && /^(normal|[1-4]00)/.test(weight)) {
+      unwrap(element)
+      continue
+    }
+    if (!element.hasAttribute('style') || element.querySelector(blocks)) continue
+    const decoration =
+      styleOf(element, 'text-decoration') + styleOf(element, 'text-decoration-line')
+    const wrappers = [
+      /^(bold|[6-9]00)/.test(weight) && !closest(element, /^(H[1-6]|TH)$/) && 'b',
+      styleOf(element, 'font-style') === 'italic' && 'i',
+      decoration.includes('line-through') && 's',
+      decoration.includes('underline') && !closest(element, /^A$/) && 'u',
+      styleOf(element, 'vertical-align') === 'super' && 'sup',
+      styleOf(element, 'vertical-align') === 'sub' && 'sub',
+    ]
+    for (const name of wrappers) {
+      if (!name) continue
+      const wrapper = element.ownerDocument.createElement(name)
+      moveChildren(element, wrapper)
+      element.appendChild(wrapper)
+    }
+  }
+}
+
+/** `**a****b**` and `****a****` are not bold. */
+function mergeEmphasis(root: HtmlElement): void {
+  for (const [selector, names] of [
+    ['b,strong', /^(B|STRONG)$/],
+    ['i,em', /^(I|EM)$/],
+    ['s,del,strike', /^(S|DEL|STRIKE)$/],
+  ] as const) {
+    for (const element of selectAll(root, selector)) {
+      const before = element.previousElementSibling
+      if (closest(element, names)) unwrap(element)
+      else if (before?.nextSibling === element && names.test(before.nodeName)) {
+        moveChildren(element, before)
+        remove(element)
+      }
+    }
+  }
+}
+
+function convertCheckboxes(root: HtmlElement): void {
+  for (const box of selectAll(root, 'input')) {
+    if (box.getAttribute('type')?.toLowerCase() !== 'checkbox') continue
+    const isChecked = box.hasAttribute('checked')
+    const item = closest(box, /^(LI|TD|TH)$/)
+    if (item?.nodeName === 'LI' && !item.hasAttribute(checkedAttribute)) {
+      item.setAttribute(checkedAttribute, String(isChecked))
+      remove(box)
+    } else if (item === null && startsLine(box))
+      replaceByMarkdown(box, isChecked ? '- [x] ' : '- [ ] ')
+    else replace(box, box.ownerDocument.createTextNode(isChecked ? '☑ ' : '☐ '))
+  }
+}
+
+function startsLine(element: HtmlElement): boolean {
+  const parent = element.parentNode
+  if (parent === null) return true
+  let state: 'empty' | 'text' | 'broken' = 'empty'
+  for (let node = parent.firstChild; node && node !== element; node = node.nextSibling) {
+    if (/^(BR|DIV|P|UL|OL|H[1-6]|HR|TABLE)$/.test(node.nodeName)) state = 'broken'
+    else if (node.nodeType !== 8 && node.textContent?.trim()) state = 'text'
+  }
+  if (state !== 'empty') return state === 'broken'
+  return /^(SPAN|FONT|LABEL)$/.test(parent.nodeName) ? startsLine(parent) : true
+}
+
+function normalizeLists(root: HtmlElement): void {
+  for (const list of selectAll(root, 'ul,ol')) {
+    // Many editors write a nested list beside its item instead of inside it.
+    const item = list.previousElementSibling
+    if (item?.nodeName === 'LI') item.appendChild(list)
+  }
+  for (const list of selectAll(root, 'ul,ol')) {
+    let number = Math.max(0, Number.parseInt(list.getAttribute('start') ?? '1', 10) || 0)
+    for (const item of Array.from(list.children)) {
+      if (item.nodeName !== 'LI') continue
+      if (list.nodeName === 'OL') item.setAttribute(markerAttribute, `${number++}.`)
+      const checked = item.getAttribute('aria-checked')
+      if (checked === null) continue
+      item.setAttribute(checkedAttribute, checked)
+      // Google Docs adds a picture of the box.
+      const picture = item.querySelector('img')
+      if (picture?.getAttribute('aria-roledescription') === 'checkbox') remove(picture)
+    }
+  }
+}
+
+export function normalize(root: HtmlElement): void {
+  convertMath(root)
+  const invisible = 'head,title,script,style,template,noscript,svg,select,colgroup,xml'
+  for (const element of selectAll(root, invisible)) remove(element)
+  unwrapLayoutTables(root)
+  convertCode(root)
+  convertWordLists(root)
+  convertStyles(root)
+  mergeEmphasis(root)
+  convertCheckboxes(root)
+  normalizeLists(root)
+}

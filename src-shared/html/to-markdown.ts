@@ -1,0 +1,195 @@
+import TurndownService from 'turndown'
+import { closest, type HtmlElement, markdownAttribute, parseHtml, styleOf } from './dom.ts'
+import {
+  type Alignment,
+  escapeMarkdown,
+  linkDestination,
+  linkLabel,
+  markdownTable,
+} from './escape.ts'
+import { checkedAttribute, markerAttribute, normalize, rowsOf } from './normalize.ts'
+
+/** The most columns or rows that one cell may span. */
+export const spanMax = 100
+
+// Turndown merges adjacent line feeds. This noncharacter keeps those of `<br>` apart until the end.
+const lineBreak = '\ufdd0'
+const withoutBreaks = (text: string): string => text.replaceAll(lineBreak, '')
+const oneLine = (text: string): string => withoutBreaks(text).replace(/\s+/g, ' ').trim()
+
+type Replacement = (content: string, element: HtmlElement) => string
+
+/** Emphasis cannot span lines, and goes inside the marker of a heading, quote or list item. */
+function emphasis(open: string, close = open): Replacement {
+  const line = /^((?:\s|#{1,6} |> |- (?:\[[ x]\] )?|\d+\. )*)(.*[^\s\ufdd0])/
+  return (content) => {
+    if (/^(```|\| )/m.test(content)) return content
+    const wrap = (_: string, marker: string, text: string): string => marker + open + text + close
+    return content.replace(/.+/g, (text) => text.replace(line, wrap))
+  }
+}
+
+function listItem(content: string, item: HtmlElement): string {
+  const marker = `${item.getAttribute(markerAttribute) ?? '-'} `
+  const checked = item.getAttribute(checkedAttribute)
+  const box = checked === null ? '' : checked === 'true' ? '[x] ' : '[ ] '
+  const text = withoutBreaks(content)
+    .trim()
+    .replace(/\n\n(?=(?:-|1\.) )/, (gap) => (content.includes('```') ? gap : '\n'))
+    .replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
+  return `\n${marker}${box}${text}\n`
+}
+
+function link(content: string, element: HtmlElement): string {
+  const href = element.getAttribute('href')?.trim() ?? ''
+  if (href === '' || /^(javascript|vbscript):/i.test(href)) return content
+  const label = linkLabel(oneLine(content.replace(/^#{1,6} /gm, '')))
+  if (label === '') return ''
+  if (label === href && /^https?:\/\//.test(href)) return href
+  return `[${label}](${linkDestination(href)})`
+}
+
+function image(_: string, element: HtmlElement): string {
+  const source = element.getAttribute('src') || element.getAttribute('data-src') || ''
+  const alt = linkLabel(escapeMarkdown(element.getAttribute('alt') ?? ''))
+  return source.trim() === '' ? alt : `![${alt}](${linkDestination(source)})`
+}
+
+function embedded(content: string, element: HtmlElement): string {
+  const source =
+    element.getAttribute('src') ?? element.querySelector('source')?.getAttribute('src') ?? ''
+  if (source === '') return content
+  const label = element.getAttribute('title') || (source.startsWith('data:') ? 'Media' : source)
+  return `[${linkLabel(escapeMarkdown(label))}](${linkDestination(source)})`
+}
+
+const cellTexts = new WeakMap<HtmlElement, string>()
+
+function cell(content: string, element: HtmlElement): string {
+  const text = withoutBreaks(content)
+    .replace(/^#{1,6} (.*)/gm, '**$1**')
+    .replace(/^ *- \[([ x])\] /gm, (_, mark) => (mark === 'x' ? '☑ ' : '☐ '))
+    .replace(/^ *- /gm, '• ')
+    .replace(/^\\(?=[-+=>])/, '')
+  cellTexts.set(element, text)
+  return content
+}
+
+function table(_: string, element: HtmlElement): string {
+  const rows = rowsOf(element)
+  const grid: string[][] = rows.map(() => [])
+  const alignments: Alignment[] = []
+  const span = (cell: HtmlElement, name: string): number =>
+    Math.min(spanMax, Math.max(1, Number.parseInt(cell.getAttribute(name) ?? '', 10) || 1))
+  rows.forEach((row, top) => {
+    let left = 0
+    for (const cell of Array.from(row.children)) {
+      while (grid[top]?.[left] !== undefined) left++
+      const width = span(cell, 'colspan')
+      for (const covered of grid.slice(top, top + span(cell, 'rowspan')))
+        for (let column = left; column < left + width; column++) covered[column] = ''
+      ;(grid[top] as string[])[left] = cellTexts.get(cell) ?? ''
+      const align = styleOf(cell, 'text-align') || cell.getAttribute('align')?.toLowerCase()
+      if (top <= 1) alignments[left] = align === 'right' || align === 'center' ? align : ''
+      left += width
+    }
+  })
+  const caption = escapeMarkdown(oneLine(element.querySelector('caption')?.textContent ?? ''))
+  const filled = grid.filter((row) => row.length > 0)
+  return `\n\n${caption}${caption && '\n\n'}${filled.length > 0 ? markdownTable(filled, alignments) : ''}\n\n`
+}
+
+const rules: Readonly<Record<string, Replacement>> = {
+  br: () => `${lineBreak}\n`,
+  // Editors write each line as a `div`, and an empty line as a `div` with a `br`.
+  div: (content) => `\n${content}\n`,
+  'h1 h2 h3 h4 h5 h6': (content, { nodeName }) =>
+    oneLine(content) && `\n\n${'#'.repeat(Number(nodeName[1]))} ${oneLine(content)}\n\n`,
+  'b strong': emphasis('**'),
+  'i em': emphasis('*'),
+  's del strike': emphasis('~~'),
+  mark: emphasis('=='),
+  'u ins': emphasis('<u>', '</u>'),
+  sub: emphasis('<sub>', '</sub>'),
+  sup: emphasis('<sup>', '</sup>'),
+  'summary dt': (content) => `\n\n${content}\n\n`,
+  'ul ol': (content, list) =>
+    closest(list, /^LI$/) && !list.nextSibling ? `\n${content.trim()}\n` : `\n\n${content}\n\n`,
+  li: listItem,
+  blockquote: (content) => `\n\n${withoutBreaks(content).trim().replace(/^/gm, '> ')}\n\n`,
+  a: link,
+  img: image,
+  'iframe video audio embed': embedded,
+  'td th': cell,
+  table,
+}
+
+let service: TurndownService | undefined
+
+function createService(): TurndownService {
+  const created = new TurndownService({
+    hr: '---',
+    blankReplacement: (_, node) => {
+      const element = node as unknown as HtmlElement & { isBlock: boolean }
+      if (element.nodeName === 'LI')
+        return element.hasAttribute(checkedAttribute) ? listItem('', element) : ''
+      return element.isBlock ? '\n\n' : ''
+    },
+  })
+  created.escape = escapeMarkdown
+  const add = (name: string, filter: (element: HtmlElement) => boolean, write: Replacement) =>
+    created.addRule(name, {
+      filter: (node) => filter(node as unknown as HtmlElement),
+      replacement: (content, node) => write(content, node as unknown as HtmlElement),
+    })
+  const byName = new Map<string, Replacement>()
+  for (const [names, write] of Object.entries(rules))
+    for (const name of names.split(' ')) byName.set(name.toUpperCase(), write)
+  add(
+    'elements',
+    (element) => byName.has(element.nodeName),
+    (content, element) => byName.get(element.nodeName)?.(content, element) ?? content,
+  )
+  add(
+    'markdown',
+    (element) => element.hasAttribute(markdownAttribute),
+    (_, element) => {
+      const markdown = element.getAttribute(markdownAttribute) ?? ''
+      // The empty lines of code must outlast the merging of empty lines.
+      return element.nodeName === 'P'
+        ? `\n\n${markdown.replace(/\n(?=\n)/g, '\n\ufdd1')}\n\n`
+        : markdown
+    },
+  )
+  return created
+}
+
+/** Converts an element of `parseHtml`, and changes it on the way. */
+export function elementToMarkdown(root: HtmlElement): string {
+  normalize(root)
+  service ??= createService()
+  return withoutBreaks(service.turndown(root as never))
+    .replace(/^\u00a0+$/gm, '')
+    .replace(/\n{3,}/g, '\n\n')
+    .replace(/(- \[[ x]\] ) +/g, '$1')
+    .replaceAll('\ufdd1', '')
+    .trim()
+}
+
+/** The words alone, for HTML that is nested too deeply to convert. */
+export function htmlToText(html: string): string {
+  const flat = html
+    .replace(/<(script|style)\b[\s\S]*?(<\/\1>|$)/gi, '')
+    .replace(/<\/?(p|div|br|li|tr|h[1-6])\b[^<>]*>/gi, '\n')
+    .replace(/<[^<>]*>/g, '')
+  return (parseHtml(flat).textContent ?? '').replace(/\n\s+/g, '\n').trim()
+}
+
+export function htmlToMarkdown(html: string): string {
+  try {
+    return elementToMarkdown(parseHtml(html))
+  } catch (error) {
+    if (error instanceof RangeError) return escapeMarkdown(htmlToText(html))
+    throw error
+  }
+}
