@@ -1,7 +1,13 @@
 import { defineConfig } from 'vitest/config'
+import { skipReporter } from './test/support/skip-reporter.ts'
 
 /** Files that start programs, or change what belongs to the whole process: each has one of its own. */
 const own = 'test/{lan,launch,processes,shell,sim,torture}/**/*.test.ts'
+/** `npm run test:unit`: logic that needs no build, no device and no browser. */
+const unit = [
+  'test/tidy.test.ts',
+  'test/{base,disk,files,links,markdown,members,notes,raft,renderer,replica,serve,store}/**/*.test.ts',
+]
 
 export default defineConfig({
   test: {
@@ -11,11 +17,18 @@ export default defineConfig({
     pool: 'forks',
     // One more than the cores of a small machine: tests with real devices wait much of their time.
     maxWorkers: 3,
+    reporters: ['default', skipReporter],
     projects: [
-      // The others share one, which loads the code once.
+      // The first two share a process among their files, which loads the code once.
+      { extends: true, test: { name: 'unit', include: unit, isolate: false } },
       {
         extends: true,
-        test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [own], isolate: false },
+        test: {
+          name: 'shared',
+          include: ['test/**/*.test.ts'],
+          exclude: [own, ...unit],
+          isolate: false,
+        },
       },
       { extends: true, test: { name: 'own', include: [own] } },
     ],

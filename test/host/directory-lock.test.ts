@@ -19,6 +19,7 @@ import { createInterface } from 'node:readline'
 import { afterAll, expect, test, vi } from 'vitest'
 import { lockDirectory } from '../../src-main/host/directory-lock.ts'
 import { readOwnerRecord } from '../../src-main/host/owner-record.ts'
+import { testOnLinux } from '../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-lock-'))
 const children: ChildProcess[] = []
@@ -102,20 +103,17 @@ test('a note left by a process that is gone, or whose number another one has now
   }
 })
 
-test.runIf(process.platform === 'linux')(
-  'a process that another network namespace hides is known by its note',
-  async () => {
-    const path = fresh()
-    const { processMark } = await import('../../src-main/host/process-mark.ts')
-    const first = await lockDirectory(path)
-    if (first.ok) await first.value.release()
-    writeFileSync(join(path, 'lock'), `${process.ppid} ${await processMark(process.ppid)}\n`)
-    expect(await lockDirectory(path)).toEqual({
-      ok: false,
-      error: { kind: 'in-use', pid: process.ppid },
-    })
-  },
-)
+testOnLinux('a process that another network namespace hides is known by its note', async () => {
+  const path = fresh()
+  const { processMark } = await import('../../src-main/host/process-mark.ts')
+  const first = await lockDirectory(path)
+  if (first.ok) await first.value.release()
+  writeFileSync(join(path, 'lock'), `${process.ppid} ${await processMark(process.ppid)}\n`)
+  expect(await lockDirectory(path)).toEqual({
+    ok: false,
+    error: { kind: 'in-use', pid: process.ppid },
+  })
+})
 
 test('who takes over from an owner that gives no sign has files of its own: a late write changes nothing', async () => {
   const path = fresh()

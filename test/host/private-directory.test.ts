@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { privateDirectory } from '../../src-main/host/private-directory.ts'
+import { testIf } from '../support/skipping.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-private-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -44,7 +45,7 @@ test('a file in its place, or above it, is an error', async () => {
   await expect(privateDirectory(join(file, 'below'))).rejects.toThrow()
 })
 
-test.runIf(existsSync('/proc/self'))(
+testIf(existsSync('/proc/self'), 'there is no /proc')(
   'where the system lets nobody make a directory the answer comes at once',
   async () => {
     await expect(privateDirectory('/proc/nothing/here')).rejects.toThrow('ENOENT')

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { skipped } from '../support/skipping.ts'
 import { type Lan, makeLan, whyNoNamespaces } from './namespaces.ts'
-import { notTried } from './not-tried.ts'
 
 /** Real processes with real multicast, each on a machine of its own: three of them, and a second device on the first. */
 interface Node {
@@ -11,7 +11,7 @@ interface Node {
 }
 
 const why = whyNoNamespaces()
-if (why !== null) notTried('discovery between machines', why)
+if (why !== null) skipped('discovery between machines', why)
 else discoveryTests()
 
 function discoveryTests(): void {

@@ -1,13 +1,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../support/headless-device.ts'
+import { skipped } from '../support/skipping.ts'
 import { faults } from './faults.ts'
 import { whyNoFilters } from './namespaces.ts'
-import { notTried } from './not-tried.ts'
-import { convergedMsMax, round } from './round.ts'
+import { round } from './round.ts'
 import { areLinked, makeScene, pairByRef, type Scene } from './scene.ts'
 
 /** A small piece of `npm run test:lan`. */
 const brokenMs = 1_500
+/** Only against a group that never heals: `npm run test:lan` checks how long healing takes. */
+const hangMs = 120_000
 const chosen = [
   'one way: the leader hears nobody',
   'another device comes back at a new address',
@@ -15,7 +17,7 @@ const chosen = [
 ]
 
 const why = whyNoFilters()
-if (why !== null) notTried('a group on a network of its own', why)
+if (why !== null) skipped('a group on a network of its own', why)
 else lanTests()
 
 function lanTests(): void {
@@ -37,17 +39,13 @@ function lanTests(): void {
     await scene.ledger.begin(first)
   })
 
-  test.each(chosen)(
-    '%s: all is as before within ten seconds, and nothing is lost',
-    async (name) => {
-      const fault = faults.find((each) => each.name === name)
-      if (fault === undefined) throw new Error(`there is no fault ${name}`)
-      const { machines, ledger } = scene
-      const before = ledger.acknowledged
-      const { convergedMs } = await round(fault, { machines, ledger, ms: brokenMs })
-      expect(convergedMs).toBeLessThan(convergedMsMax)
-      expect(ledger.acknowledged).toBeGreaterThan(before)
-      for (const machine of machines) expect(await ledger.missing(machine)).toEqual([])
-    },
-  )
+  test.each(chosen)('%s: all is as before, and nothing is lost', async (name) => {
+    const fault = faults.find((each) => each.name === name)
+    if (fault === undefined) throw new Error(`there is no fault ${name}`)
+    const { machines, ledger } = scene
+    const before = ledger.acknowledged
+    await round({ ...fault, linkedMsMax: hangMs }, { machines, ledger, ms: brokenMs }, hangMs)
+    expect(ledger.acknowledged).toBeGreaterThan(before)
+    for (const machine of machines) expect(await ledger.missing(machine)).toEqual([])
+  })
 }

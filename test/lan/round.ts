@@ -16,6 +16,7 @@ export interface Round {
 export async function round(
   fault: Fault,
   of: { machines: readonly Machine[]; ledger: Ledger; ms: number },
+  withinMs = convergedMsMax,
 ): Promise<Round> {
   const { machines, ledger, ms } = of
   const leading = await leader(machines)
@@ -29,7 +30,7 @@ export async function round(
   const healedAt = performance.now()
   await writing
   const linked = timed(() => until('all links', () => areLinked(machines), fault.linkedMsMax))
-  const left = convergedMsMax - (performance.now() - healedAt)
+  const left = withinMs - (performance.now() - healedAt)
   await converge(machines, left)
   // Killed all at once they agree for a moment on what their disks say is committed, and that may be less than it is.
   let lacking = ''
@@ -37,12 +38,12 @@ export async function round(
     lacking = await lackedBy(machines, ledger)
     return lacking === ''
   }
-  const rest = Math.max(0, convergedMsMax - (performance.now() - healedAt))
+  const rest = Math.max(0, withinMs - (performance.now() - healedAt))
   await until('all notes on all devices', haveAll, rest).catch((error: unknown) => {
     throw lacking === '' ? error : new Error(lacking)
   })
   const convergedMs = Math.round(performance.now() - healedAt)
-  if (convergedMs > convergedMsMax) throw new Error(`all the same only after ${convergedMs} ms`)
+  if (convergedMs > withinMs) throw new Error(`all the same only after ${convergedMs} ms`)
   return { linkedMs: await linked, convergedMs }
 }
 

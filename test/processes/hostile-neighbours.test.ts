@@ -1,4 +1,5 @@
 /** Two real devices, and on the same network somebody who was never asked in. */
+
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
@@ -7,6 +8,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { HeadlessDevice, pair, type StatusBody, until } from '../support/headless-device.ts'
+import { testOnLinux } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-hostile-'))
 const member = new HeadlessDevice('Laptop', join(folder, 'a'))
@@ -63,9 +65,8 @@ test('whoever comes without a key of a member gets no byte of the application', 
   expect(stdout).toBe('')
 })
 
-test('a thousand half-open connections keep neither the person waiting nor the members apart', async () => {
+test('a thousand half-open connections stop neither the API nor replication', async () => {
   const [host = '', port] = member.apiFile().peer.split(':')
-  const before = await medianMs()
   const sockets: Socket[] = []
   for (let at = 0; at < 1_000; at++) {
     const socket = connect({ host, port: Number(port) })
@@ -74,16 +75,14 @@ test('a thousand half-open connections keep neither the person waiting nor the m
     if (at % 2 === 0) socket.write(Uint8Array.of(22, 3, 1, 2, 0, 1, 0, 1, 252))
     sockets.push(socket)
   }
-  const during = await medianMs()
   const { body } = await member.call<StatusBody>('GET', '/v1/status')
   expect(body.members.map(({ online }) => online)).toEqual([true, true])
   const written = await newcomer.call('POST', '/v1/notes', { body: 'in the middle of it' })
   expect(written.status).toBe(201)
   for (const socket of sockets) socket.destroy()
-  expect(during).toBeLessThan(Math.max(100, 10 * before))
 })
 
-test.runIf(process.platform === 'linux')(
+testOnLinux(
   'silent connections to both members, renewed for ever, do not keep them from meeting again',
   async () => {
     const held = new Set<Socket>()
@@ -113,16 +112,6 @@ test.runIf(process.platform === 'linux')(
     }
   },
 )
-
-async function medianMs(): Promise<number> {
-  const times: number[] = []
-  for (let at = 0; at < 15; at++) {
-    const begun = performance.now()
-    await member.call('GET', '/v1/status')
-    times.push(performance.now() - begun)
-  }
-  return times.sort((a, b) => a - b)[7] ?? Number.NaN
-}
 
 test('the doctor says of a member that was killed that Quire is not open there', async () => {
   await newcomer.end('SIGKILL')

@@ -17,6 +17,7 @@ import { idleTimeoutMs } from '../../src-main/serve/server.ts'
 import { credentialFor } from '../net/examples.ts'
 import { rawPeer } from '../net/raw-peer.ts'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
+import { testOnLinux } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-sockets-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'data'))
@@ -285,23 +286,20 @@ test('who is dialled, and sends a broken frame with its upgrade, does not end th
   await answers()
 })
 
-test.runIf(process.platform === 'linux')(
-  'assets that are asked for and never read cost no memory each',
-  async () => {
-    const api = portOf(device.ready.api)
-    const [script] =
-      /assets\/index-[^"]+\.js/.exec(await (await fetch(device.ready.api)).text()) ?? []
-    const peakKib = () =>
-      Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${device.pid}/status`, 'utf8'))?.[1])
-    const before = peakKib()
-    const socket = await plain(api)
-    socket.write(`GET /${script} HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`.repeat(800))
-    await once(socket, 'readable')
-    await wait(2_000)
-    socket.destroy()
-    expect(peakKib() - before).toBeLessThan(100 * 1024)
-  },
-)
+testOnLinux('assets that are asked for and never read cost no memory each', async () => {
+  const api = portOf(device.ready.api)
+  const [script] =
+    /assets\/index-[^"]+\.js/.exec(await (await fetch(device.ready.api)).text()) ?? []
+  const peakKib = () =>
+    Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${device.pid}/status`, 'utf8'))?.[1])
+  const before = peakKib()
+  const socket = await plain(api)
+  socket.write(`GET /${script} HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`.repeat(800))
+  await once(socket, 'readable')
+  await wait(2_000)
+  socket.destroy()
+  expect(peakKib() - before).toBeLessThan(100 * 1024)
+})
 
 test('a stranger who asks on and on without reading loses the connection', async () => {
   const to = portOf(device.apiFile().api)

@@ -1,10 +1,12 @@
 /** Two processes and one data directory: containers on one volume, a network share without locks, an owner that was stopped. */
+
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect } from 'vitest'
 import { HeadlessDevice, type Place, until } from '../support/headless-device.ts'
+import { testIf } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-owner-'))
 const started: HeadlessDevice[] = []
@@ -28,6 +30,7 @@ const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe']
 const contained = ['-p', '-f', '--mount-proc', '--kill-child', process.execPath]
 const unshare = '/usr/bin/unshare'
 const hasContainers = spawnSync(unshare, [...contained, '--version']).status === 0
+const testInContainers = testIf(hasContainers, '`unshare` cannot make a container here')
 const container: Place = {
   args,
   reach,
@@ -47,7 +50,7 @@ const locklessContainer: Place = {
   spawn: (program, own) => spawn(unshare, [...contained, program, ...own], { stdio, env }),
 }
 
-test.runIf(hasContainers)(
+testInContainers(
   'a second container on the same volume is refused, and the first one goes on',
   async () => {
     const first = await at('volume').start()
@@ -61,7 +64,7 @@ test.runIf(hasContainers)(
   },
 )
 
-test.runIf(hasContainers)(
+testInContainers(
   'without locks a second start waits for a sign of the owner, and is refused',
   async () => {
     const first = await at('share', lockless).start()
@@ -72,7 +75,7 @@ test.runIf(hasContainers)(
   },
 )
 
-test.runIf(hasContainers)(
+testInContainers(
   'an owner that was stopped and taken for dead ends before it writes or answers anything',
   async () => {
     const first = await at('stopped', lockless).start()

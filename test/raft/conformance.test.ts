@@ -3,6 +3,7 @@ import { basename, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { filesUnder, referenceData, rewriteFile, runFile } from '../support/conformance-files.ts'
+import { skipped } from '../support/skipping.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const data = referenceData(root)
@@ -29,7 +30,7 @@ if (existsSync(data)) {
     }
   })
 } else {
-  console.log(`${data}: the reference's data are not here; only our own scenarios run`)
+  skipped("the reference library's own data", `there is no ${data}`)
 }
 
 describe('scenarios of our own', () => {

@@ -80,10 +80,8 @@ function entry(file: string): Record<string, string> {
   )
 }
 
-function isValid(file: string): void {
-  if (!existsSync('/usr/bin/desktop-file-validate')) return
-  expect(spawnSync('desktop-file-validate', [file], { encoding: 'utf8' }).stdout).toBe('')
-}
+/** The menu entries that the tests below came across. */
+const desktopFiles: string[] = []
 
 test('the deb has its menu entry, icons, licences and nothing that only a terminal starts', () => {
   const deb = join(release, 'quire_0.1.0_amd64.deb')
@@ -95,7 +93,7 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
   expect(control).toMatch(/^Homepage: https:/m)
 
   const desktop = join(unpacked, 'usr/share/applications/app.quire.Quire.desktop')
-  isValid(desktop)
+  desktopFiles.push(desktop)
   expect(entry(desktop)).toMatchObject({
     Exec: '/opt/Quire/quire %U',
     Icon: 'quire',
@@ -128,8 +126,16 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
 
 test('the AppImage’s menu entry starts the app with its sandbox', () => {
   const desktop = join(staged, 'app.quire.Quire.desktop')
-  isValid(desktop)
+  desktopFiles.push(desktop)
   expect(entry(desktop).Exec).not.toContain('--no-sandbox')
   cpSync(staged, join(folder, 'kept'), { recursive: true })
   expect(existsSync(join(staged, 'resources/licences.txt'))).toBe(true)
+})
+
+test('the menu entries of the deb and the AppImage are valid', () => {
+  test
+    .info()
+    .skip(!existsSync('/usr/bin/desktop-file-validate'), 'desktop-file-validate is not installed')
+  expect(desktopFiles).toHaveLength(2)
+  expect(spawnSync('desktop-file-validate', desktopFiles, { encoding: 'utf8' }).stdout).toBe('')
 })

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { withZip } from '../../../src-main/app/transfer/zip-in.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { testIf } from '../../support/skipping.ts'
 import { type Files, Shelf } from '../support/shelf.ts'
 
 /** What is in the zip besides the manifest, as hashes of the bytes. */
@@ -92,7 +93,7 @@ test('a picture that was added to a note goes out beside it, wherever that lies'
 
 const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
 
-test.runIf(existsSync(joplin))(
+testIf(existsSync(joplin), `there is no ${joplin}`)(
   'an export of Joplin comes in with all that lies beside its notes, and goes out the same',
   async () => {
     const all = readdirSync(joplin, { recursive: true, withFileTypes: true }).filter((each) =>

@@ -8,6 +8,7 @@ import { exportPaths } from '../../../src-main/app/transfer/export-paths.ts'
 import { readManifest } from '../../../src-main/app/transfer/manifest.ts'
 import { refusal, shownPathLengthMax } from '../../../src-main/app/transfer/refusal.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { testIf } from '../../support/skipping.ts'
 import { bytesOf, Shelf } from '../support/shelf.ts'
 
 test('two folders with a file of the same name give two notes', async () => {
@@ -253,7 +254,7 @@ function folder(root: string): Record<string, Uint8Array> {
   )
 }
 
-test.runIf(existsSync(joplin))(
+testIf(existsSync(joplin), `there is no ${joplin}`)(
   'an export of Joplin: names, notebooks, tags and dates as in its files',
   async () => {
     const shelf = await Shelf.open()

@@ -1,5 +1,5 @@
 /** Two real devices that were apart, and two that write the same at one moment. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device.ts'
@@ -9,8 +9,8 @@ const household = new Household()
 
 afterAll(() => household.close())
 
-/** Everyday edits with the results that people want, kept beside this repository. */
-const file = resolve(import.meta.dirname, '../../../../shared/merging/cases.json')
+/** Everyday edits with the results that people want. */
+const file = resolve(import.meta.dirname, '../../notes/merging/cases.json')
 
 interface Case {
   readonly name: string
@@ -22,7 +22,7 @@ interface Case {
   readonly never?: readonly string[]
 }
 
-const cases: readonly Case[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).cases : []
+const cases: readonly Case[] = JSON.parse(readFileSync(file, 'utf8')).cases
 
 const now = { ms: 0 }
 
@@ -44,41 +44,36 @@ function isAsWanted({ is, has = [], never = [] }: Case, text: string): boolean {
   return has.every((part) => text.includes(part)) && !never.some((part) => text.includes(part))
 }
 
-test(
-  cases.length > 0
-    ? `${cases.length} everyday cases come out as a person would have merged them`
-    : `not tried: there is no ${file}`,
-  async () => {
-    if (cases.length === 0) return
-    const dirs = [await household.newDir(), await household.newDir()] as const
-    let laptop = await household.start('Laptop', dirs[0])
-    let desktop = await household.start('Desktop', dirs[1])
-    await household.pair(laptop, desktop)
-    await household.settled([laptop, desktop])
-    const ids: string[] = []
-    for (const { base } of cases)
-      ids.push(applied(await laptop.notes.create({ body: base }, wait)).id)
-    for (const id of ids)
-      await until('the note is on both', () =>
-        desktop.notes.read(id, { linearizable: false }).then(({ ok }) => ok),
-      )
+test(`${cases.length} everyday cases come out as a person would have merged them`, async () => {
+  expect(cases).toHaveLength(56)
+  const dirs = [await household.newDir(), await household.newDir()] as const
+  let laptop = await household.start('Laptop', dirs[0])
+  let desktop = await household.start('Desktop', dirs[1])
+  await household.pair(laptop, desktop)
+  await household.settled([laptop, desktop])
+  const ids: string[] = []
+  for (const { base } of cases)
+    ids.push(applied(await laptop.notes.create({ body: base }, wait)).id)
+  for (const id of ids)
+    await until('the note is on both', () =>
+      desktop.notes.read(id, { linearizable: false }).then(({ ok }) => ok),
+    )
 
-    await household.stop(desktop)
-    for (const [at, { a }] of cases.entries()) await put(laptop, ids[at] as string, a)
-    await household.stop(laptop)
-    desktop = await household.start('Desktop', dirs[1])
-    for (const [at, { b }] of cases.entries()) await put(desktop, ids[at] as string, b)
-    laptop = await household.start('Laptop', dirs[0])
-    await household.settled([laptop, desktop])
+  await household.stop(desktop)
+  for (const [at, { a }] of cases.entries()) await put(laptop, ids[at] as string, a)
+  await household.stop(laptop)
+  desktop = await household.start('Desktop', dirs[1])
+  for (const [at, { b }] of cases.entries()) await put(desktop, ids[at] as string, b)
+  laptop = await household.start('Laptop', dirs[0])
+  await household.settled([laptop, desktop])
 
-    const wrong: unknown[] = []
-    for (const [at, one] of cases.entries()) {
-      const text = await agreed([laptop, desktop], ids[at] as string)
-      if (!isAsWanted(one, text)) wrong.push({ name: one.name, text })
-    }
-    expect(wrong).toEqual([])
-  },
-)
+  const wrong: unknown[] = []
+  for (const [at, one] of cases.entries()) {
+    const text = await agreed([laptop, desktop], ids[at] as string)
+    if (!isAsWanted(one, text)) wrong.push({ name: one.name, text })
+  }
+  expect(wrong).toEqual([])
+})
 
 test('thirty times two devices put the same in the place of the same at one moment: it is there once', async () => {
   const devices = await household.group('Phone', 'Tablet')

@@ -1,21 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
+import { testIf } from '../../support/skipping.ts'
 import { judge, parseVectors, type VectorRow } from '../../support/wire-vectors.ts'
 
 const data = process.env.QUIRE_RAFT_DATA ?? resolve(import.meta.dirname, '../../../../shared/raft')
 
 for (const name of ['vectors.json', 'decode_vectors.json']) {
   const file = join(data, 'wire', name)
-  const rows = existsSync(file) ? parseVectors(readFileSync(file, 'utf8')) : null
-  const isHere = rows === null ? 'not checked, they are not here' : 'every row holds'
-  test(`the reference's ${name}: ${isHere}`, () => {
-    if (rows === null) return
-    if (!rows.ok) throw new Error(rows.error)
-    expect(rows.value.map((row) => [row.name, judge(row)])).toEqual(
-      rows.value.map((row) => [row.name, null]),
-    )
-  })
+  testIf(existsSync(file), `there is no ${file}`)(
+    `every row of the reference's ${name} holds`,
+    () => {
+      const rows = parseVectors(readFileSync(file, 'utf8'))
+      if (!rows.ok) throw new Error(rows.error)
+      expect(rows.value.map((row) => [row.name, judge(row)])).toEqual(
+        rows.value.map((row) => [row.name, null]),
+      )
+    },
+  )
 }
 
 const row: VectorRow = {
