@@ -35,9 +35,13 @@ const belowShells = [
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
   'src-shared/base': { modules: [], packages: [] },
-  'src-shared/files': { modules: base, packages: [] },
+  'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
+  'src-shared/markdown': {
+    modules: [...base, 'src-shared/notes/front-matter.ts', 'src-shared/files/fold.ts'],
+    packages: ['@lezer/*'],
+  },
   'src-shared/notes': {
-    modules: [...base, 'src-shared/members', 'src-shared/files'],
+    modules: [...base, 'src-shared/members', 'src-shared/files', 'src-shared/markdown'],
     packages: ['@noble/hashes'],
   },
   // What runs on every member over the same log knows nothing of how one device edits and merges.

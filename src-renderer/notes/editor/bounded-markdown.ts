@@ -3,7 +3,7 @@
  * block, so machine-generated data would freeze the window for half a minute per keystroke. Therefore long lines, deeply
  * nested content and notes of very many lines are treated as plain text, and long blocks are parsed a few lines at a time.
  */
-import { markdownLanguage } from '@codemirror/lang-markdown'
+import { commonmarkLanguage } from '@codemirror/lang-markdown'
 import { DocInput, Language } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import {
@@ -16,6 +16,8 @@ import {
 } from '@lezer/common'
 import { styleTags, tags } from '@lezer/highlight'
 import type { BlockContext, Line, MarkdownExtension, MarkdownParser } from '@lezer/markdown'
+import { dialect } from '../../../src-shared/markdown/dialect.ts'
+import { withoutOpeningLines } from '../../../src-shared/markdown/fragments.ts'
 import { colourCode } from './code-colours.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
@@ -39,9 +41,9 @@ export const nestingMax = 24
 
 /** Markdown, with syntax highlighting for code in common languages. */
 export function boundedMarkdown(): Extension {
-  const { data, parser } = markdownLanguage
+  const { data, parser } = commonmarkLanguage
   const extensions = [longFences, boundedBlocks, tagMarks, colouredCode, readAhead]
-  const own = (parser as MarkdownParser).configure(extensions)
+  const own = (parser as MarkdownParser).configure(dialect).configure(extensions)
   return new Language(data, new WholeLines(own), [], 'markdown').extension
 }
 
@@ -65,13 +67,22 @@ class WholeLines extends Parser {
     if (hasMoreLines(input, linesMax)) {
       return plainText(this.#parser.parse('').type, input.length)
     }
-    const whole = fragments.flatMap((fragment) => {
+    const whole = withoutOpeningLines(input, fragments).flatMap((fragment) => {
       const { from, to, tree, offset, openStart, openEnd } = fragment
       const end = lineStartBefore(input, to)
       if (end === to) return [fragment]
       return end <= from ? [] : [new TreeFragment(from, end, tree, offset, openStart, openEnd)]
     })
-    return this.#parser.createParse(input, whole, ranges)
+    const lines = input instanceof DocInput ? new LineFeedInput(input.doc) : input
+    return this.#parser.createParse(lines, whole, ranges)
+  }
+}
+
+/** Shows the parser a space for the CR of a CR LF. Otherwise it sees an extra cell in a table, and no end of an HTML block. */
+class LineFeedInput extends DocInput {
+  override chunk(from: number): string {
+    const line = super.chunk(from)
+    return line.endsWith('\r') ? `${line.slice(0, -1)} ` : line
   }
 }
 
@@ -208,7 +219,7 @@ const longFences: MarkdownExtension = {
   ],
 }
 
-/** Start and end patterns of HTML blocks. Any other ends at an empty line, which a line with a CR is not to @lezer/markdown 1.8. */
+/** Start and end patterns of HTML blocks. Any other ends at an empty line. */
 const markup: readonly (readonly [RegExp, RegExp])[] = [
   [/^<(?:script|pre|style|textarea)\b/i, /<\/(?:script|pre|style|textarea)>/i],
   [/^<!--/, /-->/],
@@ -225,7 +236,7 @@ function isEndlessBlock(context: BlockContext, line: Line): boolean {
   const text = line.text.slice(line.pos)
   if (!text.startsWith('<')) return endlessFence(context, line) !== 0
   const end = markup.find(([begin]) => begin.test(text))?.[1]
-  return isEndless(context, end ?? new RegExp(`\\n${quotesOf(line)}[ \\t]*\\n`))
+  return isEndless(context, end ?? new RegExp(`\\n${quotesOf(line)}[ \\t\\r]*\\n`))
 }
 
 const boundedBlocks: MarkdownExtension = {

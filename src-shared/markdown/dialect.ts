@@ -1,0 +1,30 @@
+import { Autolink, type MarkdownExtension, Strikethrough, Table } from '@lezer/markdown'
+import { blockIds } from './syntax/block-ids.ts'
+import { callouts } from './syntax/callouts.ts'
+import { comments } from './syntax/comments.ts'
+import { footnotes } from './syntax/footnotes.ts'
+import { frontMatter } from './syntax/front-matter.ts'
+import { hashtags } from './syntax/hashtags.ts'
+import { highlights } from './syntax/highlights.ts'
+import { maths } from './syntax/maths.ts'
+import { nestedBrackets } from './syntax/nested-brackets.ts'
+import { tasks } from './syntax/tasks.ts'
+import { wikiLinks } from './syntax/wiki-links.ts'
+
+/** What Quire adds to a CommonMark parser: GitHub's extensions and Obsidian's. The README lists the nodes. */
+export const dialect: MarkdownExtension = [
+  Table,
+  Strikethrough,
+  Autolink,
+  frontMatter,
+  tasks,
+  callouts,
+  wikiLinks,
+  nestedBrackets,
+  footnotes,
+  hashtags,
+  highlights,
+  comments,
+  maths,
+  blockIds,
+]

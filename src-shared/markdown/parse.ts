@@ -1,0 +1,126 @@
+/**
+ * Parses a whole text at once, outside the editor. Lezer takes quadratic time on some machine-made texts. The editor shows those
+ * as plain text, but here every link must be found, so they are parsed in pieces instead.
+ */
+import type { Tree } from '@lezer/common'
+import {
+  parser as commonMark,
+  type InlineContext,
+  type MarkdownConfig,
+  type MarkdownParser,
+} from '@lezer/markdown'
+import { dialect } from './dialect.ts'
+import { matchAt } from './syntax/matching.ts'
+
+/** Maximum depth of quotes and lists. Deeper marks are text. */
+export const containerDepthMax = 64
+/** In UTF-16 units. A longer paragraph is split between two lines. */
+export const leafUnitsMax = 8_192
+/** A paragraph with more marks is parsed in pieces, because each mark may search the rest of its piece. */
+export const inlineMarksMax = 512
+/** A piece ends at the first space outside all brackets and code after this many marks. */
+const pieceMarks = 64
+
+let parser: MarkdownParser | undefined
+
+export function parseMarkdown(text: string): Tree {
+  parser ??= commonMark.configure([dialect, bounded])
+  return parser.parse(normalised(text))
+}
+
+/** Keeps every offset. Lezer knows only LF, and backtracks in very long runs of spaces. */
+function normalised(text: string): string {
+  const lines = text.includes('\r') ? text.replaceAll('\r\n', ' \n').replaceAll('\r', '\n') : text
+  if (lines.length < leafUnitsMax) return lines
+  return lines.replace(
+    /(?<![ \t>])[ \t>]{512,}/g,
+    (run) => `${run.slice(0, 256)}${'.'.repeat(run.length - 257)} `,
+  )
+}
+
+const marks = /[\\*_~=[\]()<>`$%&^\n]/g
+
+/** Where the piece that begins at `from` ends. */
+function pieceEnd(text: string, from: number): number {
+  let [count, open, isCode, lastOpening] = [0, 0, false, from]
+  marks.lastIndex = from
+  for (let mark = marks.exec(text), previous = from; mark !== null; mark = marks.exec(text)) {
+    const [sign, at] = [mark[0], mark.index]
+    if (count >= pieceMarks && !isCode) {
+      if (sign === '\n') return at
+      const space = open === 0 ? text.slice(previous, at).indexOf(' ') : -1
+      if (space >= 0) return previous + space
+    }
+    // A link that has just begun goes into the next piece whole.
+    if ((sign === '[' || sign === '<') && at > from && !/[[\](]/.test(text.charAt(at - 1))) {
+      lastOpening = text[at - 1] === '!' ? at - 1 : at
+    }
+    if (sign === '[' && text.startsWith(']]', at - 2)) lastOpening = at
+    if (++count > inlineMarksMax) return lastOpening > (from + at) / 2 ? lastOpening : at
+    if (sign === '`' && text[at - 1] !== '`') isCode = !isCode
+    else if (sign === '\n') open = 0
+    else if ('[(<'.includes(sign)) open++
+    else if ('])>'.includes(sign)) open = Math.max(0, open - 1)
+    previous = at
+  }
+  return text.length
+}
+
+function hasTooManyMarks(text: string): boolean {
+  if (text.length <= inlineMarksMax) return false
+  marks.lastIndex = 0
+  for (let count = 0; marks.test(text); ) if (++count > inlineMarksMax) return true
+  return false
+}
+
+function parseInPieces(context: InlineContext): number {
+  const { text, offset } = context
+  for (let from = 0; from < text.length; ) {
+    const to = pieceEnd(text, from)
+    const elements = context.parser.parseInline(text.slice(from, to), offset + from)
+    for (const element of elements) context.addElement(element)
+    from = to
+  }
+  return context.end
+}
+
+/** Where a node can begin. Mail addresses and impossibly long host names stay text. */
+const nodeStart = /[\\&`<*_~=[\]!#$%^]| {2}|(?:www\.|https?:\/\/)(?![\w.-]{256})/g
+const longHost = /(?:www\.|https?:\/\/)[\w.-]{256}/y
+
+/** Otherwise every inline parser is tried at every character. */
+function skipWords(context: InlineContext, position: number): number {
+  const start = matchAt(context, longHost, position) === null ? position : position + 1
+  const found = matchAt(context, nodeStart, start)
+  const next = found === null ? context.end : context.offset + found.index
+  return next > position ? next : -1
+}
+
+const bounded: MarkdownConfig = {
+  parseBlock: [
+    {
+      name: 'TooDeep',
+      before: 'LinkReference',
+      parse: (context, line) => {
+        if (context.depth <= containerDepthMax) return false
+        const from = context.lineStart + line.pos
+        const text = line.text.slice(line.pos)
+        const children = context.parser.parseInline(text, from)
+        context.nextLine()
+        context.addElement(context.elt('Paragraph', from, from + text.length, children))
+        return true
+      },
+      endLeaf: (_context, _line, leaf) => leaf.content.length > leafUnitsMax,
+    },
+  ],
+  parseInline: [
+    {
+      name: 'Bounded',
+      before: 'Escape',
+      parse: (context, _next, position) =>
+        position === context.offset && hasTooManyMarks(context.text)
+          ? parseInPieces(context)
+          : skipWords(context, position),
+    },
+  ],
+}
