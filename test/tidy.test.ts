@@ -177,6 +177,10 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: windowLayer,
     packages: [...windowPackages, '@codemirror/*', '@lezer/*'],
   },
+  'src-renderer/notes/editor/preview': {
+    modules: [...windowLayer, 'src-renderer/notes'],
+    packages: ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid', 'dompurify'],
+  },
   'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }

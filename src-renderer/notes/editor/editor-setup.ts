@@ -22,6 +22,8 @@ import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
 import { markdownLook } from './markdown-look.ts'
 import { othersLayer } from './other-cursors.ts'
+import { linkPorts } from './preview/link-ports.ts'
+import { livePreview } from './preview/live-preview.ts'
 import { shortenedLines } from './shortened-lines.ts'
 
 /** A note is read-only while it is in the trash, and on a removed device. */
@@ -50,6 +52,8 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     boundedMarkdown(),
     pasteURLAsLink,
     markdownLook(),
+    livePreview(),
+    linkPorts.of({ openAddress: openLink }),
     longLines,
     shortenedLines(),
     lineEnds(),

@@ -1,0 +1,162 @@
+/** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
+import { syntaxTree } from '@codemirror/language'
+import type { Extension, Line, Range } from '@codemirror/state'
+import {
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  ViewPlugin,
+  type ViewUpdate,
+  type WidgetType,
+} from '@codemirror/view'
+import { construct, type InlineDraw } from './construct.ts'
+import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
+import { modeOf } from './mode.ts'
+import { isRevealed, needsRedraw } from './revealing.ts'
+
+const hidden = Decoration.replace({})
+
+/** By class names, of which the constructs have a fixed number. */
+const marks = new Map<string, Decoration>()
+
+function markOf(classes: string): Decoration {
+  const mark = marks.get(classes) ?? Decoration.mark({ class: classes })
+  marks.set(classes, mark)
+  return mark
+}
+
+class Drawing implements InlineDraw {
+  readonly state
+  readonly mode
+  readonly ranges: Range<Decoration>[] = []
+  readonly atomic: Range<Decoration>[] = []
+  readonly layouts = new Map<number, LineLayout>()
+  readonly #view: EditorView
+
+  constructor(view: EditorView) {
+    this.#view = view
+    this.state = view.state
+    this.mode = modeOf(view.state)
+  }
+
+  isRevealed(from: number, to: number): boolean {
+    return isRevealed(this.state, from, to)
+  }
+
+  text(from: number, to: number): string {
+    return this.state.doc.sliceString(from, to)
+  }
+
+  add(decoration: Decoration, from: number, to = from): void {
+    this.ranges.push(decoration.range(from, to))
+  }
+
+  mark(from: number, to: number, classes: string): void {
+    if (from < to) this.add(markOf(classes), from, to)
+  }
+
+  clickable(from: number, to: number, classes: string, title?: string): void {
+    if (from >= to) return
+    const attributes = {
+      role: 'link',
+      // While editing, Tab indents and the cursor reaches links.
+      ...(this.mode === 'reading' ? { tabindex: '0' } : {}),
+      ...(title === undefined ? {} : { title }),
+    }
+    this.add(Decoration.mark({ class: `${classes} md-clickable`, attributes }), from, to)
+  }
+
+  hide(from: number, to: number): void {
+    this.#replace(from, to, hidden)
+  }
+
+  replace(from: number, to: number, widget: WidgetType): void {
+    this.#replace(from, to, Decoration.replace({ widget }))
+  }
+
+  /** A view plugin may not replace line breaks, so such text stays as it is. */
+  #replace(from: number, to: number, decoration: Decoration): void {
+    if (this.mode === 'source' || from >= to || this.state.doc.lineAt(from).to < to) return
+    const range = decoration.range(from, to)
+    this.ranges.push(range)
+    this.atomic.push(range)
+  }
+
+  widget(at: number, widget: WidgetType): void {
+    if (this.mode !== 'source') this.add(Decoration.widget({ widget, side: 1 }), at)
+  }
+
+  lines(from: number, to: number, classes: string): void {
+    this.eachLine(from, to, (layout) => layout.classes.add(classes))
+  }
+
+  eachLine(from: number, to: number, visit: (layout: LineLayout, line: Line) => void): void {
+    const { viewport } = this.#view
+    for (let at = Math.max(from, viewport.from); at <= Math.min(to, viewport.to); ) {
+      const line = this.layouts.get(at)?.line ?? this.state.doc.lineAt(at)
+      const layout = this.layouts.get(line.from) ?? emptyLayout(line)
+      this.layouts.set(line.from, layout)
+      visit(layout, line)
+      if (line.to >= to) return
+      at = Math.max(line.to, this.drawnLineEnd(line.from)) + 1
+    }
+  }
+
+  drawnLineEnd(at: number): number {
+    return this.#view.lineBlockAt(at).to
+  }
+}
+
+function draw(view: EditorView): { decorations: DecorationSet; atomic: DecorationSet } {
+  const drawing = new Drawing(view)
+  const constructs = view.state.facet(construct)
+  const { viewport, visibleRanges } = view
+  let next = 0
+  syntaxTree(view.state).iterate({
+    from: viewport.from,
+    to: viewport.to,
+    enter: (cursor) => {
+      // What is folded or replaced lies between the visible ranges. Nodes come in the order of their starts.
+      while ((visibleRanges[next]?.to ?? Number.POSITIVE_INFINITY) < cursor.from) next++
+      if ((visibleRanges[next]?.from ?? Number.POSITIVE_INFINITY) > cursor.to) return false
+      const found = constructs.get(cursor.name)
+      if (found === undefined) return true
+      const { node } = cursor
+      let isEntered = true
+      for (const each of found) if (each.inline?.(node, drawing) === false) isEntered = false
+      return isEntered
+    },
+  })
+  for (const layout of drawing.layouts.values()) addLayout(layout, drawing.ranges)
+  return {
+    decorations: Decoration.set(drawing.ranges, true),
+    atomic: Decoration.set(drawing.atomic, true),
+  }
+}
+
+const plugin = ViewPlugin.fromClass(
+  class {
+    drawn
+    constructor(view: EditorView) {
+      this.drawn = draw(view)
+    }
+    update({ view, changes, viewportChanged, viewportMoved, transactions }: ViewUpdate): void {
+      // A change of the DOM around an input method's text would end its composition.
+      if (view.compositionStarted && !viewportMoved) {
+        const { decorations, atomic } = this.drawn
+        this.drawn = { decorations: decorations.map(changes), atomic: atomic.map(changes) }
+      } else if (viewportChanged || transactions.some(needsRedraw)) this.drawn = draw(view)
+    }
+  },
+)
+
+export function inlineBuilder(): Extension {
+  return [
+    plugin,
+    // Outer, so that a search match or a token does not split a slot or a tag in two.
+    EditorView.outerDecorations.of(
+      (view) => view.plugin(plugin)?.drawn.decorations ?? Decoration.none,
+    ),
+    EditorView.atomicRanges.of((view) => view.plugin(plugin)?.drawn.atomic ?? Decoration.none),
+  ]
+}

@@ -1,0 +1,164 @@
+/** The selection that decides which marks show. It follows the real one, except while the mouse is down or the editor is idle. */
+import { syntaxTree } from '@codemirror/language'
+import {
+  EditorSelection,
+  type EditorState,
+  type Extension,
+  type SelectionRange,
+  StateEffect,
+  StateField,
+  type Transaction,
+} from '@codemirror/state'
+import { EditorView, ViewPlugin } from '@codemirror/view'
+import { modeOf } from './mode.ts'
+
+interface Revealing {
+  readonly isFocused: boolean
+  /** Marks that appeared under a pressed mouse would move the text, and turn the click into a drag. */
+  readonly isPressed: boolean
+  readonly ranges: readonly SelectionRange[]
+}
+
+export const setFocused = StateEffect.define<boolean>()
+const setPressed = StateEffect.define<boolean>()
+
+/** Draws everything again, because something outside the text has changed. */
+export const redraw = StateEffect.define<null>()
+
+const none: readonly SelectionRange[] = []
+
+const revealingField = StateField.define<Revealing>({
+  create: () => ({ isFocused: false, isPressed: false, ranges: none }),
+  update: (before, { effects, changes, docChanged, newSelection }) => {
+    let { isFocused, isPressed, ranges } = before
+    for (const effect of effects) {
+      if (effect.is(setFocused)) isFocused = effect.value
+      if (effect.is(setPressed)) isPressed = effect.value
+    }
+    if (isPressed) ranges = docChanged ? ranges.map((range) => range.map(changes)) : ranges
+    // A match of the find panel is selected while the focus is in the panel.
+    else ranges = isFocused || !newSelection.main.empty ? newSelection.ranges : none
+    return { isFocused, isPressed, ranges }
+  },
+})
+
+export function revealingRanges(state: EditorState): readonly SelectionRange[] {
+  return modeOf(state) === 'reading' ? none : (state.field(revealingField, false)?.ranges ?? none)
+}
+
+/** Whether the range shows its source. Only the ends of a selection count, so selecting a passage leaves it as it looks. */
+export function isRevealed(state: EditorState, from: number, to: number): boolean {
+  if (modeOf(state) === 'source') return true
+  return revealingRanges(state).some(
+    (range) => (range.from >= from && range.from <= to) || (range.to >= from && range.to <= to),
+  )
+}
+
+export function isRedrawRequested({ effects, startState, state }: Transaction): boolean {
+  return (
+    modeOf(startState) !== modeOf(state) ||
+    startState.readOnly !== state.readOnly ||
+    effects.some((effect) => effect.is(redraw))
+  )
+}
+
+export function needsRedraw(transaction: Transaction): boolean {
+  const { startState, state, docChanged } = transaction
+  return (
+    docChanged ||
+    revealingRanges(startState) !== revealingRanges(state) ||
+    syntaxTree(startState) !== syntaxTree(state) ||
+    isRedrawRequested(transaction)
+  )
+}
+
+/** Safe during an update of the editor, when dispatching is not allowed. */
+export function requestRedraw(view: EditorView): void {
+  queueMicrotask(() => {
+    if (view.dom.isConnected) view.dispatch({ effects: redraw.of(null) })
+  })
+}
+
+/** CodeMirror reads the last change of a composition from the DOM shortly after it ends. */
+const afterCompositionMs = 60
+const releaseEvents = ['mouseup', 'dragend', 'keydown', 'contextmenu', 'blur'] as const
+
+const tracking = ViewPlugin.define(
+  (view) => {
+    let isShown = true
+    const isPressed = () => view.state.field(revealingField).isPressed
+    const isStale = () => view.state.field(revealingField).isFocused !== view.hasFocus
+    const syncFocus = (): void =>
+      queueMicrotask(() => {
+        if (isShown && isStale()) view.dispatch({ effects: setFocused.of(view.hasFocus) })
+      })
+    const release = (): void => {
+      if (!isShown || !isPressed()) return
+      const { main } = view.state.selection
+      const isSlip = !main.empty && !hasWidth(view, main)
+      const cursor = isSlip ? { selection: EditorSelection.cursor(main.head) } : {}
+      view.dispatch({ effects: setPressed.of(false), ...cursor })
+    }
+    for (const name of releaseEvents) window.addEventListener(name, release)
+    // The state outlives its view, and may have been left focused or pressed.
+    syncFocus()
+    queueMicrotask(release)
+    return {
+      syncFocus,
+      update: () => isStale() && syncFocus(),
+      destroy: () => {
+        isShown = false
+        for (const name of releaseEvents) window.removeEventListener(name, release)
+      },
+    }
+  },
+  {
+    eventObservers: {
+      mousedown: (event, view) => {
+        if (event.button === 0) view.dispatch({ effects: setPressed.of(true) })
+      },
+      focus() {
+        this.syncFocus()
+      },
+      compositionend: (_event, view) => {
+        setTimeout(() => requestRedraw(view), afterCompositionMs)
+      },
+    },
+  },
+)
+
+/** False if the range holds only hidden text. */
+function hasWidth(view: EditorView, { from, to }: SelectionRange): boolean {
+  const [start, end] = [view.coordsAtPos(from, -1), view.coordsAtPos(to, 1)]
+  if (start === null || end === null || view.state.doc.lineAt(from).to < to) return true
+  return Math.abs(start.left - end.left) >= 1 || start.bottom <= end.top
+}
+
+/** The first click of a double click may reveal marks and move the words, so the second takes the word that the first one hit. */
+const wordOfFirstClick = EditorView.mouseSelectionStyle.of((view, start) => {
+  const { main, ranges } = view.state.selection
+  const isPlain = start.detail === 2 && !start.shiftKey && main.empty && ranges.length === 1
+  const first = isPlain && modeOf(view.state) === 'live' ? view.state.wordAt(main.head) : null
+  const now = view.posAtCoords({ x: start.clientX, y: start.clientY }, false)
+  if (first === null || (now >= first.from && now <= first.to)) return null
+  if (view.state.doc.lineAt(now).from !== view.state.doc.lineAt(main.head).from) return null
+  let word = first
+  return {
+    update: ({ changes }) => {
+      word = word.map(changes)
+    },
+    get: ({ clientX: x, clientY: y }) => {
+      if (Math.hypot(x - start.clientX, y - start.clientY) < 4)
+        return EditorSelection.create([word])
+      const at = view.posAtCoords({ x, y }, false)
+      const { from, to } = view.state.wordAt(at) ?? { from: at, to: at }
+      return from < word.from
+        ? EditorSelection.single(word.to, from)
+        : EditorSelection.single(word.from, Math.max(to, word.to))
+    },
+  }
+})
+
+export function revealing(): Extension {
+  return [revealingField, tracking, wordOfFirstClick]
+}

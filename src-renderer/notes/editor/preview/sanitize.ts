@@ -1,0 +1,75 @@
+/** The subset of HTML that a note may show: text structure and colours, and nothing that runs, loads, or leaves its box. */
+
+const tags = [
+  'a abbr b bdi bdo big blockquote br caption center cite code col colgroup dd del details dfn div dl dt em figcaption figure font',
+  'h1 h2 h3 h4 h5 h6 hr i img ins kbd li mark ol p pre q rp rt ruby s samp small span strike strong sub summary sup table tbody td',
+  'tfoot th thead time tr tt u ul var wbr',
+].flatMap((names) => names.split(' '))
+
+const attributes =
+  'align alt color colspan dir height href lang open reversed rowspan src start title width data-style'.split(
+    ' ',
+  )
+
+const styleProperties = new Set(
+  'color background background-color font-style font-weight text-align text-decoration'.split(' '),
+)
+
+/** Keywords, numbers and colours. No other function is allowed, since some of them load. */
+const plainValue = /^(?:[#\w\s.%-]+|(?:rgb|hsl)a?\([\d\s.,%/]+\))$/i
+
+/** The allowed declarations of a `style` attribute. */
+export function safeStyle(style: string): string {
+  return style
+    .split(';')
+    .map((declaration) => declaration.split(':').map((part) => part.trim()))
+    .filter(
+      ([name = '', value = '']) =>
+        styleProperties.has(name.toLowerCase()) && plainValue.test(value),
+    )
+    .map(([name, value]) => `${name}: ${value}`)
+    .join('; ')
+}
+
+let library: typeof import('dompurify').default | null = null
+
+/** Addresses move to `data-src` and `data-href`, so that nothing loads or navigates unless the caller decides so. */
+export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
+  const fragment = document.createDocumentFragment()
+  try {
+    library ??= (await import('dompurify')).default
+  } catch {
+    fragment.append(html) // the device is unreachable: shown as text
+    return fragment
+  }
+  const clean = library.sanitize(withoutInlineStyles(html), {
+    ALLOWED_TAGS: tags,
+    ALLOWED_ATTR: attributes,
+    ALLOW_DATA_ATTR: false,
+    ALLOW_ARIA_ATTR: false,
+    RETURN_DOM_FRAGMENT: true,
+  })
+  if (clean === null) return fragment
+  // The fragment still belongs to an inert document, in which pictures do not load.
+  for (const element of clean.querySelectorAll<HTMLElement>('*')) {
+    for (const name of ['src', 'href']) {
+      const address = element.getAttribute(name)
+      element.removeAttribute(name)
+      if (address !== null) element.dataset[name] = address
+    }
+  }
+  fragment.append(clean)
+  for (const element of fragment.querySelectorAll<HTMLElement>('[data-style]')) {
+    element.style.cssText = safeStyle(element.dataset.style ?? '')
+    delete element.dataset.style
+  }
+  return fragment
+}
+
+/** Merely parsing a style makes the browser report a violation of the content security policy. Safety does not rest on this. */
+function withoutInlineStyles(html: string): string {
+  return html
+    .replace(/<(\/?)style\b/gi, '<$1template')
+    .replace(/<base\b/gi, '<wbr')
+    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/(\s)style(?=\s*=)/gi, '$1data-style'))
+}
