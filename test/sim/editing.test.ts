@@ -10,6 +10,7 @@ test('80 worlds of two to five devices: every word once, everywhere the same', (
   expect(totals.crashes).toBeGreaterThan(10)
   expect(totals.installs).toBeGreaterThan(20)
   expect(totals.receipts).toBeGreaterThan(50)
+  expect(totals.entries).toBeGreaterThan(300)
   expect(totals.reviews).toBeGreaterThan(50)
 })
 

@@ -1,4 +1,5 @@
 /** `npm run sim -- editing --runs N [--seed N]`: devices that type into the same notes, through every kind of trouble. */
+import { type DiaryOutcome, runDiary } from './editing/diary.ts'
 import { type Outcome, World } from './editing/world.ts'
 import { firstSeed } from './group.ts'
 
@@ -14,6 +15,9 @@ export interface Totals {
   duplicated: number
   invented: number
   diverged: number
+  /** Diary entries with repeated lines, and those that did not stay whole. */
+  entries: number
+  fused: number
   /** Seeds that went wrong, with what they threw if they did. */
   readonly failed: string[]
 }
@@ -32,6 +36,8 @@ export function runEditing(runs: number, first = 1): Totals {
     duplicated: 0,
     invented: 0,
     diverged: 0,
+    entries: 0,
+    fused: 0,
     failed: [],
   }
   for (let seed = first; seed < first + runs; seed++) {
@@ -51,17 +57,19 @@ export function runEditing(runs: number, first = 1): Totals {
     totals.duplicated += outcome.duplicated
     totals.invented += outcome.invented
     totals.diverged += outcome.diverged
-    const { lost, duplicated, diverged, invented } = outcome
-    if (lost + duplicated + diverged + invented > 0) {
+    totals.entries += outcome.entries
+    totals.fused += outcome.fused
+    const { lost, duplicated, diverged, invented, fused } = outcome
+    if (lost + duplicated + diverged + invented + fused > 0) {
       totals.failed.push(`seed ${seed}: ${JSON.stringify(outcome)}`)
     }
   }
   return totals
 }
 
-function runSeed(seed: number): Outcome | string {
+function runSeed(seed: number): (Outcome & DiaryOutcome) | string {
   try {
-    return new World(seed).run()
+    return { ...new World(seed).run(), ...runDiary(seed) }
   } catch (error) {
     return error instanceof Error ? (error.stack ?? error.message) : String(error)
   }
@@ -80,6 +88,7 @@ export function editing(options: ReadonlyMap<string, string>): number {
   const { lost, duplicated, diverged, invented } = totals
   console.log(`runs: ${runs}, tokens: ${tokens}, entries: ${commands}, seconds: ${seconds}`)
   console.log(`crashes: ${crashes}, snapshots installed: ${installs}`)
+  console.log(`diary entries: ${totals.entries}, fused: ${totals.fused}`)
   console.log(`merge receipts: ${receipts}, reviewed: ${reviews}`)
   console.log(
     `lost: ${lost}, duplicated: ${duplicated}, diverged: ${diverged}, invented: ${invented}`,

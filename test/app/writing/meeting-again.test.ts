@@ -22,7 +22,17 @@ interface Case {
   readonly never?: readonly string[]
 }
 
-const cases: readonly Case[] = JSON.parse(readFileSync(file, 'utf8')).cases
+const everyday: readonly Case[] = JSON.parse(readFileSync(file, 'utf8')).cases
+
+const twoDays = ['\n3 May\n- [x] pills\n- [ ] walk\n', '\n4 May\n- [ ] pills\n- [x] walk\n']
+const appended: Case = {
+  name: 'two appended entries stay whole',
+  base: 'Log\n',
+  a: `Log\n${twoDays[0]}`,
+  b: `Log\n${twoDays[1]}`,
+  is: [`Log\n${twoDays.join('')}`, `Log\n${twoDays.toReversed().join('')}`],
+}
+const cases = [...everyday, appended]
 
 const now = { ms: 0 }
 
@@ -45,7 +55,7 @@ function isAsWanted({ is, has = [], never = [] }: Case, text: string): boolean {
 }
 
 test(`${cases.length} everyday cases come out as a person would have merged them`, async () => {
-  expect(cases).toHaveLength(56)
+  expect(everyday).toHaveLength(56)
   const dirs = [await household.newDir(), await household.newDir()] as const
   let laptop = await household.start('Laptop', dirs[0])
   let desktop = await household.start('Desktop', dirs[1])

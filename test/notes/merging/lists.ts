@@ -120,13 +120,13 @@ export const lists: readonly Case[] = [
     ],
   },
   {
-    name: 'both add a section, one another before it',
+    name: 'both add a section, one another before it: additions that begin differently stay whole',
     base: '# Rome\n- hat\n',
     one: '# Rome\n- hat\n\n# Oslo\n- coat\n\n# Paris\n- scarf\n',
     other: '# Rome\n- hat\n\n# Paris\n- tickets\n',
     is: [
-      '# Rome\n- hat\n\n# Oslo\n- coat\n\n# Paris\n- scarf\n- tickets\n',
-      '# Rome\n- hat\n\n# Oslo\n- coat\n\n# Paris\n- tickets\n- scarf\n',
+      '# Rome\n- hat\n\n# Oslo\n- coat\n\n# Paris\n- scarf\n\n# Paris\n- tickets\n',
+      '# Rome\n- hat\n\n# Paris\n- tickets\n\n# Oslo\n- coat\n\n# Paris\n- scarf\n',
     ],
   },
   {

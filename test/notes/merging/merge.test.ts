@@ -4,6 +4,7 @@ import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { movedPairsMax } from '../../../src-shared/notes/editing/merging/blocks.ts'
 import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/notes/editing/merging/tokens.ts'
+import { entries } from './entries.ts'
 import { everyday } from './everyday.ts'
 import { lists } from './lists.ts'
 import { markup } from './markup.ts'
@@ -11,7 +12,7 @@ import { splits } from './splits.ts'
 import { tables } from './tables.ts'
 import { editedApart } from './texts.ts'
 
-test.each([...everyday, ...markup, ...lists, ...splits, ...tables])(
+test.each([...everyday, ...entries, ...markup, ...lists, ...splits, ...tables])(
   '$name',
   ({ base, one, other, is }) => {
     expect(is).toContain(merge(base, one, other).text)

@@ -132,6 +132,13 @@ const notes: readonly Mutant[] = [
     tests: ['test/sim/editing.test.ts'],
   },
   {
+    name: 'equal lines of two different new entries are kept once',
+    file: 'src-shared/notes/editing/merging/additions.ts',
+    from: 'addition.key === null) lead = name',
+    to: 'addition.key === null) lead = -1',
+    tests: ['test/sim/editing.test.ts'],
+  },
+  {
     name: 'two words for one are written one after the other',
     file: 'src-shared/notes/editing/merging/merge-words.ts',
     from: '    marksAndWords(old, group, committed, own)\n',

@@ -1,4 +1,4 @@
-/** Combines the insertions of both sides at one point. Equal units appear once, the others one after the other. */
+/** Combines the insertions of both sides at one point. What both began alike is shared; everything else stays whole. */
 import { type Item, match, type Pair } from './matching.ts'
 import type { Piece, TextVersion } from './pieces.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
@@ -15,6 +15,8 @@ export interface Addition {
   readonly line: string | null
   /** An item or a row. */
   readonly isLine: boolean
+  /** An item or row of a list or table that the base has. */
+  readonly isInOldList: boolean
   /** The unit is indented under the previous one. */
   readonly isContinued: boolean
   /** The unit is inside a table, a code block or a list item. */
@@ -22,8 +24,8 @@ export interface Addition {
   /** The unit is the first, or the last, of its paragraph, list or table. */
   readonly isFirst: boolean
   readonly isLast: boolean
-  /** The whole code block, if the unit opens one. Two blocks are equal only if all their lines are. */
-  readonly code: string
+  /** What a unit that says nothing by itself introduces: a fence its code block, a rule the next line. Compared with it. */
+  readonly introduces: string
   /** Moved here, and changed by both sides. */
   readonly isShared: boolean
 }
@@ -44,11 +46,12 @@ export function additionOf(
     key: keyOf(unit),
     line: lineOf(version, at),
     isLine: isListed(unit) || unit.form === 'row',
+    isInOldList: isVersion,
     isContinued: unit.indent > 0,
     isInside: unit.head >= 0,
     isFirst: isBreakBefore(version, at),
     isLast: isBreakBefore(version, at + 1),
-    code: unit.form === 'code' && unit.head < 0 ? codeFrom(version, at) : '',
+    introduces: introducedBy(version, at),
     isShared: false,
   }
 }
@@ -62,7 +65,10 @@ export function lineOf(version: TextVersion, at: number): string | null {
   return unit.form === 'sentence' && isAlone ? saidByItem(unit.text) : null
 }
 
-function codeFrom(version: TextVersion, from: number): string {
+function introducedBy(version: TextVersion, from: number): string {
+  const { form, head, text } = version.units[from] as Unit
+  if (form === 'line' && /^[-*_= ]+$/.test(text)) return version.units[from + 1]?.text ?? ''
+  if (form !== 'code' || head >= 0) return ''
   let to = from + 1
   while (version.units[to]?.head === from) to++
   return textOfRange(version, { from, to })
@@ -98,7 +104,10 @@ export function together(
   const names = new Map<string, number>()
   const items = itemsFor(names, committed)
   const allItems = itemsFor(names, all)
-  const pairs = match(items, allItems)
+  const pairs =
+    pairsWithin(committed, all) ??
+    pairsWithin(all, committed)?.map(([at, other]): Pair => [other, at]) ??
+    match(items, allItems)
   const own = withoutStrays(all, items, allItems, pairs)
   const found: Piece[] = []
   let [at, ownAt] = [0, 0]
@@ -113,6 +122,19 @@ export function together(
     ownAt = ownNext + 1
   }
   return found
+}
+
+/** If the blocks of `some` stand letter for letter among those of `all`, their pairs: both sides then stay whole. Else null. */
+function pairsWithin(some: readonly Addition[], all: readonly Addition[]): readonly Pair[] | null {
+  const [first, last] = [some[0], some.at(-1)]
+  if (!first?.isFirst || first.isLine || !last?.isLast || some.length >= all.length) return null
+  const textOf = ({ pieces }: Addition) => pieces.map(({ text }) => text).join('\n')
+  const texts = some.map(textOf)
+  const from = all.findIndex((each) => each.isFirst && textOf(each) === texts[0])
+  const within = from < 0 ? [] : all.slice(from, from + some.length)
+  const isSame =
+    within.length === some.length && within.every((each, at) => textOf(each) === texts[at])
+  return isSame && within.at(-1)?.isLast ? some.map((_, at) => [at, from + at]) : null
 }
 
 /** New rows and items that precede a conflicting unit are placed before both of its versions. */
@@ -131,23 +153,31 @@ function beforeVersions(
   return [...before, ...committed.slice(end), ...own.slice(ownEnd)]
 }
 
-/** Two additions match only if they have the same text, under the same new heading and in the same new item or table. */
+/**
+ * Two additions match only if they have the same text and follow the same new lines. Additions that begin differently are
+ * different entries, whatever lines they share after that. Only the items of one list may come in any order.
+ */
 function itemsFor(names: Map<string, number>, additions: readonly Addition[]): readonly Item[] {
   const headings: { readonly closes: number; readonly name: number }[] = []
-  let head = -1
+  let [lead, head] = [-1, -1]
   return additions.map((addition) => {
-    const { closes, code, isInside } = addition
+    const { closes, introduces, isInside, isLine } = addition
     const said = addition.line ?? addition.pieces.map(({ text }) => saidByItem(text)).join('\n')
-    const isNew = addition.pieces.every(({ isVersion }) => !isVersion)
-    // A version of an existing unit does not belong to a new section that one side inserted before it.
-    if (!isNew && !isHeading(addition)) headings.length = 0
-    while (isHeading(addition) && (headings.at(-1)?.closes ?? Infinity) <= closes) headings.pop()
-    const key = `${headings.at(-1)?.name} ${isInside ? head : ''} ${said}${code}`
+    // A version of an existing unit does not belong to a new entry that one side inserted before it.
+    const isVersion = addition.pieces.some(({ isVersion }) => isVersion)
+    if (isVersion) headings.length = 0
+    if (isVersion || addition.isInOldList) lead = -1
+    // A heading ends a new section, and is the same however the two sides filled that.
+    while (isHeading(addition) && (headings.at(-1)?.closes ?? Infinity) <= closes) {
+      lead = headings.pop()?.name ?? lead
+    }
+    const key = `${lead} ${isInside ? head : ''} ${said}${introduces}`
     const name = names.get(key) ?? names.size
     names.set(key, name)
-    // Two versions of one heading do not start different sections.
-    if (isHeading(addition) && isNew) headings.push({ closes, name })
+    if (isHeading(addition) && !isVersion) headings.push({ closes, name })
     if (!isInside) head = name
+    const isInList = isLine && (addition.isInOldList || lead >= 0)
+    if (!isInside && !isInList && !isVersion && addition.key === null) lead = name
     return { name, weight: said.length + 1 }
   })
 }
@@ -224,7 +254,7 @@ export function putInTwice(
     const standing = new Map(others.map((each) => [nameOf(each), each]))
     for (const { [side]: additions } of points) {
       for (const [at, addition] of additions.entries()) {
-        if (isHeading(addition)) break // what follows is in a list of its own
+        if (beginsEntry(addition, additions[at + 1])) break
         const name = nameOf(addition)
         if (name === null || additions[at + 1]?.isContinued === true) continue
         const same = standing.get(name)
@@ -249,6 +279,12 @@ export function putInTwice(
   return twice
 }
 
+/** Whether the addition, and what follows it, is an entry of its own: neither an item for an old list nor a single line. */
+function beginsEntry(addition: Addition, next: Addition | undefined): boolean {
+  if (addition.isInOldList || addition.isInside) return false
+  return addition.isLine || isHeading(addition) || (addition.isFirst && next !== undefined)
+}
+
 /** Additions that begin the following paragraph or list come last. */
 function inOrder(committed: readonly Addition[], own: readonly Addition[]): readonly Addition[] {
   if (committed.length === 1 && isBegunBy(own[0], committed[0])) return own
@@ -269,27 +305,40 @@ function startOfLeadIn(all: readonly Addition[], others: readonly Addition[]): n
   return start < 0 || all.at(-1)?.isLast || isSameList ? all.length : start
 }
 
-/** Additions that continue the preceding list or line come before additions that end it. */
+/** Additions that continue the preceding list or line come before additions that end it. New entries are never interleaved. */
 function continuationsFirst(
   committed: readonly Addition[],
   own: readonly Addition[],
 ): readonly Addition[] {
   const found: Addition[] = []
+  const [parts, ownParts] = [partsOf(committed), partsOf(own)]
   let [at, ownAt] = [0, 0]
-  let [closed, ownClosed] = [0, 0]
-  while (at < committed.length && ownAt < own.length) {
-    const [one, other] = [committed[at] as Addition, own[ownAt] as Addition]
-    closed = Math.max(closed, one.closes)
-    ownClosed = Math.max(ownClosed, other.closes)
-    if (closed <= ownClosed) {
-      found.push(one)
-      at++
-    } else {
-      found.push(other)
-      ownAt++
-    }
+  while (at < parts.length || ownAt < ownParts.length) {
+    const isNext = (parts[at]?.closes ?? Infinity) <= (ownParts[ownAt]?.closes ?? Infinity)
+    for (const each of (isNext ? parts[at++] : ownParts[ownAt++])?.additions ?? []) found.push(each)
   }
-  return [...found, ...committed.slice(at), ...own.slice(ownAt)]
+  return found
+}
+
+/** Additions that stay together, and the most that any of them closes. */
+interface Part {
+  readonly additions: Addition[]
+  closes: number
+}
+
+function partsOf(additions: readonly Addition[]): readonly Part[] {
+  const parts: Part[] = []
+  let isInEntry = false
+  for (const addition of additions) {
+    const last = parts.at(-1)
+    const closes = Math.max(last?.closes ?? 0, addition.closes)
+    if (last !== undefined && isInEntry) {
+      last.additions.push(addition)
+      last.closes = closes
+    } else parts.push({ additions: [addition], closes })
+    isInEntry ||= addition.isFirst && !addition.isInOldList
+  }
+  return parts
 }
 
 /** Whether `other` is a prefix of `one`, ignoring its final punctuation and empty cells. */

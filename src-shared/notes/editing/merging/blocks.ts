@@ -1,5 +1,6 @@
 /** Groups the units of the base text into blocks, and finds each block's counterpart on both sides. */
-import { linksBetween, type UnitLink } from './correspondence.ts'
+import { linksBetween } from './correspondence.ts'
+import { linksByEntry, type UnitLink } from './entries.ts'
 import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
 import { isWord, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
@@ -23,7 +24,9 @@ export interface Block extends Range {
 
 export function blocksOf(versions: TextVersions): readonly Block[] {
   const [base, committed, own] = [versions.base.units, versions.committed.units, versions.own.units]
-  const [all, allOwn] = [linksBetween(base, committed, own), linksBetween(base, own, committed)]
+  const linksTo = (side: TextVersion, rival: readonly Unit[]) =>
+    linksByEntry(versions.base, side, (old, other) => linksBetween(old, other, rival))
+  const [all, allOwn] = [linksTo(versions.committed, own), linksTo(versions.own, committed)]
   const links = withoutMovesBetween(base, all, own, allOwn)
   const ownLinks = withoutMovesBetween(base, allOwn, committed, all)
   const ranges = joined(base.length, [...links, ...ownLinks])

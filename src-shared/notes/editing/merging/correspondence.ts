@@ -1,16 +1,9 @@
 /** Finds the counterpart of each unit in a later version of the text. */
+import type { UnitLink } from './entries.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
-
-/** Units [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
-export interface UnitLink {
-  readonly from: number
-  readonly to: number
-  readonly otherFrom: number
-  readonly otherTo: number
-}
 
 /** In order. Units without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
 export function linksBetween(
@@ -19,8 +12,12 @@ export function linksBetween(
   rival: readonly Unit[] = old,
 ): readonly UnitLink[] {
   const names = new Map<string, number>()
+  const counts = [old, other].map((units) => countsOf(units.map(untickedText)))
   const items = (units: readonly Unit[]) =>
-    units.map(({ text }) => itemFor(names, text, text.length))
+    units.map((unit) => {
+      const isRepeated = counts.some((each) => (each.get(untickedText(unit)) ?? 0) > 1)
+      return itemFor(names, unit.text, unit.text.length * (isRepeated ? repeatedWeight : 1))
+    })
   const links: (readonly UnitLink[])[] = []
   let [at, otherAt] = [0, 0]
   const [all, others] = [items(old), items(other)]
@@ -40,6 +37,13 @@ export function linksBetween(
     otherAt = otherFrom + 1
   }
   return links.flat()
+}
+
+/** A line that repeats says little about where it belongs: the date above a checklist outweighs the whole list. */
+const repeatedWeight = 1 / 256
+
+function untickedText({ form, text }: Unit): string {
+  return form === 'task' ? text.replace(/\[[xX]\]/, '[ ]') : text
 }
 
 function itemFor(names: Map<string, number>, text: string, weight: number): Item {

@@ -1,7 +1,7 @@
 /** An edit wins over a deletion. The context that the edit needs (parent item, table, heading) is restored with it. */
 import type { Became, Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './pieces.ts'
-import { textOfRange } from './pieces.ts'
+import { isBreakBefore, textOfRange } from './pieces.ts'
 import { countsOf } from './stray-words.ts'
 import { isWord, saidBy, tokensOf } from './tokens.ts'
 import { isListed, levelOf, type Unit } from './units.ts'
@@ -26,6 +26,7 @@ function keptFor(
   if (blocks.every((block) => block[deleter] !== null)) return []
   const base = versions.base.units
   const outline = outlineOf(base)
+  const leads = leadsOf(base)
   const blockOf = new Int32Array(base.length)
   blocks.forEach(({ from, to }, at) => {
     blockOf.fill(at, from, to)
@@ -50,6 +51,13 @@ function keptFor(
     if (kept.has(unit)) return
     for (let at = unit; at < (outline.end[unit] as number); at++) kept.add(at)
   }
+  /** An item that comes back alone would otherwise join the list above, under another date or name. */
+  const keepLabel = (item: number) => {
+    const label = leads[item] as number
+    if (!isListed(base[item] as Unit) || base[item]?.head !== -1 || !isLabel(versions.base, label))
+      return
+    if (isListed(base[label - 1] as Unit) && areGone(label, item + 1)) kept.add(label)
+  }
   const keepWhole = (unit: number) => {
     let root = unit
     for (let at = unit; at >= 0 && areGone(at, outline.end[at] as number); ) {
@@ -57,6 +65,7 @@ function keptFor(
       at = (base[at] as Unit).head
     }
     keepWithAll(root)
+    keepLabel(root)
     keepHeadings(outline.heading[root] as number)
   }
 
@@ -77,9 +86,10 @@ function keptFor(
     } else if (isChanged) keepWhole(block.from)
   }
   const additions = additionsOf(versions[editor], editor, blocks, isElsewhere)
-  for (const { head, above, newLevel } of additions) {
+  for (const { head, above, newLevel, isItem } of additions) {
     if (head >= 0 && areGone(head, outline.end[head] as number)) keepWhole(head)
     else if (above >= 0 && isGone(above)) {
+      if (isItem) keepLabel(above)
       let heading = levelOf(base[above] as Unit) > 0 ? above : (outline.heading[above] as number)
       // A new heading ends the sections of its own level and below.
       while (heading >= 0 && levelOf(base[heading] as Unit) >= newLevel)
@@ -88,6 +98,11 @@ function keptFor(
     }
   }
   return [...kept].map((unit) => blockOf[unit] as number)
+}
+
+/** A line of prose that is a paragraph by itself, and not the first one. */
+function isLabel(version: TextVersion, at: number): boolean {
+  return at > 0 && version.units[at]?.form === 'sentence' && isBreakBefore(version, at)
 }
 
 /** Of the words that occur only in this part of `base`, the share that `later` still has: 0 to 1. */
@@ -191,6 +206,8 @@ interface Addition {
   readonly above: number
   /** The level of the most important new heading between the two; Infinity: there is none. */
   readonly newLevel: number
+  /** An item that continues the list of `above`. */
+  readonly isItem: boolean
 }
 
 /** New and moved units, except headings. */
@@ -214,7 +231,10 @@ function additionsOf(
     const [known, level] = [baseOf[at] as number, levelOf(unit)]
     if (known >= 0) place = { above: known, newLevel: Infinity }
     else if (level > 0) place = { ...place, newLevel: Math.min(place.newLevel, level) }
-    else additions.push({ head: baseOf[unit.head] ?? -1, ...place })
+    else {
+      const isItem = isListed(unit) && baseOf[at - 1] === place.above
+      additions.push({ head: baseOf[unit.head] ?? -1, ...place, isItem })
+    }
   })
   return additions
 }

@@ -1,4 +1,5 @@
 /** Three-way merge of Markdown text. The rules are in README.md. */
+
 import {
   type Addition,
   additionOf,
@@ -11,10 +12,12 @@ import {
 import { type Block, blocksOf, type Range } from './blocks.ts'
 import { withBulletsOfList } from './bullets.ts'
 import { mergeRows, withSameColumns } from './columns.ts'
+import { inOldLists } from './entries.ts'
 import { keptBlocks } from './kept.ts'
 import { mergeWords } from './merge-words.ts'
 import { numbering, withoutNumbers } from './numbering.ts'
 import {
+  isBreakBefore,
   type Piece,
   sharesLineWith,
   spaceAt,
@@ -51,7 +54,7 @@ export interface Span {
  * kept; `own` is this device's text.
  *
  * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
- * other side. If the base is unknown, pass ''.
+ * other side.
  */
 export function merge(base: string, committed: string, own: string): MergedText {
   if (committed === base || committed === own) return { text: own, places: [] }
@@ -428,17 +431,24 @@ function additionsOf(
   const isGone = new Set(
     [...followers.values()].flat().flatMap(({ pieces }) => pieces[0]?.[side]?.from ?? []),
   )
+  const isInOldList = inOldLists(
+    versions[side],
+    (at) => blocks[blockOf[at] as number]?.[side]?.isMoved === false,
+  )
   let point = 0
   versions[side].units.forEach((_, at) => {
     const index = blockOf[at] as number
     const block = blocks[index]
+    const addition = (): Addition => ({
+      ...additionOf(side, versions[side], at),
+      isInOldList: isInOldList[at] === 1,
+    })
     if (block === undefined) {
-      if (!isGone.has(at)) found[point]?.push(additionOf(side, versions[side], at))
+      if (!isGone.has(at)) found[point]?.push(addition())
     } else if (block[side]?.isMoved !== true) point = index + 1
     // A moved block goes to the position of its first unit. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
-      const place = additionOf(side, versions[side], at)
-      const moved = movedTo(versions, place, block, results[index] as Result)
+      const moved = movedTo(versions, addition(), block, results[index] as Result)
       const along = (followers.get(index) ?? []).flatMap(({ pieces }) => pieces)
       found[point]?.push({ ...moved, line: null, pieces: [...moved.pieces, ...along] })
     }
@@ -518,7 +528,7 @@ function written(versions: TextVersions, stretches: readonly Stretch[]): MergedT
     let from = text.length
     pieces.forEach((piece, at) => {
       const last = before.at(-1)
-      if (last !== undefined && isSameLine(versions, last, piece)) {
+      if (last !== undefined && isSameLine(versions, last, piece, at === 0 || place !== null)) {
         const { committed, own } = piece
         before.splice(-1, 1, { ...last, ...(own === null ? { committed } : { own }) })
         return
@@ -535,10 +545,12 @@ function written(versions: TextVersions, stretches: readonly Stretch[]): MergedT
   return { text: before.length === 0 ? '' : text + spaceAt('end', versions), places }
 }
 
-/** Whether both sides inserted the same line, at different points that end up adjacent. */
-function isSameLine(versions: TextVersions, last: Piece, next: Piece): boolean {
+/** Whether both sides inserted the same line, and the two end up adjacent. The first line of a new entry counts only if `mayBegin`. */
+function isSameLine(versions: TextVersions, last: Piece, next: Piece, mayBegin: boolean): boolean {
   const [own, committed] = last.own === null ? [next, last] : [last, next]
   if (last.text !== next.text || own.committed !== null || committed.own !== null) return false
+  const side = next === own ? 'own' : 'committed'
+  if (!mayBegin && isBreakBefore(versions[side], next[side]?.from ?? 0)) return false
   const [line, other] = [
     lineAt(versions.own, own.own),
     lineAt(versions.committed, committed.committed),

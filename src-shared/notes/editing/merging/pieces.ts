@@ -44,7 +44,7 @@ export function spaceBetween(
     committed ??
     own ??
     betweenVersions(versions, before, next) ??
-    inOneList(versions, last, next) ??
+    inOneList(versions, before, next) ??
     widest(versions, before, next)
   return fitting(versions, last, next, known)
 }
@@ -98,8 +98,8 @@ function betweenVersions(
 }
 
 /** The item spacing of either piece's list; null unless both pieces are list items. */
-function inOneList(versions: TextVersions, last: Piece, next: Piece): string | null {
-  const [one, other] = [placeIn(last), placeIn(next)]
+function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece): string | null {
+  const [one, other] = [placeIn(before.at(-1) as Piece), placeIn(next)]
   const [above, below] = [versions[one.side], versions[other.side]]
   const isItem = ({ units }: TextVersion, at: number) => {
     const unit = units[at]
@@ -107,7 +107,11 @@ function inOneList(versions: TextVersions, last: Piece, next: Piece): string | n
   }
   if (!isItem(above, one.to - 1) || !isItem(below, other.from)) return null
   if (isItem(below, other.from - 1)) return spaceBefore(below, other.from)
-  return isItem(above, one.to) ? spaceBefore(above, one.to) : ''
+  if (isItem(above, one.to)) return spaceBefore(above, one.to)
+  // Two new lists of several items stay two, unless both sides wrote them under one new line.
+  const followsOld = () => before.findLast((piece) => piece[other.side] !== null)?.base !== null
+  const areEntries = isItem(above, one.to - 2) && isItem(below, other.from + 1) && followsOld()
+  return areEntries && other.from > 0 ? spaceBefore(below, other.from) : ''
 }
 
 /** The widest white space that either side has between `next` and the nearest earlier piece from that side. */

@@ -1,0 +1,135 @@
+/**
+ * Entries: a date, a name or a heading with the lines under it. In diaries, recipes and checklists these lines repeat from entry
+ * to entry, so only the first line tells which of several equal lines is meant.
+ */
+import { isBreakBefore, type TextVersion } from './pieces.ts'
+import { countsOf } from './stray-words.ts'
+import { isListed, type Unit } from './units.ts'
+
+/** Units [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
+export interface UnitLink {
+  readonly from: number
+  readonly to: number
+  readonly otherFrom: number
+  readonly otherTo: number
+}
+
+type Linker = (old: readonly Unit[], other: readonly Unit[]) => readonly UnitLink[]
+
+/**
+ * Links two versions with `link`, and then keeps each entry's lines within that entry. Matching by text alone would pair a line
+ * that was ticked with its unticked twin in a new entry, or a line of a deleted entry with its twin in the one before.
+ */
+export function linksByEntry(
+  old: TextVersion,
+  other: TextVersion,
+  link: Linker,
+): readonly UnitLink[] {
+  const counts = [old, other].map(({ units }) => countsOf(units.map(({ text }) => text)))
+  const isUnique = ({ text }: Unit) => counts.every((each) => (each.get(text) ?? 0) <= 1)
+  const [before, after] = [entriesOf(old, isUnique), entriesOf(other, isUnique)]
+  const added = confined(link(old.units, other.units), before, after, link)
+  const backwards: Linker = (one, another) => link(another, one).map(reversed)
+  return confined(added.map(reversed), after, before, backwards).map(reversed)
+}
+
+interface Entries {
+  readonly units: readonly Unit[]
+  /** The first unit of each entry, ascending. */
+  readonly starts: readonly number[]
+}
+
+function entriesOf(version: TextVersion, isUnique: (unit: Unit) => boolean): Entries {
+  const { units } = version
+  const starts = units.flatMap((unit, at) =>
+    !isListed(unit) && unit.head < 0 && isUnique(unit) && isBreakBefore(version, at) ? [at] : [],
+  )
+  return { units, starts }
+}
+
+function reversed({ from, to, otherFrom, otherTo }: UnitLink): UnitLink {
+  return { from: otherFrom, to: otherTo, otherFrom: from, otherTo: to }
+}
+
+/** Links an entry again, with its own counterpart alone, if some of its links reach into an entry that only `other` has. */
+function confined(
+  links: readonly UnitLink[],
+  one: Entries,
+  other: Entries,
+  link: Linker,
+): readonly UnitLink[] {
+  const isLinked = new Uint8Array(other.units.length)
+  for (const { otherFrom, otherTo } of links) isLinked.fill(1, otherFrom, otherTo)
+  const newStarts = other.starts.filter((at) => isLinked[at] === 0)
+  if (newStarts.length === 0) return links
+  const found: (readonly UnitLink[])[] = []
+  let [next, nextNew] = [0, 0]
+  const takeBefore = (end: number) => {
+    const first = next
+    while ((links[next]?.from ?? end) < end) next++
+    return links.slice(first, next)
+  }
+  const linksOfEntry = (from: number, to: number): readonly UnitLink[] => {
+    const own = takeBefore(to)
+    const [first, last] = [own[0], own.at(-1)]
+    if (first?.from !== from || last === undefined || last.to > to) return own
+    const { otherFrom } = first
+    while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
+    const otherTo = newStarts[nextNew] ?? Infinity
+    const strays = own.filter((each) => each.otherFrom > otherTo).length
+    if (strays === 0) return own
+    const again = link(one.units.slice(from, to), other.units.slice(otherFrom, otherTo))
+    // Otherwise the lines have no twins here: a new first line was put above them.
+    const isBetter = 2 * (again.length - (own.length - strays)) >= strays
+    return isBetter ? again.map((each) => shifted(each, from, otherFrom)) : own
+  }
+  for (const [at, from] of one.starts.entries()) {
+    found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.units.length))
+  }
+  return [...found.flat(), ...links.slice(next)]
+}
+
+function shifted(link: UnitLink, by: number, otherBy: number): UnitLink {
+  const { from, to, otherFrom, otherTo } = link
+  return {
+    from: from + by,
+    to: to + by,
+    otherFrom: otherFrom + otherBy,
+    otherTo: otherTo + otherBy,
+  }
+}
+
+/** A paragraph, list or table without a blank line in it. */
+interface Run {
+  readonly from: number
+  to: number
+  /** Its units that are not indented under another. */
+  tops: number
+  readonly form: 'list' | 'table' | 'other'
+}
+
+/**
+ * For each unit of a side, whether it is an item or row of a list or table that the base has too. A blank line begins another
+ * list, except between single items, which are one loose list.
+ */
+export function inOldLists(version: TextVersion, isOld: (at: number) => boolean): Uint8Array {
+  const { units } = version
+  const runs: Run[] = []
+  units.forEach((unit, at) => {
+    const form = isListed(unit) ? 'list' : unit.form === 'row' ? 'table' : 'other'
+    if (isBreakBefore(version, at)) runs.push({ from: at, to: at, tops: 0, form })
+    const run = runs.at(-1) as Run
+    run.to = at + 1
+    if (unit.head < 0) run.tops++
+  })
+  const isLoose = (at: number) => runs[at]?.form === 'list' && runs[at].tops === 1
+  const found = new Uint8Array(units.length)
+  for (let first = 0, last = 0; first < runs.length; first = ++last) {
+    while (isLoose(last) && isLoose(last + 1)) last++
+    const [{ from, form }, { to }] = [runs[first], runs[last]] as [Run, Run]
+    let at = from
+    while (at < to && !isOld(at)) at++
+    if (form !== 'other' && at < to) found.fill(1, from, to)
+  }
+  return found
+}

@@ -1,0 +1,184 @@
+import type { Case } from './everyday.ts'
+
+/** Both append, and both additions stand whole, in either order. */
+function appended(name: string, base: string, one: string, other: string): Case {
+  return {
+    name,
+    base,
+    one: base + one,
+    other: base + other,
+    is: [base + one + other, base + other + one],
+  }
+}
+
+const day = (date: string, pills: string, walk: string) =>
+  `\n${date}\n- [${pills}] pills\n- [${walk}] walk\n`
+const diary = `Log\n${day('2 May', ' ', ' ')}`
+
+/** Diaries, recipes and checklists: entries that differ in their first line and share the rest. */
+export const entries: readonly Case[] = [
+  appended('two days with the same tasks', 'Log\n', day('3 May', 'x', ' '), day('4 May', ' ', 'x')),
+  appended(
+    'two days after a day with the same tasks',
+    diary,
+    day('3 May', 'x', ' '),
+    day('4 May', ' ', 'x'),
+  ),
+  appended('two days in an empty note', '', '3 May\n- pills\n', '4 May\n- pills\n'),
+  appended(
+    'two days without a blank line',
+    '2 May\n- pills\n',
+    '3 May\n- pills\n',
+    '4 May\n- pills\n',
+  ),
+  appended(
+    'two days whose lists follow a blank line',
+    'Log\n',
+    '\n3 May\n\n- pills\n',
+    '\n4 May\n\n- pills\n',
+  ),
+  appended(
+    'two days that end with the same sentence',
+    'Log\n',
+    '\n3 May\nRain. Slept well.\n',
+    '\n4 May\nSun. Slept well.\n',
+  ),
+  appended(
+    'two days that end with the same paragraph',
+    'Log\n',
+    '\n**3 May**\n\nSlept well.\n',
+    '\n**4 May**\n\nSlept well.\n',
+  ),
+  appended(
+    'two days with the same subheading',
+    '# Log\n',
+    '\n3 May\n### Meals\n- soup\n',
+    '\n4 May\n### Meals\n- soup\n',
+  ),
+  appended(
+    'two days, one of them with a subheading',
+    '# Log\n',
+    '\n3 May\n### Meals\n- soup\n',
+    '\n4 May\n### Sport\n- run\n',
+  ),
+  appended(
+    'two days with the same table',
+    'Log\n',
+    '\n3 May\n\n| a | b |\n| - | - |\n| 1 | 2 |\n',
+    '\n4 May\n\n| a | b |\n| - | - |\n| 1 | 2 |\n',
+  ),
+  appended(
+    'two days with the same code',
+    'Log\n',
+    '\n3 May\n```\nmake\n```\n',
+    '\n4 May\n```\nmake\n```\n',
+  ),
+  appended(
+    'two days with the same quotation',
+    'Log\n',
+    '\n> 3 May\n> fine\n',
+    '\n> 4 May\n> fine\n',
+  ),
+  appended('two days with CRLF', 'Log\r\n', '\r\n3 May\r\n- pills\r\n', '\r\n4 May\r\n- pills\r\n'),
+  appended(
+    'two days, each after a rule',
+    'Log\n',
+    '\n---\n\n3 May\n- pills\n',
+    '\n---\n\n4 May\n- pills\n',
+  ),
+  appended(
+    'two new lists that begin differently',
+    'Log\n',
+    '\n- 3 May\n- pills\n',
+    '\n- 4 May\n- pills\n',
+  ),
+  appended(
+    'two new lists after an old one',
+    '- 2 May\n- pills\n',
+    '\n- 3 May\n- pills\n',
+    '\n- 4 May\n- pills\n',
+  ),
+  appended(
+    'two days as items with the same sub-items',
+    '- 2 May\n  - pills\n',
+    '- 3 May\n  - pills\n',
+    '- 4 May\n  - pills\n',
+  ),
+  appended(
+    'two recipes with headings of one level',
+    '# Recipes\n',
+    '\n## Waffles\n## You need\n- eggs\n',
+    '\n## Crêpes\n## You need\n- eggs\n',
+  ),
+  appended(
+    'two pairs of days that share the second heading',
+    '# Log\n',
+    '\n## Ann\n- ran\n\n## Notes\n- fine\n',
+    '\n## Bob\n- ran\n\n## Notes\n- fine\n',
+  ),
+  {
+    name: 'two days under the same new heading',
+    base: '# Log\n',
+    one: '# Log\n\n## May\n\n3 May\n- pills\n',
+    other: '# Log\n\n## May\n\n4 May\n- pills\n',
+    is: [
+      '# Log\n\n## May\n\n3 May\n- pills\n\n4 May\n- pills\n',
+      '# Log\n\n## May\n\n4 May\n- pills\n\n3 May\n- pills\n',
+    ],
+  },
+  {
+    name: 'the same day is one entry',
+    base: 'Log\n',
+    one: `Log\n${day('3 May', 'x', ' ')}`,
+    other: `Log\n${day('3 May', ' ', 'x')}`,
+    is: [`Log\n${day('3 May', 'x', 'x')}`],
+  },
+  {
+    name: 'the same item for the old list, and then two days',
+    base: '- milk\n',
+    one: '- milk\n- eggs\n\n3 May\n- eggs\n',
+    other: '- milk\n- eggs\n\n4 May\n- eggs\n',
+    is: [
+      '- milk\n- eggs\n\n3 May\n- eggs\n\n4 May\n- eggs\n',
+      '- milk\n- eggs\n\n4 May\n- eggs\n\n3 May\n- eggs\n',
+    ],
+  },
+  {
+    name: 'an item for the old list, and a day with the same item',
+    base: '- milk\n- tea\n',
+    one: '- milk\n- eggs\n- tea\n',
+    other: '- milk\n- tea\n\n3 May\n- eggs\n',
+    is: ['- milk\n- eggs\n- tea\n\n3 May\n- eggs\n'],
+  },
+  {
+    name: 'two days at the top',
+    base: diary,
+    one: `Log\n${day('3 May', 'x', ' ')}${day('2 May', ' ', ' ')}`,
+    other: `Log\n${day('4 May', ' ', 'x')}${day('2 May', ' ', ' ')}`,
+    is: [
+      `Log\n${day('3 May', 'x', ' ')}${day('4 May', ' ', 'x')}${day('2 May', ' ', ' ')}`,
+      `Log\n${day('4 May', ' ', 'x')}${day('3 May', 'x', ' ')}${day('2 May', ' ', ' ')}`,
+    ],
+  },
+  {
+    name: 'one ticks in a day and adds the next, the other ticks in the same day',
+    base: diary,
+    one: `Log\n${day('2 May', 'x', ' ')}${day('3 May', ' ', ' ')}`,
+    other: `Log\n${day('2 May', ' ', 'x')}`,
+    is: [`Log\n${day('2 May', 'x', 'x')}${day('3 May', ' ', ' ')}`],
+  },
+  {
+    name: 'one changes the title and deletes a day, the other ticks in the day before',
+    base: diary + day('3 May', ' ', ' '),
+    one: `Diary\n${day('2 May', ' ', ' ')}`,
+    other: `Log\n${day('2 May', 'x', ' ')}${day('3 May', ' ', ' ')}`,
+    is: [`Diary\n${day('2 May', 'x', ' ')}`],
+  },
+  {
+    name: 'one deletes a day, the other ticks in it',
+    base: diary + day('3 May', ' ', ' '),
+    one: diary,
+    other: diary + day('3 May', 'x', ' '),
+    is: [`${diary}\n3 May\n- [x] pills\n`],
+  },
+]
