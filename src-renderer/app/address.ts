@@ -17,7 +17,7 @@ export function followAddress(notes: Notes, layout: Layout): void {
     else notes.open(id, focus)
   }
   addEventListener('hashchange', () => go('text'))
-  const { avoided } = notes.browse
+  const { avoided } = notes.workspace
   if (avoided === null || noteInHash(location.hash) !== avoided) go()
   notes.browse.subscribe(() => {
     const hash = noteHash(notes.browse.get().current)

@@ -8,8 +8,8 @@ import { type FilePickers, ImportDrop } from '../notes/import/import-drop.tsx'
 import { ListPane } from '../notes/list/list-pane.tsx'
 import { Switcher } from '../notes/list/switcher.tsx'
 import { NoteDialogs } from '../notes/note-dialogs.tsx'
-import { NotePane } from '../notes/note-pane.tsx'
 import { type Notes, NotesContext } from '../notes/notes.ts'
+import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
 import { Details } from '../status/details.tsx'
 import { Locked } from '../status/locked.tsx'
 import { StatusContext, type StatusModel, useStatusModel } from '../status/status-store.ts'
@@ -22,7 +22,7 @@ import type { Looks } from './appearance.ts'
 import { AppearanceDialog } from './appearance-dialog.tsx'
 import { createActs, type Over, whyNot } from './command-acts.ts'
 import { ContextMenu } from './context-menu.tsx'
-import { keysIn, listenForKeys } from './keys.ts'
+import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
 import { Panes } from './layout.tsx'
 import { type Layout, panesShown } from './layout-store.ts'
 import { Palette } from './palette.tsx'
@@ -69,7 +69,14 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
     }
   }, [parts, notes])
   const keysOf = useMemo(() => keysIn(bridge.shell), [bridge])
-  useEffect(() => listenForKeys(bridge.shell, run), [bridge, run])
+  useEffect(
+    () => listenForKeys(bridge.shell, run, (command) => whyNot(command, parts) === null),
+    [bridge, run, parts],
+  )
+  useEffect(
+    () => listenForBackAndForward((command) => whyNot(command, parts) === null && run(command)),
+    [run, parts],
+  )
   useEffect(() => bridge.hearCommand(run), [bridge, run])
   useEffect(() => followTitle(notes), [notes])
   useEffect(() => keepFocus(document.body, '[data-pane]'), [])
@@ -162,7 +169,7 @@ function Note({ layout, keysOf }: BarProps) {
   const isRemoved = useSelected(model.status, (status) => status?.device.role === 'removed')
   const names = useStore(model.names)
   return (
-    <NotePane
+    <WorkspaceView
       before={<BeforeMain layout={layout} keysOf={keysOf} />}
       closed={isRemoved ? 'This device was removed from the group.' : null}
       nameOf={(author) => names.get(author) ?? null}

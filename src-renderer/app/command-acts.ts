@@ -11,10 +11,12 @@ import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.
 import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
+import { expectExtraWindow } from '../notes/workspace/stored-tabs.ts'
 import { count } from '../ui/number-format.ts'
 import type { Store } from '../ui/store.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
+import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
 
 /** The overlay that is open above the panes. */
 export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | null
@@ -55,6 +57,7 @@ export function createActs(parts: WindowParts): Acts {
       notes.asked.set(what)
     })
   const acts: Acts = {
+    ...navigationActs(notes, layout),
     'note.new': () => {
       layout.show('notes')
       layout.reveal('main')
@@ -97,7 +100,10 @@ export function createActs(parts: WindowParts): Acts {
     'note.notebook': ask('notebook'),
     'note.attach': () => filePickers.current?.attach(),
     'note.link': note((id) => void copyLink(id, notes)),
-    'note.window': note((id) => bridge.openNote(id)),
+    'note.window': note((id) => {
+      expectExtraWindow(id)
+      bridge.openNote(id)
+    }),
     'note.pin': () => void notes.organise.pin(notes.organise.chosen()),
     'note.trash': () => {
       const [id, ...others] = notes.organise.chosen()
@@ -164,7 +170,7 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
   const needsTrashed = command === 'note.restore' || command === 'note.purge'
   if (needsTrashed && note?.trashed === false) return 'The note is not in the trash.'
   if (command === 'note.trash' && note?.trashed === true) return 'The note is in the trash already.'
-  return null
+  return whyNoNavigation(command, notes, layout)
 }
 
 /** Picked notes are among the hits that are loaded. */
@@ -222,8 +228,17 @@ function cyclePane({ layout, notes }: WindowParts, step: number): void {
   const panes = panesShown(layout.get())
   const inside = document.activeElement?.closest<HTMLElement>('[data-pane]')?.dataset.pane
   const at = panes.indexOf(inside as Pane)
+  const { workspace } = notes
+  const halves = layout.get().screen === 'notes' ? workspace.get().panes : []
+  const half = halves[halves.findIndex(({ key }) => key === workspace.get().active) + step]
+  if (inside === 'main' && half !== undefined) {
+    workspace.select(half.active)
+    return workspace.focus()
+  }
   const next = panes[(at + step + panes.length) % panes.length]
   if (next === undefined) return
+  const entered = halves.at(step > 0 ? 0 : -1)
+  if (next === 'main' && entered !== undefined) workspace.select(entered.active)
   layout.reveal(next)
   // Panes under the sidebar overlay can take the focus only after it has closed.
   requestAnimationFrame(() => focusPane(next, notes))
@@ -235,7 +250,7 @@ function focusPane(pane: Pane, notes: Notes): void {
   const wanted = {
     sidebar: ['[aria-current="page"]', '.member', 'button'],
     list: ['[role="listbox"]', 'input'],
-    main: ['[tabindex="0"]', 'button'],
+    main: ['.is-active [data-page-focus]', '[tabindex="0"]', 'button'],
   }[pane]
   const box = document.querySelector(`[data-pane="${pane}"]`)
   const found = wanted.flatMap((each) => box?.querySelector<HTMLElement>(each) ?? [])

@@ -1,5 +1,6 @@
 import { Book, FilePen, History, Pin, RotateCcw, Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { plainly } from '../ui/number-format.ts'
@@ -9,7 +10,9 @@ import { NotSavedBadge, useNotSaved } from './badge.tsx'
 import { NoteEditor } from './editor/note-editor.tsx'
 import { HistoryDialog } from './history/history-dialog.tsx'
 import { ReviewStrip } from './history/review-strip.tsx'
+import { NoteFooter } from './note-footer.tsx'
 import { NoteIcon } from './note-icon.tsx'
+import { NoteSide } from './note-side.tsx'
 import { useNotes } from './notes.ts'
 import { SavedButton } from './saved-button.tsx'
 import type { NoteSession } from './session/session.ts'
@@ -17,19 +20,17 @@ import { TagsField } from './tags-field.tsx'
 import { TitleField } from './title-field.tsx'
 import './note-pane.css'
 
-interface NotePaneProps {
+export interface NotePaneProps {
   /** Layout buttons shown before the title. */
   readonly before: ReactNode
   /** Why the note is read-only; null if it is editable. */
   readonly closed: string | null
   /** The device name for the author of a step; null if the author is not a member. */
   readonly nameOf: (author: string) => string | null
-  readonly keysOf: (
-    command: 'note.pin' | 'note.trash' | 'note.saved' | 'note.history' | 'note.new',
-  ) => string | null
+  readonly keysOf: (command: CommandId) => string | null
 }
 
-/** The right pane: the open note, or an empty state. */
+/** A pane's open note, or an empty state. */
 export function NotePane(props: NotePaneProps) {
   const notes = useNotes()
   const session = useStore(notes.session)
@@ -42,7 +43,7 @@ export function NotePane(props: NotePaneProps) {
 function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
   const { session, before, closed, nameOf, keysOf } = props
   const notes = useNotes()
-  const current = useSelected(notes.browse, (browse) => browse.current)
+  const current = useSelected(notes.workspace, () => session.id)
   const note = useSelected(notes.store, ({ byId }) => byId.get(current ?? ''))
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
@@ -87,8 +88,12 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
       </header>
       <NoteStrip session={session} note={note} />
       {note === undefined ? null : <HistoryOf {...{ note, closed, nameOf }} />}
-      <NoteEditor session={session} isWritable={isWritable} />
+      <div className="note-body">
+        <NoteEditor session={session} isWritable={isWritable} />
+        <NoteSide session={session} />
+      </div>
       {note === undefined ? null : <ReviewStrip key={note.id} {...{ note, closed, nameOf }} />}
+      <NoteFooter session={session} note={note} />
     </>
   )
 }
@@ -105,8 +110,12 @@ interface EditedProps {
 function Edited({ note, session, nameOf }: EditedProps) {
   const now = useNow()
   const foreign = useSelected(session.status, (status) => status.foreign)
-  const elsewhere = useStore(useNotes().presence.open).get(note.id) ?? null
-  if (foreign !== null && now - foreign.at < foreignMs) {
+  const { presence, workspace } = useNotes()
+  const elsewhere = useStore(presence.open).get(note.id) ?? null
+  const isOtherPane = workspace
+    .get()
+    .panes.some(({ key }) => workspace.editors.of(key).session.get()?.author === foreign?.author)
+  if (foreign !== null && !isOtherPane && now - foreign.at < foreignMs) {
     const name = nameOf(foreign.author)
     return (
       <span className="note-foreign">

@@ -15,13 +15,16 @@ import { createImports, type Imports } from './import/imports.ts'
 import { type BrowseStore, createBrowseStore } from './list/browse-store.ts'
 import { createOrganise, type Organise } from './list/organise.ts'
 import { createNotesStore, type NotesStore } from './notes-store.ts'
-import { focusSoon, followSession, idsInList, neighbour, openSomething } from './open-note.ts'
+import { idsInList, neighbour, openSomething } from './open-note.ts'
 import { type Keeping, keepWords } from './session/keeping.ts'
 import { createPresence, type PresenceStore } from './session/presence-store.ts'
 import type { NoteSession } from './session/session.ts'
 import { createSessions, type Sessions } from './session/sessions.ts'
 import { keeperIn } from './session/stored-edits.ts'
 import { followUnconfirmed, type UnconfirmedWords } from './session/unconfirmed.ts'
+import type { OpenOptions, Where } from './workspace/open-options.ts'
+import { activePage, emptyPage } from './workspace/tabs.ts'
+import { createWorkspace, type Workspace } from './workspace/workspace.ts'
 
 /** The dialog or field that the user has asked to open. */
 export type NoteDialog =
@@ -60,9 +63,10 @@ export interface Notes {
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
   readonly notices: Notices
-  /** The note or draft in the editor. */
+  readonly workspace: Workspace
+  /** The note or draft in the active pane; for a component inside a pane, in that pane. */
   readonly session: Readable<NoteSession | null>
-  /** The editor while it is on the screen. */
+  /** That pane's editor while it is on the screen. */
   readonly editor: Store<EditorView | null>
   /** A clicked address that waits for the user's confirmation. */
   readonly link: Store<string | null>
@@ -72,7 +76,10 @@ export interface Notes {
   readonly menu: Store<MenuAsked | null>
   openLink(url: URL): void
   open(id: NoteId, focus?: 'text' | undefined): void
-  newNote(): void
+  /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
+  openAt(id: NoteId, options?: OpenOptions): void
+  /** Opens a draft, with the cursor after `text`. */
+  newNote(text?: string, where?: Where): void
   focusText(): void
   trash(id: NoteId): Promise<void>
   /** Call before acting on the whole list. Loads all hits of a search; if that fails, it says so and resolves to false. */
@@ -100,22 +107,32 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const openAddress = (address: string): void => {
     const note = noteInLink(address)
     if (note === null) link.set(address)
-    else browse.open(note)
+    else notes.openAt(note)
   }
   const files = createNoteFiles(bridge, { open: () => session.get(), notices })
   const extensions = editorExtensions({ nonce, openLink: openAddress, files: files.inText })
   const sessions = createSessions(bridge, extensions)
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
-  const editor = createStore<EditorView | null>(null)
   const say = (refused: WhyNot): boolean => {
     if (refused !== null) notices.say(refused)
     return refused === null
   }
 
-  const session = followSession(browse, sessions, (id, notebook) => {
-    void store.edit({ id, notebook }).then(say)
+  const workspace = createWorkspace({
+    sessions,
+    notices,
+    exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
+    file: (id, notebook) => void store.edit({ id, notebook }).then(say),
   })
+  const { session, editor } = workspace.editors
+  const followPage = (): void => {
+    const page = activePage(workspace.get())
+    const current = page.kind === 'note' ? page.id : null
+    browse.follow({ current, draft: page.kind === 'draft' ? page.draft : 0 })
+  }
+  workspace.subscribe(followPage)
+  followPage()
 
   /** Summaries of notes that are being removed but are still in the list. */
   const leaving = new WeakSet<NoteSummary>()
@@ -132,10 +149,10 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     const next = isOpen ? neighbour(notes, ids, leaving) : null
     const isInText = editor.get()?.hasFocus === true
     if (next !== null) notes.open(next, isInText ? 'text' : undefined)
-    else if (isOpen) browse.closeNote()
+    else if (isOpen) workspace.open(emptyPage, { focus: false })
     const isDone = say(await act(ids))
     if (!isDone) for (const note of taken) leaving.delete(note)
-    if (isOpen && !isDone) browse.open(current)
+    if (isOpen && !isDone) notes.open(current)
     return isDone
   }
   const organise = createOrganise(store, browse, notices)
@@ -144,6 +161,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     browse,
     sessions,
     notices,
+    workspace,
     session,
     unconfirmed: followUnconfirmed({ bridge, sessions, status, additions: files.additions }),
     keeping: keepWords({
@@ -168,25 +186,27 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     open: (id, focus) => {
       const { current, query } = browse.get()
       const view = editor.get()
-      browse.open(id)
+      notes.openAt(id, { focus: focus === 'text' })
       // Choosing the open note again scrolls to the first match of the current search.
       if (id === current && view !== null) markFound(view, query, true)
-      if (focus === 'text') notes.focusText()
     },
-    newNote: () => {
+    openAt: (id, options) => workspace.open({ kind: 'note', id }, options),
+    newNote: (text = '', where = 'here') => {
       const { filter } = browse.get()
       if (filter.kind === 'trash') browse.show({ kind: 'all' })
       browse.search('')
-      browse.openDraft()
-      notes.focusText()
+      workspace.openDraft(filter.kind === 'notebook' ? filter.notebook : null, where)
+      if (text === '') return
+      const typed = { changes: { from: 0, insert: text }, selection: { anchor: text.length } }
+      session.get()?.change((state) => state.update(typed))
     },
-    focusText: () => focusSoon(session, editor),
+    focusText: workspace.focus,
     trash: async (id) => {
       if (!(await takeAway([id], store.trash))) return
       notices.say('Moved to the trash.', {
         label: 'Undo',
         run: () => {
-          void store.restore([id]).then((refused) => say(refused) && browse.open(id))
+          void store.restore([id]).then((refused) => say(refused) && notes.open(id))
         },
       })
     },

@@ -1,6 +1,6 @@
 /** Matches and formats shortcuts written in Electron's accelerator syntax. */
 
-const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform)
+export const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform)
 
 interface Pressed {
   readonly key: string
@@ -26,7 +26,7 @@ export function matches(accelerator: string, event: Pressed, apple = isApple()):
 }
 
 function isKey(key: string, event: Pressed): boolean {
-  if (key === 'Up' || key === 'Down') return event.key === `Arrow${key}`
+  if (/^(?:Up|Down|Left|Right)$/.test(key)) return event.key === `Arrow${key}`
   if (/^\d$/.test(key)) return event.code === `Digit${key}` || event.key === key
   // With Alt, macOS types another character, so compare the physical key.
   if (/^[A-Z]$/.test(key) && event.altKey) return event.code === `Key${key}`
@@ -45,6 +45,8 @@ export function shownKeys(accelerator: string, apple = isApple()): string {
     Alt: '⌥',
     Up: '↑',
     Down: '↓',
+    Left: '←',
+    Right: '→',
     Backspace: '⌫',
   }
   const order = ['Alt', 'Shift', 'CmdOrCtrl']

@@ -9,9 +9,10 @@ export interface CommandEntry {
   readonly accelerator: string | null
   /**
    * `not-typing`: the keys have another meaning in a text field (Ctrl-Backspace deletes a word). `editor`: the editor's keymap
-   * handles them. In both cases the native menu only displays them (`registerAccelerator: false`).
+   * handles them. `if-possible`: while the command cannot run, the keys keep the system's meaning (Ctrl-W closes the window). In
+   * these cases the native menu only displays them (`registerAccelerator: false`).
    */
-  readonly keys: 'everywhere' | 'not-typing' | 'editor'
+  readonly keys: 'everywhere' | 'not-typing' | 'editor' | 'if-possible'
   /** What the command acts on: the open note, or the notebook or tag that is chosen in the sidebar. */
   readonly needs: 'note' | 'notebook' | 'tag' | null
   /** The shortcut to use in a browser, where `accelerator` is reserved. */
@@ -44,6 +45,15 @@ function ofNote<const Id extends string>(
 /** In the order of the menus. */
 export const commands = [
   entry('file', 'note.new', 'New note', 'CmdOrCtrl+N', { inBrowser: 'Alt+N' }),
+  entry('file', 'tab.new', 'New tab', 'CmdOrCtrl+T', { inBrowser: 'Alt+T' }),
+  entry('file', 'tab.close', 'Close tab', 'CmdOrCtrl+W', {
+    inBrowser: 'Alt+W',
+    keys: 'if-possible',
+  }),
+  entry('file', 'tab.close-others', 'Close other tabs'),
+  entry('file', 'tab.reopen', 'Reopen closed tab', 'CmdOrCtrl+Shift+T', {
+    inBrowser: 'Alt+Shift+T',
+  }),
   entry('file', 'note.switch', 'Go to note…', 'CmdOrCtrl+P'),
   entry('file', 'app.commands', 'Commands…', 'CmdOrCtrl+K'),
   entry('file', 'files.import-files', 'Import files…'),
@@ -91,6 +101,12 @@ export const commands = [
   entry('view', 'view.editor', 'Just the note', 'CmdOrCtrl+3'),
   entry('view', 'pane.next', 'Next pane', 'F6'),
   entry('view', 'pane.previous', 'Previous pane', 'Shift+F6'),
+  entry('view', 'go.back', 'Go back', 'CmdOrCtrl+Alt+Left'),
+  entry('view', 'go.forward', 'Go forward', 'CmdOrCtrl+Alt+Right'),
+  entry('view', 'tab.next', 'Next tab', 'CmdOrCtrl+PageDown', { inBrowser: 'Alt+PageDown' }),
+  entry('view', 'tab.previous', 'Previous tab', 'CmdOrCtrl+PageUp', { inBrowser: 'Alt+PageUp' }),
+  entry('view', 'tab.split', 'Open in the other pane', 'CmdOrCtrl+\\'),
+  entry('view', 'tab.move', 'Move tab to the other pane'),
   entry('view', 'show.all', 'Show all notes'),
   entry('view', 'show.pinned', 'Show pinned notes'),
   entry('view', 'show.trash', 'Show the trash'),

@@ -409,9 +409,8 @@ test('a link is opened only after its host was shown, and only if it is a web or
   main.notes.add({ body: '[bakery](https://bread.example/rye)\n\n[bad](file:///etc/passwd)' })
   await context.route('https://bread.example/**', (route) => route.fulfill({ body: 'bread' }))
   await page.goto(main.open)
-  await page
+  await text(page)
     .getByText('bakery')
-    .last()
     .click({ modifiers: ['Control'] })
   await expect(page.getByRole('dialog')).toContainText('bread.example')
   const opened = page.waitForEvent('popup')

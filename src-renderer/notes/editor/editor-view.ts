@@ -94,7 +94,7 @@ function restoreCursor(view: EditorView, kept: KeptPlace | null): void {
   })
 }
 
-function placeIn(view: EditorView): KeptPlace {
+export function placeIn(view: EditorView): KeptPlace {
   const { anchor, head } = view.state.selection.main
   const top = view.lineBlockAtHeight(view.scrollDOM.scrollTop - view.documentPadding.top).from
   return { anchor, head, top: view.scrollDOM.scrollTop < 4 ? 0 : top }

@@ -97,7 +97,6 @@ export function createNoteFiles(
     addingFiles({ take: (files, at) => void attach(files, at) }),
     shownFiles({
       store,
-      note: () => open()?.id ?? null,
       enlarge: (file, alt) => enlarged.set({ file, alt }),
       save,
       open: openOutside,

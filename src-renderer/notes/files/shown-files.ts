@@ -11,14 +11,12 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { noteOf } from '../session/note-of.ts'
 import { type FoundLink, linksShownIn } from './file-links.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
 export interface ShownFilesPorts extends FilePorts {
-  /** The open note; null for a draft. */
-  note(): NoteId | null
   /** Stores a web picture as a file of this note. */
   keep(address: string): void
 }
@@ -59,7 +57,7 @@ export function shownFiles(ports: ShownFilesPorts): Extension {
 }
 
 function decorate(view: EditorView, ports: ShownFilesPorts): DecorationSet {
-  const note = ports.note()
+  const note = noteOf(view.state)
   if (note === null) return Decoration.none
   const { state } = view
   const ranges: Range<Decoration>[] = []

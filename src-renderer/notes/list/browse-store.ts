@@ -2,9 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type SearchAnswer, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { isAsked } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
-import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
-import { calm, hungOn } from '../editor/hang-mark.ts'
 import type { Filter } from './browse.ts'
 
 export interface BrowseState {
@@ -16,15 +14,13 @@ export interface BrowseState {
   readonly counted: SearchAnswer
   /** The query that produced `found` under the current filter. */
   readonly answered: string
-  /** The open note; null for a draft or if nothing is open. */
+  /** The note in the active pane; null for a draft or if no note is open. */
   readonly current: NoteId | null
-  /** Increases with each new draft, to tell drafts apart; 0: no draft. */
+  /** Tells the active pane's draft from other drafts; 0: it shows none. */
   readonly draft: number
 }
 
 export interface BrowseStore extends Readable<BrowseState> {
-  /** The window hung on this note last time, so it is not opened automatically. */
-  readonly avoided: NoteId | null
   show(filter: Filter): void
   search(query: string): void
   /** Lets the device load its texts and build its index while the user is about to type. */
@@ -35,11 +31,8 @@ export interface BrowseStore extends Readable<BrowseState> {
   more(): void
   /** Loads all hits, for bulk actions. False if the device is gone, or the user went on to another list meanwhile. */
   whole(): Promise<boolean>
-  open(id: NoteId): void
-  openDraft(): void
-  /** The draft became a note; the editor stays as it is. */
-  draftBecame(id: NoteId): void
-  closeNote(): void
+  /** Called by the workspace. To open a note, use `notes.open`. */
+  follow(open: Pick<BrowseState, 'current' | 'draft'>): void
 }
 
 /** Page size of a search: more than one screen, but limited because the device builds an excerpt for each hit. */
@@ -50,17 +43,13 @@ const countDelayMs = 90
 const renewMs = 1_000
 const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 const unanswered = { found: nothing, counted: nothing, answered: '' }
-const lastNoteKey = 'quire.note'
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
-  const avoided = hungOn()
-  addEventListener('pagehide', calm)
-  const last = sessionStorage.getItem(lastNoteKey) ?? localStorage.getItem(lastNoteKey)
   const store = createStore<BrowseState>({
     filter: { kind: 'all' },
     query: '',
     ...unanswered,
-    current: last === avoided ? null : last,
+    current: null,
     draft: 0,
   })
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -130,14 +119,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
     if (isElsewhere) countSoon(searchHits, renewMs)
   })
-  const remember = (id: NoteId | null): void => {
-    for (const storage of [sessionStorage, localStorage]) {
-      if (id === null) storage.removeItem(lastNoteKey)
-      else tryToStore(storage, lastNoteKey, id)
-    }
-  }
   return {
-    avoided,
     get: store.get,
     subscribe: store.subscribe,
     show: (filter) => {
@@ -168,19 +150,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       }
       return isSame() && isWhole(store.get())
     },
-    open: (id) => {
-      remember(id)
-      store.merge({ current: id, draft: 0 })
-    },
-    openDraft: () => store.merge({ current: null, draft: store.get().draft + 1 }),
-    draftBecame: (id) => {
-      remember(id)
-      store.merge({ current: id })
-    },
-    closeNote: () => {
-      remember(null)
-      store.merge({ current: null, draft: 0 })
-    },
+    follow: store.merge,
   }
 }
 

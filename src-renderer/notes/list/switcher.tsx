@@ -39,13 +39,8 @@ export function Switcher({
   }
   const choose = (key: string, typed: string): void => {
     onChosen()
-    if (key === makeKey) void make(typed.trim())
+    if (key === makeKey) notes.newNote(`# ${typed.trim()}\n\n`)
     else notes.open(key, 'text')
-  }
-  const make = async (title: string): Promise<void> => {
-    const made = await notes.store.create(`# ${title}\n\n`)
-    if (typeof made === 'string') notes.notices.say(made)
-    else notes.open(made.id, 'text')
   }
   return (
     <Picker

@@ -23,6 +23,7 @@ import {
   undoes,
 } from './difference.ts'
 import { firstState } from './first-state.ts'
+import { sessionNote } from './note-of.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
 
 /** The draft could not become a note. The message is meant for the user. */
@@ -540,7 +541,11 @@ export class NoteSession {
   #stateOf(doc: Text): EditorState {
     return EditorState.create({
       doc,
-      extensions: [collab(this.#ports.author), this.#ports.extensions],
+      extensions: [
+        collab(this.#ports.author),
+        sessionNote.of(() => this.#id),
+        this.#ports.extensions,
+      ],
     })
   }
 }

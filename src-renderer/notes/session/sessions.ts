@@ -11,8 +11,12 @@ export const keptSessionsMax = 12
 
 export interface Sessions {
   open(id: NoteId): NoteSession
-  /** A draft becomes a note at its first keystroke. `created` then gets the id, and whether this is still the current draft. */
-  draft(created: (id: NoteId, isCurrent: boolean) => void): NoteSession
+  /** Another session of a note that is open already, for the other pane: a session has one editor. */
+  second(id: NoteId): NoteSession
+  /** A draft becomes a note at its first keystroke. `created` then gets the id. */
+  draft(created: (id: NoteId) => void): NoteSession
+  /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent. */
+  retain(used: readonly NoteSession[]): void
   /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
   restore(words: UnsentWords): NoteSession
   /** Steps of all notes that the main process does not have durably. */
@@ -28,7 +32,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   const kept = new Map<NoteId, NoteSession>()
   /** Drafts and sessions outside the cache, kept while they have unsent edits. */
   const loose = new Set<NoteSession>()
-  let draft: NoteSession | null = null
+  let retained: readonly NoteSession[] = []
   const unsent = createStore(0)
   let ownName: string | null = null
   const askName = async (): Promise<void> => {
@@ -52,27 +56,30 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
     created,
   })
   const close = (id: NoteId): void => {
+    if (all().some((session) => session.id === id)) return
     void bridge.call('notes/close', { id }).catch(() => {
       // The device closes the note itself when the connection is lost.
     })
   }
+  const isInUse = (session: NoteSession): boolean =>
+    isHolding(session) || retained.includes(session)
   const keep = (id: NoteId, session: NoteSession): void => {
     const before = kept.get(id)
-    if (before !== undefined && before !== session && isHolding(before)) loose.add(before)
+    if (before !== undefined && before !== session && isInUse(before)) loose.add(before)
     kept.delete(id)
     kept.set(id, session)
     for (const [oldId, old] of kept) {
       if (kept.size <= keptSessionsMax) break
-      if (old.isAttached || isHolding(old)) continue
+      if (old.isAttached || isInUse(old)) continue
       kept.delete(oldId)
       close(oldId)
     }
   }
   const tidy = (): void => {
     for (const session of loose) {
-      if (isHolding(session) || session === draft) continue
+      if (isInUse(session)) continue
       loose.delete(session)
-      if (session.id !== null && !kept.has(session.id)) close(session.id)
+      if (session.id !== null) close(session.id)
     }
   }
 
@@ -112,20 +119,30 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       connect(session)
       return session
     },
+    second: (id) => {
+      const session = new NoteSession(
+        ports(() => {}),
+        id,
+      )
+      session.status.subscribe(count)
+      loose.add(session)
+      connect(session)
+      return session
+    },
+    retain: (used) => {
+      retained = used
+      tidy()
+    },
     draft: (created) => {
       const session = new NoteSession(
         ports((id) => {
-          const isCurrent = draft === session
-          if (isCurrent) draft = null
           loose.delete(session)
           keep(id, session)
-          created(id, isCurrent)
+          created(id)
         }),
         null,
       )
       session.status.subscribe(count)
-      draft = session
-      tidy()
       loose.add(session)
       return session
     },

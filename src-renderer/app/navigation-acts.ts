@@ -1,0 +1,68 @@
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import type { Notes } from '../notes/notes.ts'
+import { activePane, activeTab, allTabs, type Tab } from '../notes/workspace/tabs.ts'
+import type { Layout } from './layout-store.ts'
+
+type NavigationCommand = Extract<CommandId, `go.${string}` | `tab.${string}`>
+
+/** The commands that change what the panes show. */
+export function navigationActs(
+  notes: Notes,
+  layout: Layout,
+): Record<NavigationCommand, () => void> {
+  const { workspace } = notes
+  const inMain = (act: (tab: Tab) => void) => (): void => {
+    layout.show('notes')
+    layout.reveal('main')
+    act(activeTab(activePane(workspace.get())))
+    workspace.focus()
+  }
+  const cycle = (step: number) =>
+    inMain((tab) => {
+      const tabs = allTabs(workspace.get())
+      workspace.select((tabs.at((tabs.indexOf(tab) + step) % tabs.length) ?? tab).key)
+    })
+  return {
+    // From the devices screen, Back returns to the note that it covers.
+    'go.back': () =>
+      inMain(layout.get().screen === 'notes' ? () => workspace.go(-1) : () => undefined)(),
+    'go.forward': inMain(() => workspace.go(1)),
+    'tab.new': inMain(() => notes.newNote('', 'tab')),
+    'tab.close': inMain(({ key }) => workspace.close(key)),
+    'tab.close-others': inMain((tab) => {
+      for (const { key } of allTabs(workspace.get())) if (key !== tab.key) workspace.close(key)
+    }),
+    'tab.reopen': inMain(workspace.reopen),
+    'tab.next': cycle(1),
+    'tab.previous': cycle(-1),
+    'tab.split': inMain(({ page }) => {
+      if (page.kind === 'draft') notes.newNote('', 'beside')
+      else workspace.open(page, { where: 'beside' })
+    }),
+    'tab.move': inMain(workspace.moveBeside),
+  }
+}
+
+/** Why a navigation command cannot run now; null if it can, and for all other commands. */
+export function whyNoNavigation(command: CommandId, notes: Notes, layout: Layout): string | null {
+  const { workspace } = notes
+  const tab = activeTab(activePane(workspace.get()))
+  switch (command) {
+    case 'go.back': {
+      const canGo = layout.get().screen !== 'notes' || workspace.canGo(tab, -1)
+      return canGo ? null : 'There is nothing to go back to.'
+    }
+    case 'go.forward':
+      return workspace.canGo(tab, 1) ? null : 'There is nothing to go forward to.'
+    case 'tab.close':
+    case 'tab.close-others':
+    case 'tab.next':
+    case 'tab.previous':
+    case 'tab.move':
+      return allTabs(workspace.get()).length > 1 ? null : 'Only one tab is open.'
+    case 'tab.reopen':
+      return workspace.canReopen() ? null : 'No tab was closed.'
+    default:
+      return null
+  }
+}

@@ -1,0 +1,32 @@
+/** A position in a note. `block` is given without its `^`; offsets count UTF-16 units. */
+export type Target =
+  | { readonly heading: string }
+  | { readonly block: string }
+  | { readonly offset: number; readonly length?: number }
+
+/** `beside`: in the other pane, which is created if needed. */
+export type Where = 'here' | 'tab' | 'beside'
+
+export interface OpenOptions {
+  readonly at?: Target | undefined
+  readonly where?: Where | undefined
+  /** Default true: the cursor goes into the text. */
+  readonly focus?: boolean | undefined
+}
+
+interface Modifiers {
+  readonly ctrlKey: boolean
+  readonly metaKey: boolean
+  readonly altKey: boolean
+  readonly shiftKey: boolean
+  readonly button?: number
+}
+
+export const middleButton = 1
+
+/** Where a click or Enter opens a note. */
+export function whereFor({ ctrlKey, metaKey, altKey, shiftKey, button }: Modifiers): Where {
+  const isMain = ctrlKey || metaKey
+  if (shiftKey || (isMain && altKey)) return 'beside'
+  return isMain || button === middleButton ? 'tab' : 'here'
+}

@@ -1,0 +1,125 @@
+/** Gives each pane the session of its visible tab, and tracks the pane's editor. */
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { createStore, type Readable, type Store } from '../../ui/store.ts'
+import type { NoteSession } from '../session/session.ts'
+import type { Sessions } from '../session/sessions.ts'
+import { activeTab, allTabs, isSamePage, type Page, type Tabs } from './tabs.ts'
+
+export interface PaneEditor {
+  /** Null: the pane shows no note. */
+  readonly session: Readable<NoteSession | null>
+  /** The editor while it is on the screen. */
+  readonly editor: Store<EditorView | null>
+}
+
+/** `session` and `editor` are those of the active pane. */
+export interface PaneEditors extends PaneEditor {
+  of(pane: number): PaneEditor
+  /** Call with each new state, before components see it. */
+  follow(state: Tabs): void
+  /** The pane's editor, if it shows the pane's session. The previous one may still be mounted. */
+  viewOf(pane: number): EditorView | null
+  /** Runs `act` as soon as the pane's editor shows its current session; never, if the pane goes on to another page first. */
+  whenShown(pane: number, act: (view: EditorView) => void): void
+}
+
+interface Slot extends PaneEditor {
+  readonly session: Store<NoteSession | null>
+  page: Page | null
+  /** The session that was mounted in `editor`. */
+  mounted: NoteSession | null
+  waiting: ((view: EditorView) => void)[]
+}
+
+export function createPaneEditors(
+  sessions: Sessions,
+  draftBecame: (draft: number, id: NoteId) => void,
+): PaneEditors {
+  const slots = new Map<number, Slot>()
+  const drafts = new Map<number, NoteSession>()
+  const session = createStore<NoteSession | null>(null)
+  const editor = createStore<EditorView | null>(null)
+  let active = 0
+
+  const viewOf = (pane: number): EditorView | null => {
+    const slot = slots.get(pane)
+    return slot === undefined || slot.mounted !== slot.session.get() ? null : slot.editor.get()
+  }
+  const runWaiting = (pane: number): void => {
+    const view = viewOf(pane)
+    if (view !== null) for (const act of slotOf(pane).waiting.splice(0)) act(view)
+  }
+  const slotOf = (pane: number): Slot => {
+    const known = slots.get(pane)
+    if (known !== undefined) return known
+    const slot: Slot = {
+      session: createStore<NoteSession | null>(null),
+      editor: createStore<EditorView | null>(null),
+      page: null,
+      mounted: null,
+      waiting: [],
+    }
+    slot.editor.subscribe(() => {
+      slot.mounted = slot.session.get()
+      if (pane === active) editor.set(slot.editor.get())
+      // After the effects that mount the editor, which scroll it too.
+      queueMicrotask(() => runWaiting(pane))
+    })
+    slots.set(pane, slot)
+    return slot
+  }
+  const sessionFor = (page: Page, taken: ReadonlySet<NoteSession | null>): NoteSession | null => {
+    if (page.kind === 'note') {
+      const first = sessions.open(page.id)
+      return taken.has(first) ? sessions.second(page.id) : first
+    }
+    if (page.kind !== 'draft') return null
+    const draft = drafts.get(page.draft) ?? sessions.draft((id) => draftBecame(page.draft, id))
+    drafts.set(page.draft, draft)
+    return draft
+  }
+
+  const follow = (state: Tabs): void => {
+    for (const key of slots.keys()) {
+      if (!state.panes.some((pane) => pane.key === key)) slots.delete(key)
+    }
+    const shown = state.panes.map((pane) => ({ slot: slotOf(pane.key), ...activeTab(pane) }))
+    const changed = shown.filter(({ slot, page }) => !isShowing(slot, page))
+    const kept = shown.filter((each) => !changed.includes(each))
+    const taken = new Set(kept.map(({ slot }) => slot.session.get()))
+    for (const { slot, page } of changed) {
+      const next = sessionFor(page, taken)
+      taken.add(next)
+      slot.waiting = []
+      slot.session.set(next)
+    }
+    for (const { slot, page } of shown) slot.page = page
+    const pages = allTabs(state).map(({ page }) => page)
+    for (const draft of drafts.keys()) {
+      if (!pages.some((page) => isSamePage(page, { kind: 'draft', draft }))) drafts.delete(draft)
+    }
+    sessions.retain([...taken, ...drafts.values()].filter((each) => each !== null))
+    active = state.active
+    session.set(slotOf(active).session.get())
+    editor.set(slotOf(active).editor.get())
+  }
+
+  return {
+    session,
+    editor,
+    of: slotOf,
+    follow,
+    viewOf,
+    whenShown: (pane, act) => {
+      slotOf(pane).waiting.push(act)
+      runWaiting(pane)
+    },
+  }
+}
+
+/** A draft that became a note keeps its session. */
+function isShowing(slot: Slot, page: Page): boolean {
+  if (page.kind === 'note') return slot.session.get()?.id === page.id
+  return slot.page !== null && isSamePage(slot.page, page)
+}
