@@ -21,6 +21,9 @@ export const inlineMarksMax = 512
 /** A piece ends at the first space outside all brackets and code after this many marks. */
 const pieceMarks = 64
 
+/** `parseMarkdown`, or a function that remembers its result. */
+export type Parse = (text: string) => Tree
+
 let parser: MarkdownParser | undefined
 
 export function parseMarkdown(text: string): Tree {

@@ -1,0 +1,126 @@
+/** What is known about one link, and how its destination splits into path, heading and block. */
+import {
+  decodePercents,
+  fragmentStart,
+  isExternalAddress,
+  unescapeMarkdown,
+} from './destination.ts'
+import { decodeEntities } from './entities.ts'
+import type { Span } from './span.ts'
+
+export type LinkKind = 'wiki' | 'markdown' | 'reference' | 'html'
+
+/** `from` and `to` enclose the whole source, with the `!`. */
+export interface MarkdownLink extends Span {
+  readonly kind: LinkKind
+  readonly isEmbed: boolean
+  readonly isInFrontMatter: boolean
+  /** The YAML quote around a link in front matter. Whatever is written into the link must be escaped for it. */
+  readonly quote: '"' | "'" | null
+  /** An address with a scheme. `path` is then the whole address. */
+  readonly isExternal: boolean
+  /** Counts for attachments only: an HTML attribute, or a destination with bare spaces. */
+  readonly isLoose: boolean
+  /** The destination stands between `<` and `>`. */
+  readonly isAngled: boolean
+  /** As written, with the part after `#`. */
+  readonly destination: string
+  /** For a reference link it lies in the definition, like `pathSpan`, `nameSpan` and `subpathSpan`. */
+  readonly destinationSpan: Span
+  /** Decoded. "" is the note itself. */
+  readonly path: string
+  readonly pathSpan: Span
+  /** The last segment of the path, without `.md`. */
+  readonly nameSpan: Span
+  /** Decoded. A chain of headings keeps its inner `#`. */
+  readonly heading: string | null
+  /** Without `^`. */
+  readonly block: string | null
+  /** After the first `#`. */
+  readonly subpathSpan: Span | null
+  /** As written. */
+  readonly label: string | null
+  readonly labelSpan: Span | null
+}
+
+/** A part of the text and where it begins. */
+export interface Slice {
+  readonly text: string
+  readonly from: number
+}
+
+export interface LinkSource extends Span {
+  readonly kind: LinkKind
+  readonly isEmbed: boolean
+  readonly isLoose: boolean
+  /** With its `<` and `>`, if any. */
+  readonly destination: Slice
+  readonly label: Slice | null
+}
+
+const decoders: Readonly<Record<LinkKind, (text: string) => string>> = {
+  wiki: (text) => text,
+  markdown: (text) => decodePercents(unescapeMarkdown(text)),
+  reference: (text) => decodePercents(unescapeMarkdown(text)),
+  html: (text) => decodePercents(decodeEntities(text)),
+}
+
+export function createLink(source: LinkSource): MarkdownLink {
+  const { from, to, kind, isEmbed, isLoose, label } = source
+  const isWiki = kind === 'wiki'
+  const isAngled = !isWiki && /^<.*>$/s.test(source.destination.text)
+  const destination = trimmed(isAngled ? part(source.destination, 1, -1) : source.destination)
+  const { text } = destination
+  const isExternal = isWiki ? /^https?:\/\//i.test(text) : isExternalAddress(text)
+  const hash = isExternal ? -1 : isWiki ? text.indexOf('#') : fragmentStart(text)
+  const path = hash < 0 ? destination : trimmed(part(destination, 0, hash))
+  const subpath = hash < 0 ? null : trimmed(part(destination, hash + 1))
+  const decode = decoders[kind]
+  const fragment = subpath === null ? '' : decode(subpath.text)
+  const isBlock = fragment.startsWith('^')
+  return {
+    from,
+    to,
+    kind,
+    isEmbed,
+    isInFrontMatter: false,
+    quote: null,
+    isExternal,
+    isLoose,
+    isAngled,
+    destination: text,
+    destinationSpan: spanOf(destination),
+    path: isExternal ? addressIn(text, kind) : decode(path.text),
+    pathSpan: spanOf(path),
+    nameSpan: spanOf(nameIn(path)),
+    heading: isBlock || fragment === '' ? null : fragment,
+    block: isBlock && fragment !== '^' ? fragment.slice(1) : null,
+    subpathSpan: subpath === null ? null : spanOf(subpath),
+    label: label?.text ?? null,
+    labelSpan: label === null ? null : spanOf(label),
+  }
+}
+
+/** Percent signs belong to an address. */
+function addressIn(text: string, kind: LinkKind): string {
+  if (kind === 'wiki') return text
+  return kind === 'html' ? decodeEntities(text) : unescapeMarkdown(text)
+}
+
+function nameIn(path: Slice): Slice {
+  const start = path.text.lastIndexOf('/') + 1
+  return part(path, start, /\.md$/i.test(path.text) ? -3 : undefined)
+}
+
+function part({ text, from }: Slice, start: number, end?: number): Slice {
+  return { text: text.slice(start, end), from: from + start }
+}
+
+export function trimmed({ text, from }: Slice): Slice {
+  const rest = text.trimStart()
+  return { text: rest.trimEnd(), from: from + text.length - rest.length }
+}
+
+function spanOf({ text, from }: Slice): Span {
+  return { from, to: from + text.length }
+}

@@ -1,0 +1,34 @@
+import { frontMatterOf } from '../notes/front-matter.ts'
+import { frontMatterLinksOf } from './front-matter-links.ts'
+import { htmlLinksIn } from './html.ts'
+import type { MarkdownLink } from './link.ts'
+import { lazyDefinitions, linkAt } from './link-nodes.ts'
+import { type Parse, parseMarkdown } from './parse.ts'
+import type { Read } from './span.ts'
+
+export type { MarkdownLink } from './link.ts'
+export { type Definitions, definitionsIn, linkAt } from './link-nodes.ts'
+
+const linkSign = /\[\[|\][(:]|(?:src|href|poster|data)\s{0,80}=/gi
+const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image'])
+
+/** Every link in the order of the text, external ones too. Bare addresses are not listed. */
+export function linksOf(text: string, parse: Parse = parseMarkdown): MarkdownLink[] {
+  const links = frontMatterLinksOf(text)
+  linkSign.lastIndex = frontMatterOf(text)?.end ?? 0
+  if (!linkSign.test(text)) return links
+  const tree = parse(text)
+  const read: Read = (from, to) => text.slice(from, to)
+  const definitions = lazyDefinitions(tree, read)
+  tree.iterate({
+    enter: (node) => {
+      if (linkNodes.has(node.name)) {
+        const link = linkAt(node.node, read, definitions)
+        if (link !== null) links.push(link)
+      } else if (node.name === 'HTMLTag' || node.name === 'HTMLBlock') {
+        for (const link of htmlLinksIn(read(node.from, node.to), node.from)) links.push(link)
+      }
+    },
+  })
+  return links
+}

@@ -1,0 +1,140 @@
+/** How a link's path finds a note or a file. The README states the rule. */
+import { folded } from '../files/fold.ts'
+
+/** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
+export interface Place {
+  readonly source: string
+  readonly path: string
+}
+
+/** The base of a note's links. */
+export interface LinkHome {
+  readonly source: string
+  readonly folder: string
+}
+
+/** Wiki links try the root first, Markdown links the note's folder. */
+export type SearchOrder = 'root-first' | 'folder-first'
+
+export interface Placed<T> extends Place {
+  readonly item: T
+}
+
+/** Names compare in NFC and without case. Accents matter. */
+export function nameKey(name: string): string {
+  return folded(name.normalize())
+}
+
+export function fileNameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+/** Resolves `path` against `folder`. Null if the result is empty or above the root. */
+export function joinedPath(folder: string, path: string): string | null {
+  const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
+  for (const name of path.split('/')) {
+    if (name === '' || name === '.') continue
+    if (name !== '..') names.push(name)
+    else if (names.pop() === undefined) return null
+  }
+  return names.length === 0 ? null : names.join('/')
+}
+
+interface Entry<T> extends Placed<T> {
+  readonly key: string
+}
+
+export class PathIndex<T> {
+  /** By the key of the file name; each list in order of preference. */
+  readonly #byName = new Map<string, Entry<T>[]>()
+  readonly #compare: (a: T, b: T) => number
+
+  /** `compare` orders items in the same place. Without it, the one that was added first wins. */
+  constructor(compare: (a: T, b: T) => number = () => 0) {
+    this.#compare = compare
+  }
+
+  add({ source, path }: Place, item: T): void {
+    const entry = { source, path, item, key: nameKey(path) }
+    const name = fileNameOf(entry.key)
+    const entries = this.#byName.get(name)
+    if (entries === undefined) {
+      this.#byName.set(name, [entry])
+      return
+    }
+    let [low, high] = [0, entries.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (this.#order(entries[middle] as Entry<T>, entry) <= 0) low = middle + 1
+      else high = middle
+    }
+    entries.splice(low, 0, entry)
+  }
+
+  delete({ source, path }: Place, item: T): void {
+    const name = nameKey(fileNameOf(path))
+    const entries = this.#byName.get(name) ?? []
+    const index = entries.findIndex(
+      (entry) => entry.item === item && entry.path === path && entry.source === source,
+    )
+    if (index >= 0) entries.splice(index, 1)
+    if (entries.length === 0) this.#byName.delete(name)
+  }
+
+  /** Everything with this file name, shortest path first. */
+  named(fileName: string): readonly Placed<T>[] {
+    return this.#byName.get(nameKey(fileName)) ?? []
+  }
+
+  /** `paths` are the spellings of one link, tried in order: first all in the note's own source, then in the others. */
+  find(paths: readonly string[], home: LinkHome, order: SearchOrder): T | null {
+    const source = nameKey(home.source)
+    for (const isOwn of [true, false]) {
+      for (const path of paths) {
+        const entries = (this.#byName.get(nameKey(fileNameOf(path))) ?? []).filter(
+          (entry) => (entry.source === home.source || nameKey(entry.source) === source) === isOwn,
+        )
+        const found = entries.length === 0 ? undefined : choose(entries, path, home.folder, order)
+        if (found !== undefined) return found.item
+      }
+    }
+    return null
+  }
+
+  #order(a: Entry<T>, b: Entry<T>): number {
+    return (
+      a.path.length - b.path.length ||
+      byUnits(a.path, b.path) ||
+      byUnits(a.source, b.source) ||
+      this.#compare(a.item, b.item)
+    )
+  }
+}
+
+function byUnits(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0
+}
+
+function choose<T>(
+  entries: readonly Entry<T>[],
+  path: string,
+  folder: string,
+  order: SearchOrder,
+): Entry<T> | undefined {
+  const at = (start: string): Entry<T> | undefined => {
+    const whole = joinedPath(start, path)
+    if (whole === null) return undefined
+    const key = nameKey(whole)
+    // Two names may differ only in case.
+    return (
+      entries.find((entry) => entry.path === whole) ?? entries.find((entry) => entry.key === key)
+    )
+  }
+  if (/^\.{0,2}\//.test(path)) return at(folder)
+  const exact = order === 'root-first' ? (at('') ?? at(folder)) : (at(folder) ?? at(''))
+  if (exact !== undefined) return exact
+  const end = `/${nameKey(path)}`
+  const below = `${nameKey(folder)}/`
+  const fitting = entries.filter((entry) => entry.key.endsWith(end))
+  return fitting.find((entry) => entry.key.startsWith(below)) ?? fitting[0]
+}

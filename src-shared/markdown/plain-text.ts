@@ -1,0 +1,143 @@
+/** What a reader sees of a text: its words without marks, addresses, comments and front matter. Lines are kept. */
+import type { SyntaxNode } from '@lezer/common'
+import { applyEdits, type Edit } from './edits.ts'
+import { decodeEntities, entityPattern } from './entities.ts'
+import { htmlTagsIn } from './html.ts'
+import { type Definitions, lazyDefinitions, linkAt } from './link-nodes.ts'
+import { type Parse, parseMarkdown } from './parse.ts'
+import type { Read } from './span.ts'
+
+/** Without one of these, a text reads as it is written. */
+const markSign = /[\\&`<>*_~=[#$%^|]|(?:^|[\r\n])[ \t]*(?:[-+]|\d{1,9}[.)])/
+
+export function plainTextOf(text: string, parse: Parse = parseMarkdown): string {
+  return applyEdits(text, markupOf(text, parse))
+}
+
+/** The edits that turn a text into its plain text, in order. */
+export function markupOf(text: string, parse: Parse = parseMarkdown): Edit[] {
+  if (!markSign.test(text)) return []
+  const tree = parse(text)
+  const read: Read = (from, to) => text.slice(from, to)
+  return markupIn(tree.topNode, read, lazyDefinitions(tree, read))
+}
+
+/** The plain text of one node, such as a heading in the editor's tree. `read` must accept a `to` beyond the end of the text. */
+export function plainTextOfNode(node: SyntaxNode, read: Read, definitions?: Definitions): string {
+  const edits = markupIn(node, read, definitions).map(({ from, to, insert }) => {
+    return { from: from - node.from, to: to - node.from, insert }
+  })
+  return applyEdits(read(node.from, node.to), edits)
+}
+
+interface Context {
+  readonly read: Read
+  readonly definitions: Definitions | undefined
+  replace(from: number, to: number, insert?: string): void
+}
+
+/** Returns true if the node's children are to be visited. */
+type Rule = (node: SyntaxNode, context: Context) => boolean | undefined
+
+function markupIn(top: SyntaxNode, read: Read, definitions: Definitions | undefined): Edit[] {
+  const edits: Edit[] = []
+  const replace = (from: number, to: number, insert = ''): void => {
+    if (from < to) edits.push({ from, to, insert })
+  }
+  const context = { read, definitions, replace }
+  top.cursor().iterate((node) => {
+    const rule = rules.get(node.name)
+    return rule === undefined || rule(node.node, context) === true
+  })
+  return edits.sort((a, b) => a.from - b.from)
+}
+
+const hide: Rule = ({ from, to }, { replace }) => void replace(from, to)
+
+const hideWithSpace: Rule = ({ from, to }, { read, replace }) =>
+  void replace(from, /[ \t]/.test(read(to, to + 1)) ? to + 1 : to)
+
+/** `|300` or `|300x200` after the words of a picture. */
+const size = /(?:^|\\?\|)\d{1,5}(?:x\d{1,5})?$/
+
+const markdownLink: Rule = (node, { read, definitions, replace }) => {
+  const link = linkAt(node, read, definitions)
+  const [opening, closing, parenthesis] = node.getChildren('LinkMark')
+  const isLink = parenthesis !== undefined || (link !== null && (!link.isLoose || link.isEmbed))
+  if (!isLink || opening === undefined || closing === undefined) return true
+  const sizeLength = link?.isEmbed ? (size.exec(link.label ?? '')?.[0].length ?? 0) : 0
+  replace(node.from, opening.to)
+  replace(closing.from - sizeLength, link?.to ?? node.to)
+  return true
+}
+
+const wikiLink: Rule = (node, { replace }) => {
+  const label = node.getChild('WikiLabel')
+  const to = label?.to ?? (node.getChild('WikiSubpath') ?? node.getChild('WikiTarget'))?.to
+  const hash = node.getChild('WikiTarget') === null ? 1 : 0
+  replace(node.from, label?.from ?? node.from + 2 + hash)
+  replace(to ?? node.to, node.to)
+  return false
+}
+
+/** Other names in angle brackets, as in `List<String>`, are words. */
+const inlineTags =
+  /^(?:|a|abbr|audio|b|big|cite|code|del|em|embed|font|i|iframe|img|ins|kbd|mark|object|picture|q|rp|rt|ruby|s|samp|small|source|span|strike|strong|sub|sup|time|tt|u|var|video|wbr)$/
+const separatingTags =
+  /^(?:article|aside|blockquote|body|br|caption|center|col|colgroup|dd|details|div|dl|dt|figcaption|figure|footer|h[1-6]|head|header|hr|html|li|main|nav|ol|p|pre|section|summary|table|tbody|td|tfoot|th|thead|tr|ul)$/
+const entities = new RegExp(entityPattern, 'g')
+
+const html: Rule = ({ from, to }, { read, replace }) => {
+  const source = read(from, to)
+  for (const tag of htmlTagsIn(source, from)) {
+    if (inlineTags.test(tag.name)) replace(tag.from, tag.to)
+    else if (separatingTags.test(tag.name)) replace(tag.from, tag.to, ' ')
+  }
+  for (const { 0: entity, index } of source.matchAll(entities)) {
+    replace(from + index, from + index + entity.length, decodeEntities(entity))
+  }
+  return true
+}
+
+/** The emoji that chooses a highlight's colour. */
+const colour = /^[🔴🟠🟡🟢🔵🟣]/u
+
+const rulesByNames: Readonly<Record<string, Rule>> = {
+  'FrontMatter LinkReference HorizontalRule BlockId WikiEmbed FootnoteReference FootnoteLabel':
+    hide,
+  'Comment PercentComment PercentCommentBlock': hide,
+  'EmphasisMark StrikethroughMark HighlightMark CodeMark CodeInfo MathMark FootnoteMark': hide,
+  'HeaderMark QuoteMark ListMark TaskMarker': hideWithSpace,
+  'Link Image': markdownLink,
+  WikiLink: wikiLink,
+  'HTMLTag HTMLBlock CommentBlock': html,
+  Autolink: ({ from, to }, { replace }) => {
+    replace(from, from + 1)
+    replace(to - 1, to)
+    return false
+  },
+  Highlight: ({ from }, { read, replace }) => {
+    if (colour.test(read(from + 2, from + 4))) replace(from + 2, from + 4)
+    return true
+  },
+  CalloutHeader: (node, { replace }) => {
+    replace(node.from, node.getChild('CalloutTitle')?.from ?? node.to)
+    return true
+  },
+  InlineFootnote: ({ from, to }, { replace }) => {
+    replace(from, from + 2, ' ')
+    replace(to - 1, to)
+    return true
+  },
+  TableDelimiter: ({ from, to }, { replace }) => void replace(from, to, to - from > 1 ? '' : ' '),
+  Escape: ({ from }, { replace }) => void replace(from, from + 1),
+  HardBreak: ({ from, to }, { replace }) => void replace(from, to, '\n'),
+  Entity: ({ from, to }, { read, replace }) =>
+    void replace(from, to, decodeEntities(read(from, to))),
+}
+
+const rules = new Map(
+  Object.entries(rulesByNames).flatMap(([names, rule]) =>
+    names.split(' ').map((name) => [name, rule] as const),
+  ),
+)

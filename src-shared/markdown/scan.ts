@@ -1,0 +1,71 @@
+import type { Tree } from '@lezer/common'
+import { linksOf, type MarkdownLink } from './links.ts'
+import { type Parse, parseMarkdown } from './parse.ts'
+import { plainTextOf } from './plain-text.ts'
+import {
+  type BlockId,
+  blockIdsOf,
+  type Heading,
+  headingsOf,
+  type Task,
+  tasksOf,
+} from './structure.ts'
+import { type InlineTag, tagsOf } from './tags.ts'
+
+/** All that a text holds. Each part is computed when it is first read. Keep the parts, not the scan: it holds the tree. */
+export interface MarkdownScan {
+  readonly links: readonly MarkdownLink[]
+  readonly tags: readonly InlineTag[]
+  readonly headings: readonly Heading[]
+  readonly blockIds: readonly BlockId[]
+  readonly tasks: readonly Task[]
+  readonly plainText: string
+}
+
+/** Parses the text at most once, and not at all if it cannot hold what is read. */
+export function scanMarkdown(text: string): MarkdownScan {
+  return new Scan(text)
+}
+
+class Scan implements MarkdownScan {
+  readonly #text: string
+  readonly #parts = new Map<unknown, unknown>()
+  #tree: Tree | undefined
+
+  constructor(text: string) {
+    this.#text = text
+  }
+
+  get links(): readonly MarkdownLink[] {
+    return this.#part(linksOf)
+  }
+
+  get tags(): readonly InlineTag[] {
+    return this.#part(tagsOf)
+  }
+
+  get headings(): readonly Heading[] {
+    return this.#part(headingsOf)
+  }
+
+  get blockIds(): readonly BlockId[] {
+    return this.#part(blockIdsOf)
+  }
+
+  get tasks(): readonly Task[] {
+    return this.#part(tasksOf)
+  }
+
+  get plainText(): string {
+    return this.#part(plainTextOf)
+  }
+
+  #part<T>(compute: (text: string, parse: Parse) => T): T {
+    const parse: Parse = (text) => {
+      this.#tree ??= parseMarkdown(text)
+      return this.#tree
+    }
+    if (!this.#parts.has(compute)) this.#parts.set(compute, compute(this.#text, parse))
+    return this.#parts.get(compute) as T
+  }
+}

@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { scanMarkdown } from '../../../src-shared/markdown/scan.ts'
+import { blockIdsOf, headingsOf, tasksOf } from '../../../src-shared/markdown/structure.ts'
+import { tagsOf } from '../../../src-shared/markdown/tags.ts'
+
+test.each([
+  ['the **big** _red_ ~~old~~ ==🟢barn==', 'the big red old barn'],
+  ['---\na: b\n---\n# Title\n> - [x] done ^id', '\nTitle\ndone '],
+  ['[[Note|words]] [[Note#Part]] [[#Part]] ![[a.png]]', 'words Note#Part Part '],
+  [
+    '[a **b**](c_d_e "t") ![cat|300](c.png) [sic] <https://a.example>',
+    'a b cat [sic] https://a.example',
+  ],
+  ['[a][r]\n\n[r]: b.md', 'a\n\n'],
+  ['a%%b%%<!-- c -->d[^1]', 'ad'],
+  ['2 \\* 3 &amp; `**4**` $x_1$', '2 * 3 & **4** x_1'],
+  ['<u>a</u><br>List<String>', 'a List<String>'],
+  ['> [!tip]- Title\n> body', 'Title\nbody'],
+  ['```js\na **b**\n```', '\na **b**\n'],
+  ['|a|b|\n|-|-|\n|c|d|', ' a b \n\n c d '],
+  ['snake_case_name and 2 * 3', 'snake_case_name and 2 * 3'],
+])('the plain text of %j has no marks', (text, plain) => {
+  expect(plainTextOf(text)).toBe(plain)
+})
+
+test('lists headings with their level and plain words, not those in code or front matter', () => {
+  const text = '---\r\na: b\r\n---\r\n# One **b** #\r\n```\r\n# no\r\n```\r\nTwo [[a|c]]\r\n---\r\n'
+  expect(
+    headingsOf(text).map((one) => [one.level, one.text, text.slice(one.from, one.to)]),
+  ).toEqual([
+    [1, 'One b', '# One **b** #'],
+    [2, 'Two c', 'Two [[a|c]]\r\n---'],
+  ])
+})
+
+test('a block id names its paragraph or item, or the block before it', () => {
+  const text =
+    'Sow. ^a\n\n- x ^b\n- y\n\n^c\n\n> q\n^d\n\n|h|\n|-|\n|2 ^no|\n^e\n\nnot ^here really'
+  expect(blockIdsOf(text).map(({ id, block }) => [id, text.slice(block.from, block.to)])).toEqual([
+    ['a', 'Sow. ^a'],
+    ['b', '- x ^b'],
+    ['c', '- x ^b\n- y'],
+    ['d', '> q\n^d'],
+    ['e', '|h|\n|-|\n|2 ^no|\n^e'],
+  ])
+})
+
+test('lists tasks with the place of their state, not those in code or comments', () => {
+  const text =
+    '- [ ] a **b**\r\n  more\r\n> 1. [?] c\r\n\r\n```\r\n- [ ] no\r\n```\r\n%%\r\n- [ ] no\r\n%%\r\n'
+  expect(tasksOf(text).map((task) => [task.text, task.isDone, text[task.stateSpan.from]])).toEqual([
+    ['a **b**', false, ' '],
+    ['c', true, '?'],
+  ])
+})
+
+test('tags may hold any script and emoji, and end at punctuation', () => {
+  const text = '#日本語、 #हिन्दी. #👩‍🌾/🇸🇪! a#no [b #no](c) [[d #no]] https://e.example/#no #️⃣'
+  expect(tagsOf(text).map(({ from, to }) => text.slice(from, to))).toEqual([
+    '#日本語',
+    '#हिन्दी',
+    '#👩‍🌾/🇸🇪',
+  ])
+})
+
+test('a scan gives every part', () => {
+  const { links, tags, headings, blockIds, tasks, plainText } =
+    scanMarkdown('# A\n- [ ] [[b]] #c ^d')
+  expect([links[0]?.path, tags[0]?.name, headings[0]?.text, blockIds[0]?.id, tasks.length]).toEqual(
+    ['b', 'c', 'A', 'd', 1],
+  )
+  expect(plainText).toBe('A\nb #c ')
+})
+
+test('a text that cannot hold the thing is not parsed', () => {
+  const parse = () => expect.unreachable()
+  for (const find of [linksOf, tagsOf, blockIdsOf, tasksOf]) {
+    expect(find('# Title\n\nSome **words**.\n- item', parse)).toEqual([])
+  }
+})
