@@ -41,6 +41,7 @@ export function shownKeys(accelerator: string, apple = isApple()): string {
   }
   const signs: Readonly<Record<string, string>> = {
     CmdOrCtrl: '⌘',
+    Ctrl: '⌃',
     Shift: '⇧',
     Alt: '⌥',
     Up: '↑',

@@ -5,6 +5,8 @@ export interface MenuItem {
   readonly key: string
   readonly label: string
   readonly keys: string | null
+  /** A line parts it from the item above. */
+  readonly startsGroup?: boolean
 }
 
 interface MenuProps {
@@ -72,6 +74,7 @@ export function Menu({ label, at, items, onChoose, onClose }: MenuProps) {
           key={item.key}
           type="button"
           role="menuitem"
+          className={item.startsGroup ? 'starts-group' : undefined}
           tabIndex={-1}
           onClick={() => {
             onClose()

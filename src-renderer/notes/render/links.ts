@@ -1,0 +1,47 @@
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { safeLink } from '../editor/links.ts'
+import { labelOf } from './link-label.ts'
+import { type Embed, element, type Rendering } from './rendering.ts'
+
+type Label = readonly (Node | string)[]
+
+export function renderAddress({ ports }: Rendering, address: string, label: Label): HTMLElement {
+  const anchor = element('a', 'md-link', label)
+  const url = safeLink(address)
+  if (ports.address !== undefined) ports.address(anchor, address)
+  else if (url !== null) anchor.href = url.href
+  return anchor
+}
+
+export function renderLink(rendering: Rendering, link: MarkdownLink, label: Label): HTMLElement {
+  if (link.isExternal) return renderAddress(rendering, link.path, label)
+  const anchor = element('a', 'md-link', label)
+  rendering.ports.link?.(anchor, link)
+  return anchor
+}
+
+/** `words|300` and `300x200` set a width. */
+export function embedOf(link: MarkdownLink): Embed {
+  const label = link.label ?? ''
+  const size =
+    link.kind === 'wiki' ? /(?:^|\\?\|)(\d{1,5})(?:x\d{1,5})?$/ : /\\?\|(\d{1,5})(?:x\d{1,5})?$/
+  const sized = size.exec(label)
+  const width = sized === null ? null : Number(sized[1])
+  return { destination: link.destination, link, alt: label.slice(0, sized?.index), width }
+}
+
+/** Shows a link until the embed is there, and for good if there is none. */
+export function renderEmbed(rendering: Rendering, embed: Embed): Node {
+  const { link, alt, destination } = embed
+  const shown = rendering.ports.embed?.(embed) ?? null
+  if (shown instanceof Node) return shown
+  const fallback =
+    link === null
+      ? renderAddress(rendering, destination, [alt || destination])
+      : renderLink(rendering, link, [labelOf({ ...link, label: alt })])
+  if (shown !== null) {
+    const replace = (node: Node | null) => node !== null && fallback.replaceWith(node)
+    rendering.pending.push(shown.then(replace))
+  }
+  return fallback
+}

@@ -1,0 +1,62 @@
+import type { SyntaxNode } from '@lezer/common'
+import type { Definitions, MarkdownLink } from '../../../src-shared/markdown/links.ts'
+
+/** A picture, file or note that the text embeds. */
+export interface Embed {
+  /** As written. */
+  readonly destination: string
+  /** Null for an `img` tag. */
+  readonly link: MarkdownLink | null
+  readonly alt: string
+  /** In CSS pixels. */
+  readonly width: number | null
+}
+
+export interface RenderPorts {
+  /** Called with the element of each link to a note or a file, which by itself opens nothing. */
+  link?(element: HTMLElement, link: MarkdownLink): void
+  /** Called with the element of each external link. Without it, the element gets an `href`. */
+  address?(element: HTMLElement, address: string): void
+  /** Called with the element of each tag, and its name without `#`. */
+  tag?(element: HTMLElement, name: string): void
+  /** Null, or no such port: the embed is shown as a link. Nothing is ever loaded without this port. */
+  embed?(embed: Embed): Node | null | Promise<Node | null>
+  /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
+  readonly isImmediate?: boolean
+  /** For paper and files: folded parts are open, diagrams are light, and footnotes link to their text. */
+  readonly isDocument?: boolean
+}
+
+/** What the parts of one rendering share. */
+export interface Rendering {
+  readonly ports: RenderPorts
+  readonly definitions: Definitions
+  read(from: number, to: number): string
+  /** The parts that fill in later. */
+  readonly pending: Promise<unknown>[]
+  /** The definitions of footnotes, by label in lower case. */
+  readonly footnoteDefinitions: ReadonlyMap<string, SyntaxNode>
+  /** The footnotes met so far, in order: their definitions, or inline footnotes. */
+  readonly footnotes: SyntaxNode[]
+}
+
+export function element<Name extends keyof HTMLElementTagNameMap>(
+  name: Name,
+  className = '',
+  children: readonly (Node | string)[] = [],
+): HTMLElementTagNameMap[Name] {
+  const made = document.createElement(name)
+  if (className !== '') made.className = className
+  for (const child of children) made.append(child)
+  return made
+}
+
+export function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {
+  const children: SyntaxNode[] = []
+  for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child)
+  return children
+}
+
+export function sourceOf({ read }: Rendering, node: SyntaxNode | null): string {
+  return node === null ? '' : read(node.from, node.to)
+}
