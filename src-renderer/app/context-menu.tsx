@@ -12,6 +12,8 @@ const about: Readonly<Record<MenuAsked['about'], readonly CommandId[]>> = {
     'note.tags',
     'note.title',
     'note.link',
+    'tab.detach',
+    'tab.detach-beside',
     'note.window',
     'note.history',
     'note.export',
@@ -21,10 +23,13 @@ const about: Readonly<Record<MenuAsked['about'], readonly CommandId[]>> = {
   ],
   notebook: ['note.new', 'notebook.new', 'notebook.rename', 'list.export', 'notebook.remove'],
   tag: ['tag.rename', 'list.export', 'tag.remove'],
+  search: ['search.rename', 'search.remove'],
 }
 
 /** Commands that act on a single note; hidden when several are selected. */
 const ofOneNote: ReadonlySet<CommandId> = new Set([
+  'tab.detach',
+  'tab.detach-beside',
   'note.title',
   'note.link',
   'note.window',

@@ -3,9 +3,9 @@ import type { Notes } from '../notes/notes.ts'
 import { activePane, activeTab, allTabs, type Tab } from '../notes/workspace/tabs.ts'
 import type { Layout } from './layout-store.ts'
 
-type NavigationCommand = Extract<CommandId, `go.${string}` | `tab.${string}`>
+type NavigationCommand = Extract<CommandId, `${'go' | 'tab' | 'sort' | 'search'}.${string}`>
 
-/** The commands that change what the panes show. */
+/** The commands that change what the panes and the list show. */
 export function navigationActs(
   notes: Notes,
   layout: Layout,
@@ -40,6 +40,14 @@ export function navigationActs(
       else workspace.open(page, { where: 'beside' })
     }),
     'tab.move': inMain(workspace.moveBeside),
+    'tab.detach': inMain(() => workspace.detach('tab')),
+    'tab.detach-beside': inMain(() => workspace.detach('beside')),
+    'sort.edited': () => notes.browse.sortBy('edited'),
+    'sort.created': () => notes.browse.sortBy('created'),
+    'sort.title': () => notes.browse.sortBy('title'),
+    'search.save': () => notes.asked.set('save-search'),
+    'search.rename': () => notes.asked.set('save-search'),
+    'search.remove': notes.searches.remove,
   }
 }
 
@@ -62,6 +70,12 @@ export function whyNoNavigation(command: CommandId, notes: Notes, layout: Layout
       return allTabs(workspace.get()).length > 1 ? null : 'Only one tab is open.'
     case 'tab.reopen':
       return workspace.canReopen() ? null : 'No tab was closed.'
+    case 'search.save':
+      if (notes.browse.get().query.trim() === '') return 'Type a search first.'
+      return notes.searches.shown() === undefined ? null : 'This search is saved already.'
+    case 'search.rename':
+    case 'search.remove':
+      return notes.searches.shown() ? null : 'Choose a saved search in the sidebar first.'
     default:
       return null
   }

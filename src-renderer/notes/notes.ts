@@ -14,6 +14,7 @@ import { createPast, type PastCalls } from './history/past.ts'
 import { createImports, type Imports } from './import/imports.ts'
 import { type BrowseStore, createBrowseStore } from './list/browse-store.ts'
 import { createOrganise, type Organise } from './list/organise.ts'
+import { createSavedSearches, type SavedSearches } from './list/saved-searches.ts'
 import { createNotesStore, type NotesStore } from './notes-store.ts'
 import { idsInList, neighbour, openSomething } from './open-note.ts'
 import { type Keeping, keepWords } from './session/keeping.ts'
@@ -34,6 +35,7 @@ export type NoteDialog =
   | 'new-notebook'
   | 'rename-notebook'
   | 'rename-tag'
+  | 'save-search'
   | 'notebook'
   | 'title'
   | 'tags'
@@ -44,7 +46,7 @@ export type NoteDialog =
   | null
 
 export interface MenuAsked {
-  readonly about: 'note' | 'notebook' | 'tag'
+  readonly about: 'note' | 'notebook' | 'tag' | 'search'
   readonly x: number
   readonly y: number
 }
@@ -72,6 +74,7 @@ export interface Notes {
   readonly link: Store<string | null>
   readonly asked: Store<NoteDialog>
   readonly organise: Organise
+  readonly searches: SavedSearches
   /** Position and target of the open context menu. */
   readonly menu: Store<MenuAsked | null>
   openLink(url: URL): void
@@ -181,6 +184,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     nonce,
     asked: createStore<NoteDialog>(null),
     organise,
+    searches: createSavedSearches(browse, notices),
     menu: createStore<MenuAsked | null>(null),
     openLink: (url) => bridge.openLink(url),
     open: (id, focus) => {

@@ -8,8 +8,8 @@ import type { NotesStore } from './notes-store.ts'
 import { activePage } from './workspace/tabs.ts'
 
 export function idsInList(store: NotesStore, browse: BrowseStore): readonly NoteId[] {
-  const { filter, query, found } = browse.get()
-  return rowsOf(store.get().byId, filter, query, found.hits).map(({ note }) => note.id)
+  const { filter, query, found, sort } = browse.get()
+  return rowsOf(store.get().byId, filter, query, found.hits, sort).map(({ note }) => note.id)
 }
 
 /**
@@ -21,7 +21,7 @@ export function openSomething(notes: Notes, isFirst: boolean, leaving: WeakSet<N
   const { byId } = store.get()
   workspace.closeMissing(isFirst)
   if (activePage(workspace.get()).kind !== 'empty') return
-  const rows = rowsOf(byId, { kind: 'all' }, '', [])
+  const rows = rowsOf(byId, { kind: 'all' }, '', [], notes.browse.get().sort)
   const first = rows.find(({ note }) => note.id !== workspace.avoided && !leaving.has(note))
   if (first !== undefined) notes.open(first.note.id)
   else if (byId.size === 0) workspace.openDraft(null)

@@ -1,3 +1,4 @@
+import { Check } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react'
 import './menu.css'
 
@@ -5,6 +6,8 @@ export interface MenuItem {
   readonly key: string
   readonly label: string
   readonly keys: string | null
+  /** Present if the items are alternatives. */
+  readonly isChecked?: boolean
   /** A line parts it from the item above. */
   readonly startsGroup?: boolean
 }
@@ -73,7 +76,9 @@ export function Menu({ label, at, items, onChoose, onClose }: MenuProps) {
         <button
           key={item.key}
           type="button"
-          role="menuitem"
+          {...(item.isChecked === undefined
+            ? { role: 'menuitem' }
+            : { role: 'menuitemradio', 'aria-checked': item.isChecked })}
           className={item.startsGroup ? 'starts-group' : undefined}
           tabIndex={-1}
           onClick={() => {
@@ -82,6 +87,7 @@ export function Menu({ label, at, items, onChoose, onClose }: MenuProps) {
           }}
         >
           {item.label}
+          {item.isChecked ? <Check size={15} aria-hidden /> : null}
           {item.keys === null ? null : <kbd>{item.keys}</kbd>}
         </button>
       ))}

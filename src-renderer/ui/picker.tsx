@@ -1,4 +1,12 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react'
 import { flushSync } from 'react-dom'
 import { Dialog } from './dialog.tsx'
 import { first } from './first-focus.ts'
@@ -12,12 +20,14 @@ export interface PickerItem {
   readonly blocked?: string | null
 }
 
+type Choosing = KeyboardEvent | MouseEvent
+
 interface PickerProps {
   readonly title: string
   readonly placeholder: string
   readonly choices: (typed: string) => readonly PickerItem[]
   readonly nothing: (typed: string) => string
-  readonly onChoose: (key: string, typed: string) => void
+  readonly onChoose: (key: string, typed: string, event: Choosing) => void
   readonly onClose: () => void
 }
 
@@ -33,11 +43,11 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
     list.current?.children[at]?.scrollIntoView({ block: 'nearest' })
   }, [at])
 
-  const choose = (choice: PickerItem | undefined): void => {
+  const choose = (choice: PickerItem | undefined, event: Choosing): void => {
     if (choice === undefined || (choice.blocked ?? null) !== null) return
     // Close synchronously, so that the dialog restores the focus before the chosen action moves it.
     flushSync(onClose)
-    onChoose(choice.key, typed)
+    onChoose(choice.key, typed, event)
   }
   const keys = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return
@@ -47,7 +57,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
       setActive(wrap(at + step, shown.length))
     } else if (event.key === 'Enter') {
       event.preventDefault()
-      choose(shown[at])
+      choose(shown[at], event)
     }
   }
   return (
@@ -83,7 +93,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
             className="picker-choice"
             title={choice.blocked ?? undefined}
             onMouseMove={() => setActive(index)}
-            onClick={() => choose(choice)}
+            onClick={(event) => choose(choice, event)}
           >
             <span className="picker-label">{choice.label}</span>
             {choice.aside === undefined ? null : (

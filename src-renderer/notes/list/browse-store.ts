@@ -2,10 +2,13 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type SearchAnswer, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { isAsked } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { Filter } from './browse.ts'
+import { isSort, type Sort } from './list-sort.ts'
 
 export interface BrowseState {
+  readonly sort: Sort
   readonly filter: Filter
   readonly query: string
   /** The latest search result; kept until the next one arrives. */
@@ -22,6 +25,7 @@ export interface BrowseState {
 
 export interface BrowseStore extends Readable<BrowseState> {
   show(filter: Filter): void
+  sortBy(sort: Sort): void
   search(query: string): void
   /** Lets the device load its texts and build its index while the user is about to type. */
   prepare(): void
@@ -43,9 +47,12 @@ const countDelayMs = 90
 const renewMs = 1_000
 const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 const unanswered = { found: nothing, counted: nothing, answered: '' }
+const sortKey = 'quire.sort'
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
+  const storedSort = localStorage.getItem(sortKey)
   const store = createStore<BrowseState>({
+    sort: isSort(storedSort) ? storedSort : 'edited',
     filter: { kind: 'all' },
     query: '',
     ...unanswered,
@@ -125,6 +132,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     show: (filter) => {
       store.merge({ filter, ...unanswered })
       askAnew()
+    },
+    sortBy: (sort) => {
+      store.merge({ sort })
+      tryToStore(localStorage, sortKey, sort)
     },
     search: (query) => {
       store.merge({ query })

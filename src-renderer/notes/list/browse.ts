@@ -1,8 +1,9 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/contract.ts'
-import { inListOrder } from '../../../src-shared/notes/list-order.ts'
 import { isAsked, isFound, readQuery } from '../../../src-shared/notes/query.ts'
 import { folded, isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
+import { byName, type Sort, sortedNotes } from './list-sort.ts'
+import type { TreeRow } from './place-tree.ts'
 
 /** Which notes the list shows. */
 export type Filter = Scope
@@ -18,18 +19,17 @@ export function sameFilter(a: Filter, b: Filter): boolean {
   return a.kind === b.kind && (a.kind !== 'tag' || (b.kind === 'tag' && a.tag === b.tag))
 }
 
-/** The rows in list order: pinned first, then by last edit. Search hits keep their own order. */
+/** The rows in list order: pinned first, then by `sort`. Search hits keep their own order. */
 export function rowsOf(
   byId: ReadonlyMap<NoteId, NoteSummary>,
   filter: Filter,
   query: string,
   hits: readonly SearchHit[],
+  sort: Sort = 'edited',
 ): readonly Row<NoteSummary>[] {
   if (!isAsked(query)) {
-    return [...byId.values()]
-      .filter((note) => isInScope(note, filter))
-      .sort(inListOrder)
-      .map(plainRow)
+    const notes = [...byId.values()].filter((note) => isInScope(note, filter))
+    return sortedNotes(notes, sort).map(plainRow)
   }
   return hits.flatMap((hit) => {
     const note = byId.get(hit.id)
@@ -65,11 +65,8 @@ export interface Places {
   readonly review: number
   /** Sorted by name. */
   readonly notebooks: readonly { readonly name: string; readonly notes: number }[]
+  /** With the parents of nested tags; a parent counts the notes of its children too. */
   readonly tags: readonly { readonly tag: string; readonly notes: number }[]
-}
-
-function byName(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { sensitivity: 'base', numeric: true })
 }
 
 const placesKnown = new WeakMap<ReadonlyMap<NoteId, NoteSummary>, Places>()
@@ -90,7 +87,7 @@ export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
     if (note.pinned) pinned += 1
     if (note.reviews > 0) review += 1
     if (note.notebook !== null) notebooks.add(note.notebook)
-    for (const tag of note.tags) tags.add(tag)
+    for (const tag of withParents(note.tags)) tags.add(tag)
   }
   const places: Places = {
     all,
@@ -123,6 +120,34 @@ class Names {
   }
 }
 
+/** The tags in tree order. */
+export function tagRowsOf({ tags }: Places): readonly TreeRow[] {
+  return tags
+    .map(({ tag, notes }) => ({ path: tag, parts: segmentsOf(tag), notes }))
+    .sort((a, b) => byParts(a.parts, b.parts))
+    .map(({ path, parts, notes }) => ({
+      path,
+      name: parts.at(-1) ?? '',
+      depth: parts.length - 1,
+      notes,
+    }))
+}
+
+/** A tag with an empty segment, such as `a//b`, is not nested. */
+function segmentsOf(tag: string): readonly string[] {
+  const parts = tag.split('/')
+  return parts.includes('') ? [tag] : parts
+}
+
+/** The tags and their parents, each once. */
+function withParents(tags: readonly string[]): Iterable<string> {
+  if (!tags.some((tag) => tag.includes('/'))) return tags
+  const paths = tags
+    .map(segmentsOf)
+    .flatMap((parts) => parts.map((_, at) => parts.slice(0, at + 1).join('/')))
+  return new Map(paths.map((path) => [folded(path), path])).values()
+}
+
 /** A notebook in the sidebar. `notes` includes those of nested notebooks. */
 export interface NotebookRow {
   readonly notebook: string
@@ -152,11 +177,16 @@ export function shelvesOf(places: Places, empty: readonly string[]): readonly No
     .sort((a, b) => byParts(a.notebook.split('/'), b.notebook.split('/')))
 }
 
+function byCodes(a: string, b: string): number {
+  return Number(a > b) - Number(a < b)
+}
+
 function byParts(one: readonly string[], other: readonly string[]): number {
   for (const [at, part] of one.entries()) {
     const against = other[at]
     if (against === undefined) return 1
-    const order = byName(part, against)
+    // Names that differ only in accents are two rows, each with its own children.
+    const order = byName(part, against) || byCodes(folded(part), folded(against))
     if (order !== 0) return order
   }
   return one.length - other.length

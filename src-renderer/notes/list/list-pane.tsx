@@ -1,4 +1,4 @@
-import { Search, SquarePen, Trash2, X } from 'lucide-react'
+import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
 import { isAsked } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -7,6 +7,7 @@ import { useSelected, useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { placesOf } from './browse.ts'
 import { NoteList, titleOf } from './note-list.tsx'
+import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
 
 interface ListPaneProps {
@@ -27,6 +28,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
       <header className="pane-bar list-bar">
         {before}
         <h2 className="list-title">{titleOf(filter)}</h2>
+        <SortButton />
         <IconButton
           label="New note"
           keys={newKeys}
@@ -100,6 +102,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
 function FoundWhere() {
   const notes = useNotes()
   const { query, answered, filter, counted } = useStore(notes.browse)
+  useStore(notes.searches)
   if (answered === '' || !isAsked(query)) return null
   const { total, elsewhere, isComplete } = counted
   const where = filter.kind === 'all' ? '' : ` in “${titleOf(filter)}”`
@@ -115,6 +118,11 @@ function FoundWhere() {
           {inFigures(elsewhere)} elsewhere: show all
         </Button>
       )}
+      {notes.searches.shown() === undefined ? (
+        <IconButton label="Save this search" onClick={() => notes.asked.set('save-search')}>
+          <BookmarkPlus size={15} aria-hidden />
+        </IconButton>
+      ) : null}
     </div>
   )
 }

@@ -6,17 +6,20 @@ import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { useStore } from '../../ui/store.ts'
 import { type Notes, useNotes } from '../notes.ts'
+import { searchNameLengthMax } from './saved-searches.ts'
 
 interface Naming {
   readonly title: string
   readonly label: string
   readonly name: string
   readonly act: string
+  /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
+  readonly clean?: (typed: string) => string
   readonly fault: (name: string) => string | null
   readonly done: (name: string) => void
 }
 
-/** Asks for the name of a new notebook, or a new name for the current notebook or tag. */
+/** Asks for the name of a new notebook or a saved search, or a new name for the current notebook or tag. */
 export function NameDialog() {
   const notes = useNotes()
   const asked = useStore(notes.asked)
@@ -24,8 +27,23 @@ export function NameDialog() {
   return naming === null ? null : <NameField key={asked} naming={naming} />
 }
 
-function namingOf({ browse, organise }: Notes, asked: string | null): Naming | null {
-  const { filter } = browse.get()
+function namingOf({ browse, organise, searches }: Notes, asked: string | null): Naming | null {
+  const { filter, query } = browse.get()
+  if (asked === 'save-search') {
+    const old = searches.shown()
+    return {
+      title: old === undefined ? 'Save this search' : 'Rename this saved search',
+      label: 'Name',
+      name: old?.name ?? query.trim().slice(0, searchNameLengthMax),
+      act: old === undefined ? 'Save' : 'Rename',
+      clean: (typed) => typed.trim(),
+      fault: ({ length }) =>
+        length > searchNameLengthMax
+          ? `A name has at most ${searchNameLengthMax} characters.`
+          : null,
+      done: searches.save,
+    }
+  }
   const notebook = filter.kind === 'notebook' ? filter.notebook : ''
   const ofNotebook = {
     label: 'Name, with / between notebooks in one another',
@@ -49,17 +67,21 @@ function namingOf({ browse, organise }: Notes, asked: string | null): Naming | n
   return null
 }
 
-function NameField({ naming }: { readonly naming: Naming }) {
-  const notes = useNotes()
-  const { title, label, act, fault, done } = naming
-  const [typed, setTyped] = useState(naming.name)
-  const close = () => notes.asked.set(null)
-  const name = typed
+function cleanPath(typed: string): string {
+  return typed
     .replace(/^#+/, '')
     .split('/')
     .map((part) => part.replace(/\s+/g, ' ').trim())
     .filter((part) => part !== '')
     .join('/')
+}
+
+function NameField({ naming }: { readonly naming: Naming }) {
+  const notes = useNotes()
+  const { title, label, act, fault, done } = naming
+  const [typed, setTyped] = useState(naming.name)
+  const close = () => notes.asked.set(null)
+  const name = (naming.clean ?? cleanPath)(typed)
   const wrong = name === '' ? 'It needs a name.' : fault(name)
   return (
     <Dialog title={title} onClose={close}>
@@ -68,7 +90,7 @@ function NameField({ naming }: { readonly naming: Naming }) {
           event.preventDefault()
           if (wrong !== null) return
           close()
-          if (name !== naming.name) done(name)
+          if (name !== naming.name || act !== 'Rename') done(name)
         }}
       >
         <div className="dialog-body">
@@ -80,7 +102,10 @@ function NameField({ naming }: { readonly naming: Naming }) {
               {...first}
               // Select only the last segment, so that typing keeps the parent notebook.
               onFocus={(event) =>
-                event.target.setSelectionRange(typed.lastIndexOf('/') + 1, typed.length)
+                event.target.setSelectionRange(
+                  naming.clean ? 0 : typed.lastIndexOf('/') + 1,
+                  typed.length,
+                )
               }
               onChange={(event) => setTyped(event.target.value)}
             />

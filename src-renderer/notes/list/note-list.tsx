@@ -6,6 +6,7 @@ import { count, plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
+import { whereFor } from '../workspace/open-options.ts'
 import { type Filter, type Row, rowsOf } from './browse.ts'
 import { NoteRow } from './note-row.tsx'
 import { usePicking } from './picking.ts'
@@ -26,18 +27,21 @@ interface NoteListProps {
 export function NoteList({ onChosen }: NoteListProps) {
   const notes = useNotes()
   const { phase, first, byId } = useStore(notes.store)
-  const { filter, query, found, answered, current, draft } = useStore(notes.browse)
+  const { filter, query, found, answered, current, draft, sort } = useStore(notes.browse)
   const open = useStore(notes.presence.open)
   const picking = usePicking(onChosen)
   const { picked, click } = picking
   const now = useNow()
   const { hits } = found
-  // The cached first rows can stand in only for the unfiltered list.
-  const isEarly = phase === 'loading' && filter.kind === 'all' && !isAsked(query)
+  // The cached first rows can stand in only for the unfiltered list in its usual order.
+  const isEarly =
+    phase === 'loading' && filter.kind === 'all' && !isAsked(query) && sort === 'edited'
   const rows = useMemo(
     (): readonly Row[] =>
-      isEarly ? first.map((note) => ({ note, hit: null })) : rowsOf(byId, filter, query, hits),
-    [isEarly, first, byId, filter, query, hits],
+      isEarly
+        ? first.map((note) => ({ note, hit: null }))
+        : rowsOf(byId, filter, query, hits, sort),
+    [isEarly, first, byId, filter, query, hits, sort],
   )
   const words = useMemo(() => wantedWords(readQuery(query)), [query])
   const scroller = useRef<HTMLDivElement>(null)
@@ -70,6 +74,12 @@ export function NoteList({ onChosen }: NoteListProps) {
     return <Nothing {...{ filter, query, isSearching }} found={found} />
   }
   const move = (event: KeyboardEvent): void => {
+    const where = event.key === 'Enter' ? whereFor(event) : 'here'
+    if (where !== 'here' && at >= 0) {
+      event.preventDefault()
+      onChosen()
+      return notes.workspace.detach(where)
+    }
     if (picking.key(event, rows)) return
     const to = target(event.key, at, rows.length)
     if (to === null || event.ctrlKey || event.metaKey || event.altKey) return
@@ -110,6 +120,7 @@ export function NoteList({ onChosen }: NoteListProps) {
                 id={rowId(row.note.id)}
                 row={row}
                 now={now}
+                time={sort === 'created' ? row.note.createdAt : row.note.updatedAt}
                 openOn={open.get(row.note.id) ?? null}
                 words={words}
                 isCurrent={row.note.id === current}

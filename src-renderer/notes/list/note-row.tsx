@@ -7,6 +7,7 @@ import { exactTime, relativeTime } from '../../ui/time.ts'
 import { Badge } from '../badge.tsx'
 import { matchesOf } from '../editor/found-marks.ts'
 import { useNotes } from '../notes.ts'
+import { middleButton } from '../workspace/open-options.ts'
 import type { Row } from './browse.ts'
 import { dragNotes, dragOut } from './drag-out.ts'
 
@@ -14,6 +15,8 @@ interface NoteRowProps {
   readonly id: string
   readonly row: Row
   readonly now: number
+  /** The date that the list is sorted by. */
+  readonly time: string
   /** What was searched for. */
   readonly words: readonly RegExp[]
   /** Other devices that have it open; null: none. */
@@ -29,7 +32,7 @@ interface NoteRowProps {
 
 /** Memoised, because a burst of remote edits reorders the rows many times per second. */
 export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
-  const { id, row, now, words, openOn, isCurrent, isPicked, position, size, onClick } = props
+  const { id, row, now, time, words, openOn, isCurrent, isPicked, position, size, onClick } = props
   const { note, hit } = row
   const notes = useNotes()
   const drag = (event: DragEvent): void => {
@@ -50,6 +53,9 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       draggable
       onDragStart={drag}
       onClick={(event) => onClick(event, note.id)}
+      onAuxClick={({ button }) =>
+        button === middleButton && notes.openAt(note.id, { where: 'tab' })
+      }
       onContextMenu={(event) => {
         event.preventDefault()
         if (!isPicked) notes.open(note.id)
@@ -71,8 +77,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <Marked text={plainly(hit?.excerpt || note.preview)} words={words} />
       </span>
       <span className="note-row-foot">
-        <time dateTime={note.updatedAt} title={exactTime(note.updatedAt)}>
-          {relativeTime(note.updatedAt, now)}
+        <time dateTime={time} title={exactTime(time)}>
+          {relativeTime(time, now)}
         </time>
         {openOn === null ? null : (
           <span className="note-row-open" title={`Open on ${openOn}`}>

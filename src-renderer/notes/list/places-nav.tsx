@@ -2,79 +2,87 @@ import {
   Book,
   GitMerge,
   Hash,
-  type LucideIcon,
   NotebookText,
   Paperclip,
   Pin,
   Plus,
+  Search,
   Trash2,
 } from 'lucide-react'
-import { type DragEvent, memo, type ReactNode, useState } from 'react'
+import { type ReactNode, useMemo, useRef } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { notebookFault } from '../../../src-shared/notes/fields.ts'
+import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
-import { inFigures, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
+import { createStoredList } from '../../ui/stored-list.ts'
 import { useNotes } from '../notes.ts'
-import { type Filter, placesOf, sameFilter, shelvesOf } from './browse.ts'
+import { type Filter, placesOf, sameFilter, shelvesOf, tagRowsOf } from './browse.ts'
 import { draggedNotes, isNotes } from './drag-out.ts'
+import { type DropTarget, Place, type PlaceProps, useDrop } from './place.tsx'
+import { movedPath, type TreeRow, visibleRows } from './place-tree.ts'
 import './places-nav.css'
 
 interface PlacesNavProps {
   /** The notes screen is not shown, so no entry is highlighted. */
   readonly isElsewhere: boolean
   readonly onChosen: () => void
+  /** Rows that open a page instead of filtering the list. */
+  readonly children?: ReactNode
 }
 
-/** The sidebar's filters: all notes, pinned, trash, notebooks and tags; and the list of files. Most are drop targets for notes. */
-export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
+const notebookType = 'application/x-quire-notebook'
+
+/** The sidebar's filters: all notes, pinned, trash, saved searches, notebooks and tags. Most are drop targets for notes. */
+export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
   const notes = useNotes()
-  const { organise } = notes
+  const { organise, searches } = notes
   const { filter } = useStore(notes.browse)
   const { phase, byId } = useStore(notes.store)
   const places = placesOf(byId)
-  const shelves = shelvesOf(places, useStore(organise.empty))
-  const item = (to: Filter, more: Omit<PlaceProps, 'isCurrent' | 'onShow' | 'onMenu'>) => (
+  const notebooks = shelvesOf(places, useStore(organise.empty)).map((row) => {
+    return { ...row, path: row.notebook }
+  })
+  const saved = useStore(searches)
+  const shownSearch = searches.shown()
+  const branches = useBranches()
+  const { onDrag, into } = useNotebookDrag(notebooks)
+  const show = (to: Filter): void => {
+    if (shownSearch !== undefined) notes.browse.search('')
+    notes.browse.show(to)
+  }
+  const item = (to: Filter, more: Omit<PlaceProps, 'onShow'>) => (
     <Place
       key={more.label}
       {...more}
-      isCurrent={!isElsewhere && sameFilter(filter, to)}
+      isCurrent={!isElsewhere && shownSearch === undefined && sameFilter(filter, to)}
       onShow={() => {
-        notes.browse.show(to)
+        show(to)
         onChosen()
       }}
       onMenu={(x, y) => {
         if (to.kind !== 'notebook' && to.kind !== 'tag') return
-        notes.browse.show(to)
+        show(to)
         notes.menu.set({ about: to.kind, x, y })
       }}
     />
   )
+  const showFiles = (): void => {
+    notes.asked.set('files')
+    onChosen()
+  }
+  const trash = forNotes((ids) => notes.trashAll(ids))
   return (
     <nav className="places" aria-label="Notes">
       <ul>
         {item({ kind: 'all' }, { label: 'All notes', icon: NotebookText, number: places.all })}
         {item({ kind: 'pinned' }, { label: 'Pinned', icon: Pin, number: places.pinned })}
-        <li>
-          <button
-            type="button"
-            className="place depth-0"
-            aria-haspopup="dialog"
-            onClick={() => {
-              notes.asked.set('files')
-              onChosen()
-            }}
-          >
-            <PlaceLabel icon={Paperclip} label="Files" number={0} />
-          </button>
-        </li>
+        {children}
+        <Place label="Files" icon={Paperclip} opensDialog onShow={showFiles} />
         {item(
           { kind: 'trash' },
-          {
-            label: 'Trash',
-            icon: Trash2,
-            number: places.trash,
-            onNotes: (ids) => void notes.trashAll(ids),
-          },
+          { label: 'Trash', icon: Trash2, number: places.trash, target: trash },
         )}
         {places.review === 0 && filter.kind !== 'review'
           ? null
@@ -83,42 +91,56 @@ export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
               { label: 'Edited on both', icon: GitMerge, number: places.review },
             )}
       </ul>
-      <Heading words="Notebooks">
+      {saved.length === 0 ? null : (
+        <>
+          <Heading words="Saved searches" />
+          <ul>
+            {saved.map((search) => (
+              <Place
+                key={JSON.stringify([search.query, search.filter])}
+                label={plainly(search.query)}
+                name={plainly(search.name)}
+                icon={Search}
+                isCurrent={!isElsewhere && search === shownSearch}
+                onShow={() => {
+                  searches.show(search)
+                  onChosen()
+                }}
+                onMenu={(x, y) => {
+                  searches.show(search)
+                  notes.menu.set({ about: 'search', x, y })
+                }}
+              />
+            ))}
+          </ul>
+        </>
+      )}
+      <Heading words="Notebooks" target={into(null)}>
         <IconButton label="Add a notebook" onClick={() => notes.asked.set('new-notebook')}>
           <Plus size={14} aria-hidden />
         </IconButton>
       </Heading>
       <ul>
-        {shelves.map(({ notebook, name, depth, notes: number }) =>
-          item(
-            { kind: 'notebook', notebook },
-            {
-              label: plainly(notebook),
-              name: plainly(name),
-              depth,
-              icon: Book,
-              number,
-              onNotes: (ids) => void organise.file(ids, notebook),
-            },
-          ),
-        )}
+        {branches('notebook', notebooks).map(({ path, ...row }) => {
+          const target = either(
+            into(path),
+            forNotes((ids) => organise.file(ids, path)),
+          )
+          const more = { ...row, icon: Book, target, onDrag: onDrag(path) }
+          return item({ kind: 'notebook', notebook: path }, more)
+        })}
       </ul>
-      {shelves.length > 0 || phase === 'loading' ? null : <p className="places-none">None yet.</p>}
+      {notebooks.length > 0 || phase === 'loading' ? null : (
+        <p className="places-none">None yet.</p>
+      )}
       {places.tags.length === 0 ? null : (
         <>
           <Heading words="Tags" />
           <ul>
-            {places.tags.map(({ tag, notes: number }) =>
-              item(
-                { kind: 'tag', tag },
-                {
-                  label: plainly(tag),
-                  icon: Hash,
-                  number,
-                  onNotes: (ids) => void organise.tag(ids, tag),
-                },
-              ),
-            )}
+            {branches('tag', tagRowsOf(places)).map(({ path, ...row }) => {
+              const target = forNotes((ids) => organise.tag(ids, path))
+              return item({ kind: 'tag', tag: path }, { ...row, icon: Hash, target })
+            })}
           </ul>
         </>
       )}
@@ -126,82 +148,72 @@ export function PlacesNav({ isElsewhere, onChosen }: PlacesNavProps) {
   )
 }
 
-function Heading({ words, children }: { readonly words: string; readonly children?: ReactNode }) {
+/** Turns a tree into its visible rows. What is collapsed is remembered on this device. */
+function useBranches() {
+  const list = useMemo(
+    () => createStoredList('quire.collapsed', (value) => typeof value === 'string'),
+    [],
+  )
+  const collapsed = useStore(list)
+  return (kind: 'notebook' | 'tag', rows: readonly TreeRow[]) =>
+    visibleRows(rows, (path) => collapsed.includes(`${kind}:${path}`)).map((row) => {
+      const { path, name, depth, notes: number, isOpen } = row
+      const key = `${kind}:${folded(path)}`
+      const toggle = () =>
+        list.set(isOpen ? [...collapsed, key] : collapsed.filter((each) => each !== key))
+      const branch = isOpen === null ? undefined : { isOpen, toggle }
+      return { path, label: plainly(path), name: plainly(name), depth, number, branch }
+    })
+}
+
+function useNotebookDrag(notebooks: readonly TreeRow[]) {
+  const { organise, notices } = useNotes()
+  /** The data of a drag cannot be read before the drop. */
+  const dragged = useRef('')
+  const onDrag = (path: string) => (data: DataTransfer) => {
+    dragged.current = path
+    data.effectAllowed = 'move'
+    data.setData(notebookType, path)
+  }
+  const into = (parent: string | null): DropTarget => ({
+    accepts: ({ types }) =>
+      types.includes(notebookType) && movedPath(dragged.current, parent) !== null,
+    drop: (data) => {
+      const from = data.getData(notebookType)
+      const to = movedPath(from, parent)
+      if (to === null) return
+      const isTaken = notebooks.some(({ path }) => isSameName(path, to))
+      const wrong = isTaken ? `there is already a notebook “${to}”` : notebookFault(to)
+      if (wrong === null) void organise.renameNotebook(from, to)
+      else notices.say(`Not moved: ${wrong}.`)
+    },
+  })
+  return { onDrag, into }
+}
+
+function forNotes(act: (ids: readonly NoteId[]) => Promise<void>): DropTarget {
+  return { accepts: isNotes, drop: (data) => void act(draggedNotes(data)) }
+}
+
+function either(one: DropTarget, other: DropTarget): DropTarget {
+  return {
+    accepts: (data) => one.accepts(data) || other.accepts(data),
+    drop: (data) => (one.accepts(data) ? one : other).drop(data),
+  }
+}
+
+interface HeadingProps {
+  readonly words: string
+  readonly target?: DropTarget
+  readonly children?: ReactNode
+}
+
+function Heading({ words, target, children }: HeadingProps) {
+  const { isOver, ...dropping } = useDrop(target)
   return (
-    <div className="places-heading">
+    <div className={classes('places-heading', isOver && 'is-over')} {...dropping}>
       <h2 className="side-heading">{words}</h2>
       {children}
     </div>
   )
 }
-
-interface PlaceProps {
-  readonly label: string
-  /** Shown instead of the label: the last segment of a notebook's path. */
-  readonly name?: string
-  readonly depth?: number
-  readonly icon: LucideIcon
-  readonly number: number
-  readonly isCurrent: boolean
-  readonly onShow: () => void
-  readonly onMenu: (x: number, y: number) => void
-  /** Notes were dropped here. */
-  readonly onNotes?: (ids: readonly NoteId[]) => void
-}
-
-function Place(props: PlaceProps) {
-  const { label, name, depth = 0, icon, number, isCurrent, onShow, onMenu, onNotes } = props
-  const [isOver, setOver] = useState(false)
-  const over = (event: DragEvent): void => {
-    if (onNotes === undefined || !isNotes(event.dataTransfer)) return
-    event.preventDefault()
-    event.dataTransfer.dropEffect = 'move'
-    setOver(true)
-  }
-  const drop = (event: DragEvent): void => {
-    setOver(false)
-    const ids = draggedNotes(event.dataTransfer)
-    if (ids.length === 0) return
-    event.preventDefault()
-    onNotes?.(ids)
-  }
-  return (
-    <li>
-      <button
-        type="button"
-        className={classes('place', `depth-${Math.min(depth, 5)}`, isOver && 'is-over')}
-        title={label}
-        aria-current={isCurrent ? 'page' : undefined}
-        onClick={onShow}
-        onContextMenu={(event) => {
-          event.preventDefault()
-          const { left, bottom } = event.currentTarget.getBoundingClientRect()
-          // A menu opened by keyboard has no pointer position.
-          event.clientX === 0 ? onMenu(left, bottom) : onMenu(event.clientX, event.clientY)
-        }}
-        onDragOver={over}
-        onDragLeave={() => setOver(false)}
-        onDrop={drop}
-      >
-        <PlaceLabel icon={icon} label={name ?? label} number={number} />
-      </button>
-    </li>
-  )
-}
-
-interface PlaceLabelProps {
-  readonly icon: LucideIcon
-  readonly label: string
-  readonly number: number
-}
-
-/** Memoised, because the notes change with every keystroke but the counts rarely do. */
-const PlaceLabel = memo(function PlaceLabel({ icon: Icon, label, number }: PlaceLabelProps) {
-  return (
-    <>
-      <Icon size={15} aria-hidden />
-      <span className="place-name">{label}</span>
-      <span className="place-count">{number === 0 ? '' : inFigures(number)}</span>
-    </>
-  )
-})

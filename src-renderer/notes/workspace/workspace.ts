@@ -39,6 +39,8 @@ export interface Workspace extends Readable<Tabs> {
   open(page: Page, options?: OpenOptions): void
   /** Opens a draft, which is put into `notebook` when it becomes a note. */
   openDraft(notebook: string | null, where?: Where): void
+  /** Moves the active page to a new tab or the other pane. Its tab returns to the page before, since choosing a note opens it. */
+  detach(where: Exclude<Where, 'here'>): void
   /** Back (-1) or Forward (1) in the active tab. */
   go(step: -1 | 1): void
   canGo(tab: Tab, step: -1 | 1): boolean
@@ -154,6 +156,16 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       drafts += 1
       if (notebook !== null) notebooks.set(drafts, notebook)
       open({ kind: 'draft', draft: drafts }, { where })
+    },
+    detach: (where) => {
+      change((state) => {
+        const tab = activeTab(activePane(state))
+        const left = changeTab(state, tab.key, () => travel(tab, -1, isThere) ?? tab)
+        return where === 'tab'
+          ? addTab(left, left.active, newTab(tab.page))
+          : opened(left, tab.page, where, false)
+      })
+      focus()
     },
     go: (step) =>
       change((state) =>

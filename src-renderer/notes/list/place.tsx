@@ -1,0 +1,131 @@
+import { ChevronRight, type LucideIcon } from 'lucide-react'
+import { type DragEvent, type KeyboardEvent, memo, useState } from 'react'
+import { classes } from '../../ui/button.tsx'
+import { inFigures } from '../../ui/number-format.ts'
+
+export interface DropTarget {
+  /** While dragging, only the types of the data can be read. */
+  accepts(data: DataTransfer): boolean
+  drop(data: DataTransfer): void
+}
+
+export interface PlaceProps {
+  readonly label: string
+  /** Shown instead of the label: the last segment of a path. */
+  readonly name?: string
+  readonly depth?: number
+  readonly icon: LucideIcon
+  readonly number?: number
+  readonly isCurrent?: boolean
+  readonly opensDialog?: boolean
+  /** Present if the row has rows nested in it. */
+  readonly branch?: { readonly isOpen: boolean; toggle(): void } | undefined
+  readonly onShow: () => void
+  readonly onMenu?: (x: number, y: number) => void
+  readonly onDrag?: (data: DataTransfer) => void
+  readonly target?: DropTarget
+}
+
+/** Deeper rows are not indented further. */
+const indentMax = 5
+
+/** A row of the sidebar. Up and Down go from row to row; Left and Right collapse and expand. */
+export function Place(props: PlaceProps) {
+  const { label, name, depth = 0, icon, number = 0, branch, onShow, onMenu, onDrag } = props
+  const { isOver, ...dropping } = useDrop(props.target)
+  return (
+    <li>
+      <button
+        type="button"
+        className={classes('place', `depth-${Math.min(depth, indentMax)}`, isOver && 'is-over')}
+        title={label}
+        data-depth={depth}
+        aria-current={props.isCurrent ? 'page' : undefined}
+        aria-expanded={branch?.isOpen}
+        aria-haspopup={props.opensDialog ? 'dialog' : undefined}
+        draggable={onDrag !== undefined}
+        onDragStart={({ dataTransfer }) => onDrag?.(dataTransfer)}
+        onClick={({ target }) =>
+          (target as Element).closest('.place-toggle') === null ? onShow() : branch?.toggle()
+        }
+        onKeyDown={(event) => moveByKey(event, branch)}
+        onContextMenu={(event) => {
+          event.preventDefault()
+          const { left, bottom } = event.currentTarget.getBoundingClientRect()
+          // A menu opened by keyboard has no pointer position.
+          event.clientX === 0 ? onMenu?.(left, bottom) : onMenu?.(event.clientX, event.clientY)
+        }}
+        {...dropping}
+      >
+        <PlaceLabel icon={icon} label={name ?? label} number={number} isOpen={branch?.isOpen} />
+      </button>
+    </li>
+  )
+}
+
+export function useDrop(target: DropTarget | undefined) {
+  const [isOver, setOver] = useState(false)
+  return {
+    isOver,
+    onDragOver: (event: DragEvent): void => {
+      if (target?.accepts(event.dataTransfer) !== true) return
+      event.preventDefault()
+      event.dataTransfer.dropEffect = 'move'
+      setOver(true)
+    },
+    onDragLeave: (): void => setOver(false),
+    onDrop: (event: DragEvent): void => {
+      setOver(false)
+      if (target?.accepts(event.dataTransfer) !== true) return
+      event.preventDefault()
+      target.drop(event.dataTransfer)
+    },
+  }
+}
+
+function moveByKey(event: KeyboardEvent<HTMLElement>, branch: PlaceProps['branch']): void {
+  const { key, currentTarget: row } = event
+  if (event.altKey || event.ctrlKey || event.metaKey || !/^(?:Arrow|Home|End)/.test(key)) return
+  event.preventDefault()
+  if (key === (branch?.isOpen ? 'ArrowLeft' : 'ArrowRight') && branch) {
+    branch.toggle()
+    return
+  }
+  const rows = [...(row.closest('nav')?.querySelectorAll<HTMLElement>('.place') ?? [])]
+  const at = rows.indexOf(row)
+  const isParent = (other: HTMLElement) => Number(other.dataset.depth) < Number(row.dataset.depth)
+  const next = {
+    ArrowDown: rows[at + 1],
+    ArrowUp: rows[at - 1],
+    ArrowRight: branch && rows[at + 1],
+    ArrowLeft: rows.slice(0, at).findLast(isParent),
+    Home: rows[0],
+    End: rows.at(-1),
+  }[key]
+  next?.focus()
+}
+
+interface PlaceLabelProps {
+  readonly icon: LucideIcon
+  readonly label: string
+  readonly number: number
+  readonly isOpen: boolean | undefined
+}
+
+/** Memoised, because the notes change with every keystroke but the counts rarely do. */
+const PlaceLabel = memo(function PlaceLabel(props: PlaceLabelProps) {
+  const { icon: Icon, label, number, isOpen } = props
+  return (
+    <>
+      {isOpen === undefined ? (
+        <Icon size={15} aria-hidden />
+      ) : (
+        <span className="place-toggle" title={isOpen ? 'Collapse' : 'Expand'} aria-hidden>
+          <ChevronRight size={15} />
+        </span>
+      )}
+      <span className="place-name">{label}</span>
+      <span className="place-count">{number === 0 ? '' : inFigures(number)}</span>
+    </>
+  )
+})
