@@ -29,6 +29,7 @@ const belowShells = [
   'outbox',
   'history',
   'files',
+  'upgrade',
   'host',
 ].map((folder) => `src-main/${folder}`)
 
@@ -107,6 +108,16 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['node:crypto'],
   },
   'src-main/outbox': { modules: stores, packages: ['node:zlib'] },
+  'src-main/upgrade': {
+    modules: [
+      ...stores,
+      'src-shared/members',
+      ...['raft', 'replica', 'journal', 'identity', 'outbox', 'history'].map(
+        (name) => `src-main/${name}`,
+      ),
+    ],
+    packages: ['node:zlib'],
+  },
   'src-main/host': {
     modules: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
     packages: ['node:*'],

@@ -16,11 +16,12 @@ import { systemClock } from '../host/system-clock.ts'
 import { systemRandom } from '../host/system-random.ts'
 import {
   createIdentity,
-  foreignDirectory,
   type Identity,
   type IdentityRefused,
   identityFile,
   identityWithoutKey,
+  isFirstRelease,
+  newerDirectory,
   openIdentity,
   readIdentity,
   soloIdentity,
@@ -29,15 +30,17 @@ import { cleanName } from '../identity/name.ts'
 import { fileVault, type Vault } from '../identity/vault.ts'
 import { withRoom } from '../journal/reserve.ts'
 import type { ChannelOf } from '../net/channel.ts'
-import { type ListenRefused, PeerListener } from '../net/listener.ts'
+import { PeerListener } from '../net/listener.ts'
 import { tlsChannel } from '../net/tls-channel.ts'
 import type { Log } from '../replica/ports.ts'
 import { readListFile } from '../store/list-file.ts'
+import { convertDirectory } from './directory/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from './directory/device-settings.ts'
 import { type HostDisk, setAside, settleLayout } from './directory/layout.ts'
 import { clearLitter } from './directory/litter.ts'
 import { notesDir } from './directory/recover.ts'
 import { Install } from './install.ts'
+import { withPort } from './peer-port.ts'
 import { threads } from './threads/threads.ts'
 
 export interface DeviceOptions {
@@ -123,7 +126,7 @@ export async function openLocked(own: {
 }): Promise<Outcome<Device, DeviceRefused>> {
   const { options, disk, log, release } = own
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
-  const foreign = await foreignDirectory(disk)
+  const foreign = await newerDirectory(disk)
   if (foreign !== null) return fail(identityRefusal(foreign))
   await settleLayout(disk)
   await clearLitter(disk)
@@ -131,6 +134,12 @@ export async function openLocked(own: {
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
   const { isKeyLost = false } = options
+  if (await isFirstRelease(disk)) {
+    const ports = { clock, random, vault, name: settings.value.name }
+    const converted = await convertDirectory(disk, ports)
+    if (!converted.ok) return converted
+    log.info('app: converted the directory of an earlier release; this device is a group of one')
+  }
   const named = await identityOf({ disk, vault, random, isKeyLost }, settings.value.name)
   if (!named.ok) return named
   const channel = options.channel ?? ((credential) => tlsChannel(clock, credential))
@@ -260,27 +269,6 @@ async function hasFiles(disk: HostDisk, dir: string): Promise<boolean> {
 function partMissing(missing: string, present: string): DeviceRefused {
   const message = `${missing} is missing, but ${present} is there. Restore the directory from a backup, or start from an empty directory and add this device to its group again.`
   return { kind: 'damaged', message }
-}
-
-/**
- * Prefers the previous port, because the other members look for this device there. This only tests that the port is free: the
- * listener opens later, when peers need it.
- */
-async function withPort(
-  options: DeviceOptions,
-  settings: DeviceSettings,
-  make: (listen: DeviceOptions['listen']) => Promise<Outcome<PeerListener, ListenRefused>>,
-): Promise<Outcome<PeerListener, DeviceRefused>> {
-  const { host, port } = options.listen
-  const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
-  let why = ''
-  for (const each of ports) {
-    const listener = await make({ host, port: each })
-    if (listener.ok) return listener
-    why = listener.error.message
-  }
-  const where = host ?? 'any address of this machine'
-  return fail({ kind: 'listen', message: `This device cannot listen on ${where}: ${why}.` })
 }
 
 function inUse(dataDir: string, pid: number | null): DeviceRefused {

@@ -267,8 +267,9 @@ export class Install {
     return this.#status()
   }
 
-  dismiss(notice: 'caution' | 'loss'): void {
+  dismiss(notice: 'caution' | 'loss' | 'upgrade'): void {
     if (notice === 'caution') this.#keep({ isCautionRead: true })
+    else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
     else this.#dismissedLoss = this.#loss()
     this.#events.status()
   }
@@ -325,6 +326,7 @@ export class Install {
       parent: this.#memberships.parent,
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
       loss: loss === this.#dismissedLoss ? null : loss,
+      upgrade: this.#memberships.upgrade,
       isApart: this.#neighbourhood.isApart,
     })
   }
@@ -332,6 +334,7 @@ export class Install {
   #statusMoved(): void {
     this.#events.status()
     this.pairing.look()
+    if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
     const own = this.#memberships.current.machine.state.members.get(this.id)?.name
     if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })
   }

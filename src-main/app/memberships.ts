@@ -14,6 +14,7 @@ import type { Disk } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
 import { isTransient, syncDirOrFail } from '../disk/durable.ts'
 import type { Contents } from '../files/contents.ts'
+import { HistoryFiles } from '../history/history-files.ts'
 import type { Credential } from '../identity/credential.ts'
 import { createIdentity, type Identity, openIdentity, soloIdentity } from '../identity/identity.ts'
 import type { Invitation } from '../identity/pairing.ts'
@@ -22,6 +23,11 @@ import type { ChannelOf } from '../net/channel.ts'
 import type { PeerListener } from '../net/listener.ts'
 import { PeerNetwork } from '../net/peer-network.ts'
 import type { Log } from '../replica/ports.ts'
+import {
+  readUpgradeNotice,
+  removeUpgradeNotice,
+  type UpgradeNotice,
+} from '../upgrade/upgrade-notice.ts'
 import type { KeptRemoval } from './directory/device-settings.ts'
 import {
   copyFiles,
@@ -96,6 +102,7 @@ export class Memberships {
   #member: Member | null = null
   #entering: Entering | null = null
   #parent: Parent | null = null
+  #upgrade: UpgradeNotice | null = null
   /** Blocks reads and writes until the log is read; null afterwards. */
   #opening: Promise<void> | null
   #hasOpened: () => void = () => undefined
@@ -122,6 +129,18 @@ export class Memberships {
     return this.#parent
   }
 
+  /** Set from the conversion of the directory until the user dismisses it, or another membership takes over. */
+  get upgrade(): UpgradeNotice | null {
+    return this.#upgrade
+  }
+
+  dismissUpgrade(): void {
+    const { disk, log } = this.#ports
+    if (this.#upgrade === null) return
+    this.#upgrade = null
+    removeUpgradeNotice(disk).catch((error: unknown) => log.warn(`app: ${String(error)}`))
+  }
+
   /** The membership to work with: waits while another one takes over. */
   async settled(): Promise<Member> {
     while (this.#opening !== null || this.#switching !== null) {
@@ -146,6 +165,7 @@ export class Memberships {
     if (!opened.ok) return opened
     this.#member = opened.value
     this.#parent = await readParent(this.#ports.disk)
+    this.#upgrade = await readUpgradeNotice(this.#ports.disk)
     await opened.value.start(this.#removalOf(identity.nodeId))
     await this.#resume().catch(async (error: unknown) => {
       await opened.value.close() // or it would write on after the directory is unlocked
@@ -330,6 +350,9 @@ export class Memberships {
         await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
         await before.history.flush()
         await copyFiles(this.#ports.disk, 'history', `${joiningDir}/history`)
+        const histories = new HistoryFiles(disk, 'history', this.#ports.offload)
+        await from.tail.appendTo(histories)
+        await histories.sync()
       })
       const bring = async (): Promise<void> => {
         await bringPending(from, founding)
@@ -452,6 +475,7 @@ export class Memberships {
     assert(opened.ok, 'what was just closed opens again')
     this.#member = opened.value
     this.#entering = null
+    this.#upgrade = null
     this.#parent = await readParent(disk)
     await opened.value.start()
     this.#switching = null

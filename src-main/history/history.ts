@@ -155,15 +155,16 @@ export class History {
 
   /** The note's history, as far as this device has it. */
   async read(note: Note): Promise<NotePast> {
-    return pastOf(note, await this.#frames(note.id))
+    return pastOf(note, await this.frames(note.id))
   }
 
   /** The commands that changed the note, oldest first, as far as this device has them. */
   async commands(id: NoteId): Promise<readonly NoteCommand[]> {
-    return (await this.#frames(id)).flatMap((frame) => (frame.kind === 'step' ? frame.command : []))
+    return (await this.frames(id)).flatMap((frame) => (frame.kind === 'step' ? frame.command : []))
   }
 
-  async #frames(id: NoteId): Promise<readonly HistoryFrame[]> {
+  /** The note's file, as far as it is readable. */
+  async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
     await this.flush()
     const frames: HistoryFrame[] = []
     try {

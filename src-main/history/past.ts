@@ -1,5 +1,4 @@
 /** Queries on a note's history: the author and the text of each revision. */
-import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { spliceAll } from '../../src-shared/notes/editing/text.ts'
 import { keptFrom } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -10,14 +9,14 @@ import {
   lengthBefore,
   splice,
 } from '../../src-shared/notes/replicated/splice.ts'
+import { type Author, Authors } from './authors.ts'
 import type { HistoryFrame, StepFrame } from './frames.ts'
 import { raisesRev } from './walk.ts'
 
-export interface PastVersion {
+export interface PastVersion extends Author {
   readonly rev: number
   readonly index: number
   readonly term: number
-  readonly deviceId: DeviceId
   /** Its author's wall clock. */
   readonly at: string
   /** How much shorter this revision made the text, in UTF-16 units; otherwise 0. */
@@ -45,14 +44,17 @@ export interface NotePast {
 export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
+  const authors = new Authors()
   let rev = 0
   for (const frame of frames) {
     if (frame.kind === 'gap' || frame.kind === 'kept') rev = frame.rev
     else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
-    else if (raisesRev(frame.command)) {
+    else {
+      const author = authors.of(frame.command)
+      if (!raisesRev(frame.command)) continue
       rev++
       if (rev > note.rev) break
-      known.set(rev, knownFrom(frame, rev))
+      known.set(rev, knownFrom(frame, rev, author))
       if (frame.command.kind === 'note.create') texts.set(rev, frame.command.body)
     }
   }
@@ -63,6 +65,7 @@ export function pastOf(note: Note, frames: readonly HistoryFrame[]): NotePast {
 export function pastWith(past: NotePast, note: Note): NotePast {
   const known = new Map(past.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
+    if (known.get(rev)?.version.index === index && rev > keptFrom(note)) continue // the file also knows a replayed version's author
     const version = { rev, index, term, deviceId: client, at, shrank: shrinkOf(changes) }
     known.set(rev, { version, changes, removed })
   }
@@ -73,10 +76,14 @@ export function pastWith(past: NotePast, note: Note): NotePast {
   return { note, known, texts, isComplete: known.size === note.rev - from + 1 }
 }
 
-function knownFrom({ index, term, command, removed }: StepFrame, rev: number): Known {
+function knownFrom(
+  { index, term, command, removed }: StepFrame,
+  rev: number,
+  author: Author,
+): Known {
   const changes = command.kind === 'note.change' ? command.changes : null
   const shrank = changes === null ? 0 : shrinkOf(changes)
-  const version = { rev, index, term, deviceId: command.client, at: command.at, shrank }
+  const version = { rev, index, term, ...author, at: command.at, shrank }
   return { version, changes, removed }
 }
 

@@ -26,7 +26,7 @@ export interface Identity {
 }
 
 export interface IdentityRefused {
-  /** damaged: malformed or wrong checksum. newer, older: an unsupported format. locked: the vault does not release the key. */
+  /** damaged: malformed or wrong checksum. newer: an unknown format. older: see `isFirstRelease`. locked: the vault does not release the key. */
   readonly kind: 'damaged' | 'newer' | 'older' | 'locked'
   readonly file: string
   readonly message: string
@@ -43,8 +43,8 @@ const dir = 'identity'
 export const identityFile = `${dir}/identity.json`
 const format = 'quire-device'
 const version = 1
-/** The format of pre-release builds, which later builds do not read. */
-const olderFormat = 'quire-identity'
+/** Release 7101224 wrote the same fields under this name and version. */
+const first = { format: 'quire-identity', version: 2 }
 const fileBytesMax = 8_192
 /** Length of a sealed secret in base64. */
 const sealedUnitsMax = 2_048
@@ -68,12 +68,28 @@ export async function openIdentity(
   return ok(started)
 }
 
-/** Returns a refusal if the directory has an older or newer format, else null. Needs no key and writes nothing. */
-export async function foreignDirectory(disk: Disk): Promise<IdentityRefused | null> {
+/** Returns a refusal if the directory has a newer format, else null. Needs no key and writes nothing. */
+export async function newerDirectory(disk: Disk): Promise<IdentityRefused | null> {
+  const refused = await refusalOf(disk)
+  return refused?.kind === 'newer' ? refused : null
+}
+
+/** Whether release 7101224 wrote the directory, which must then be converted (../upgrade). */
+export async function isFirstRelease(disk: Disk): Promise<boolean> {
+  return (await refusalOf(disk))?.kind === 'older'
+}
+
+/** The identity in a directory of release 7101224, without its key. */
+export async function readFirstIdentity(
+  disk: Disk,
+): Promise<Outcome<Omit<Identity, 'credential'>, IdentityRefused>> {
+  return keptIn((await readWhole(disk)) ?? new Uint8Array(0), first)
+}
+
+async function refusalOf(disk: Disk): Promise<IdentityRefused | null> {
   const bytes = await readWhole(disk)
   const kept = bytes === null ? null : keptIn(bytes)
-  if (kept === null || kept.ok || kept.error.kind === 'damaged') return null
-  return kept.error
+  return kept === null || kept.ok ? null : kept.error
 }
 
 /** As of the last start; changes nothing. */
@@ -140,16 +156,21 @@ async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity,
 /** The file's content, with the key still sealed. */
 type Kept = Omit<Identity, 'credential'> & { readonly key: unknown }
 
-function keptIn(bytes: Uint8Array): Outcome<Kept, IdentityRefused> {
+function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityRefused> {
   const value = readJson(bytes)
   if (!isFields(value)) return refuse('damaged', 'it is no identity')
-  if (value.format === olderFormat) return refuse('older', olderWords)
-  if (value.format !== format) return refuse('damaged', 'it is no identity')
-  if (isCount(value.version) && value.version > version) {
-    return refuse('newer', `it has version ${String(value.version)}, this app knows ${version}`)
+  if (value.format !== known.format) {
+    return value.format === first.format
+      ? refuse('older', 'an earlier release wrote it, and it is not converted yet')
+      : refuse('damaged', 'it is no identity')
+  }
+  if (isCount(value.version) && value.version > known.version) {
+    return refuse('newer', `it has version ${value.version}, this app knows ${known.version}`)
   }
   const inner = value.identity
-  if (value.version !== version || !isFields(inner)) return refuse('damaged', 'it is no identity')
+  if (value.version !== known.version || !isFields(inner)) {
+    return refuse('damaged', 'it is no identity')
+  }
   if (crc32(writeJson(inner)) !== value.crc32) {
     return refuse('damaged', 'it does not match its checksum')
   }
@@ -172,9 +193,6 @@ async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, I
   if (secret === null) return refuse('locked', `“${name}” does not give its key out`)
   return isSecret(secret) ? ok(credentialOf(secret)) : refuse('damaged', 'its key is none')
 }
-
-const olderWords =
-  'this directory was made by a test build from before the first release, which this app does not read. Nothing in it was changed. With that build, let doctor write the notes to a zip (--export FILE); then start on an empty directory and import the zip'
 
 function refuse(
   kind: IdentityRefused['kind'],

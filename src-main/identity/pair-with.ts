@@ -15,6 +15,7 @@ import {
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
+import { updateFirst } from './refusal-messages.ts'
 
 export interface PairWith {
   /** "HOST:PORT" of the newcomer's peer listener. */
@@ -65,6 +66,10 @@ async function prove(
   // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return refuse('malformed', notOurs)
   if (newcomer.pin !== link.pin) return refuse('malformed', notOurs)
+  if (link.isPeerOutdated()) {
+    talk.say({ kind: 'abandon' })
+    return refuse('not-allowed', updateFirst(newcomer.name))
+  }
   return ok({
     newcomer,
     confirm: async (host) => {

@@ -125,6 +125,7 @@ function readNewcomer(value: unknown): NewcomerFacts | null {
   const present = readPresent(value.present)
   return {
     ...{ id, name: cleanName(name), addresses, pin, hasNotes },
+    ...(isCount(value.reads) ? { reads: value.reads } : {}),
     ...(value.isHost === true ? { isHost: true } : {}),
     ...(present === null ? {} : { present }),
   }

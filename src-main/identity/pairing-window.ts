@@ -23,6 +23,7 @@ import {
   triesMax,
   windowMs,
 } from './pairing.ts'
+import { refusalMessages, updateFirst } from './refusal-messages.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -62,6 +63,7 @@ export class PairingWindow {
   /** Exchanges that are being checked, or had the correct code and wait for the confirmation. */
   readonly #current = new Set<Conversation>()
   #isPastTime = false
+  #outdated: string | null = null
 
   constructor(options: OpenPairing) {
     this.#options = options
@@ -145,6 +147,13 @@ export class PairingWindow {
   async #confirmed(talk: Conversation, newcomer: NewcomerFacts): Promise<void> {
     const answer = await talk.next(provenMs)
     if (!answer.ok || this.#isRefused(talk)) return
+    if (talk.link.isPeerOutdated()) {
+      // The confirmation is its first message with a name, and it changes its group only after our response.
+      if (answer.value.kind !== 'confirm') return
+      this.#outdated = answer.value.host.name
+      this.#refuse(talk, 'not-allowed', updateFirst(this.#outdated))
+      return this.#tell()
+    }
     const { admit } = this.#options
     if (answer.value.kind === 'ask-in' && admit !== undefined) {
       return this.#asked(talk, answer.value, admit)
@@ -238,7 +247,11 @@ export class PairingWindow {
     }
   }
 
-  #refuse(talk: Conversation, refused: PairingRefusedKind, message = words[refused]): void {
+  #refuse(
+    talk: Conversation,
+    refused: PairingRefusedKind,
+    message = refusalMessages[refused],
+  ): void {
     const triesLeft = refused === 'wrong-code' ? this.#triesLeft() : null
     talk.say({ kind: 'refused', refused, message, triesLeft })
   }
@@ -257,7 +270,8 @@ export class PairingWindow {
 
   #waiting(): PairingWindowState {
     const triesLeft = this.#triesLeft()
-    return { kind: 'waiting', code: this.#code, expiresAt: this.#expiresAt, triesLeft }
+    const outdated = this.#outdated === null ? {} : { outdated: this.#outdated }
+    return { kind: 'waiting', code: this.#code, expiresAt: this.#expiresAt, triesLeft, ...outdated }
   }
 
   #tell(): void {
@@ -278,20 +292,6 @@ export class PairingWindow {
 
 function hostOf({ link: { address } }: Conversation): string {
   return address.slice(0, address.lastIndexOf(':'))
-}
-
-const words: Record<PairingRefusedKind, string> = {
-  'wrong-code': 'This is not the code that the new device shows.',
-  burnt:
-    'Wrong codes were tried three times, by you or by somebody else in this network, so the code is void. Show a new one on the device that showed it: it has ten digits, and wrong tries do not use it up.',
-  expired: 'The code has expired. Show a new one on the device that showed it.',
-  closed: 'The new device does not show a code any more.',
-  busy: 'Other codes are being tried on it at this moment, or it is being added. Try again.',
-  'not-allowed': 'This is not possible from here.',
-  unreachable: 'The new device cannot be reached.',
-  'timed-out': 'The new device did not answer in time.',
-  malformed: 'The two devices do not understand each other. Is Quire up to date on both?',
-  failed: 'The new device could not join.',
 }
 
 /** The code is valid from this call on. */

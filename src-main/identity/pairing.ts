@@ -54,6 +54,8 @@ export interface PairingLink {
   readonly pin: string
   /** See ChannelProof. Binds the code to this channel. */
   exported(label: string, length: number): Uint8Array
+  /** The peer runs a release that cannot share a group with this one. Reliable once it has responded to a message. */
+  isPeerOutdated(): boolean
   send(bytes: Uint8Array): void
   /** Call when the peer has proven the code: newer connections then cannot evict this one. */
   proven(): void
@@ -114,6 +116,8 @@ export interface NewcomerFacts {
   readonly pin: string
   /** It has notes of its own, to be brought along or left. */
   readonly hasNotes: boolean
+  /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
+  readonly reads?: number
   /** This device shows the code to admit others, so the device that typed the code is the newcomer. */
   readonly isHost?: true
   /** The group that it is in now; absent: none, or an older version that does not say. */
@@ -209,6 +213,8 @@ export type PairingWindowState =
       readonly expiresAt: string
       /** Null: wrong tries do not use it up. */
       readonly triesLeft: number | null
+      /** The name of a device that knew the code, and was refused because it needs an update. */
+      readonly outdated?: string
     }
   | { readonly kind: 'joining'; readonly host: Host }
   | { readonly kind: 'joined'; readonly host: Host }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { open, rm, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { checkUp, whyUnread } from '../app/directory/checkup.ts'
+import { checkUp } from '../app/directory/checkup.ts'
 import { salvaged } from '../app/directory/salvage.ts'
 import { zipOfNotes } from '../app/transfer/zip-out.ts'
 import type { Disk } from '../disk/disk.ts'
@@ -14,7 +14,7 @@ import type { Examination, JournalFinding } from '../journal/examine.ts'
 import { openJournal } from '../journal/open.ts'
 
 const exitCodes = { sound: 0, repairable: 1, damaged: 2 } as const
-/** Nothing was examined: wrong arguments, no such directory, a running Quire, or another build's directory. */
+/** Nothing was examined: wrong arguments, no such directory, or a running Quire. */
 const notExamined = 3
 
 const words = {
@@ -136,11 +136,6 @@ export async function consult(args: readonly string[], say: Say, from = '.'): Pr
   }
   const disk = new NodeDisk(path)
   try {
-    const unread = await whyUnread(disk)
-    if (unread !== null) {
-      say(unread)
-      return notExamined
-    }
     if (wanted.exportTo !== null) await exportTo(disk, wanted.exportTo, say)
     return await examine(disk, wanted.isRepair, say)
   } catch (cause) {

@@ -32,7 +32,7 @@ function limits(protocol: Protocol) {
     maxBufferedChunks: bufferedChunksMax,
     // Compression allows decompression bombs and costs memory per link: not worth it on a LAN.
     perMessageDeflate: false,
-    autoPong: false, // see PeerLink
+    autoPong: false, // see PeerLink and pairingLink
     closeTimeout,
   }
 }

@@ -294,7 +294,7 @@ function lines<T>(answer: Outcome<T, string>, words: (value: T) => readonly stri
   return answer.ok ? ok(words(answer.value)) : answer
 }
 
-function statusLines({ sentence, voting, members, outbox }: Status): readonly string[] {
+function statusLines({ sentence, voting, members, outbox, upgrade }: Status): readonly string[] {
   const rows = members
     .filter(({ removed }) => !removed)
     .map((member) => {
@@ -309,7 +309,7 @@ function statusLines({ sentence, voting, members, outbox }: Status): readonly st
     })
   const unsent = outbox.pending === 0 ? [] : [`Only here: ${outbox.pending} edits`]
   const why = voting.sentence === null ? [] : [voting.sentence]
-  return [sentence, ...rows, ...why, ...unsent]
+  return [sentence, ...rows, ...why, ...unsent, ...(upgrade === undefined ? [] : [upgrade])]
 }
 
 function standingWords({ online, isApart }: MemberStatus): string {

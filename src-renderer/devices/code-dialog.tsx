@@ -24,7 +24,7 @@ interface CodeDialogProps {
 type Step =
   | { readonly kind: 'code'; readonly problem: string | null }
   | { readonly kind: 'asking'; readonly bring: boolean }
-  | { readonly kind: 'has-notes' }
+  | { readonly kind: 'has-notes'; readonly warning: string | null }
   | { readonly kind: 'added'; readonly id: DeviceId }
 
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
@@ -54,8 +54,10 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         <div className="dialog-body">
           <p>
             There are notes on the new device already. Bring them along, and all of your devices
-            will have them too. Nothing is lost either way: without that, nothing is added.
+            will have them too{step.warning === null ? ', with their version history' : ''}. If you
+            cancel, nothing changes.
           </p>
+          {step.warning === null ? null : <p className="problem">{step.warning}</p>}
         </div>
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>

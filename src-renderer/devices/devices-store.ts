@@ -25,7 +25,7 @@ export interface DevicesState {
 export type Added =
   | { readonly kind: 'added'; readonly id: DeviceId }
   /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
-  | { readonly kind: 'has-notes' }
+  | { readonly kind: 'has-notes'; readonly warning: string | null }
   | { readonly kind: 'refused'; readonly message: string }
 
 export interface Devices extends Readable<DevicesState> {
@@ -90,7 +90,8 @@ export function createDevices(bridge: WindowBridge): Devices {
       try {
         const added = await bridge.call('devices/add', { address, code, bring })
         if (added.ok) return { kind: 'added', id: added.value.id }
-        if (added.error.kind === 'newcomer-has-notes') return { kind: 'has-notes' }
+        if (added.error.kind === 'newcomer-has-notes')
+          return { kind: 'has-notes', warning: added.error.warning ?? null }
         return { kind: 'refused', message: added.error.message }
       } catch (error) {
         return { kind: 'refused', message: inWords(error) }

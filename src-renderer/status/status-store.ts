@@ -13,7 +13,7 @@ export interface StatusModel {
   unlock(pasted: string): string | null
   retryNow(): void
   /** The notice was read, and is not shown again on this device. */
-  dismiss(notice: 'caution' | 'loss'): void
+  dismiss(notice: 'caution' | 'loss' | 'upgrade'): void
 }
 
 export function createStatus(bridge: WindowBridge): StatusModel {

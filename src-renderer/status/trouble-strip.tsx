@@ -1,4 +1,4 @@
-import { CircleAlert, KeyRound } from 'lucide-react'
+import { CircleAlert, Info, KeyRound } from 'lucide-react'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
@@ -26,9 +26,17 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const words = isLost
     ? lostWords(waiting)
     : (status?.trouble ?? loss ?? (stranger === null ? null : strangerWords(stranger)))
-  const caution = words === null ? (status?.caution ?? null) : null
+  const upgrade = words === null ? (status?.upgrade ?? null) : null
+  const caution = words === null && upgrade === null ? (status?.caution ?? null) : null
   return (
     <div className="trouble-place" role="status" aria-live="polite">
+      {upgrade === null ? null : (
+        <div className="trouble caution">
+          <Info size={17} aria-hidden />
+          <p>{upgrade}</p>
+          <Button onClick={() => model.dismiss('upgrade')}>OK</Button>
+        </div>
+      )}
       {caution === null ? null : (
         <div className="trouble caution">
           <KeyRound size={17} aria-hidden />

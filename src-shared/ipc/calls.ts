@@ -136,7 +136,7 @@ export const calls = {
    */
   'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
   /** The user has read this field of `Status`. It is null from now on, in every window, until there is something new. */
-  'status/dismiss': call(z.enum(['caution', 'loss'])).answers<null>(),
+  'status/dismiss': call(z.enum(['caution', 'loss', 'upgrade'])).answers<null>(),
   /**
    * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
    * except `status/alive` and `notes/first-text` wait for the replay.

@@ -89,6 +89,8 @@ export interface NoteVersion {
   readonly index: number
   readonly term: number
   readonly deviceId: DeviceId
+  /** Given if the version was brought along from another group, whose devices are no members here. */
+  readonly deviceName?: string
   /** Its author's wall clock. */
   readonly at: string
   /** How much shorter it made the text, in UTF-16 units; 0 when it did not. */
@@ -307,6 +309,8 @@ export interface Status {
   readonly caution: string | null
   /** Tells the user about local edits that could not be read at startup; null if none were lost, or once dismissed. */
   readonly loss: string | null
+  /** Tells the user that the directory of an earlier release was converted; absent once dismissed, or paired again. */
+  readonly upgrade?: string
   readonly sentence: string
   readonly steady: SteadyStatus
   readonly version: string
@@ -407,6 +411,8 @@ export interface JoiningProgress {
 export interface Refusal {
   readonly kind: string
   readonly message: string
+  /** The part of the message that the user must read before trying again. */
+  readonly warning?: string
 }
 
 // ---- presence ----------------------------------------------------------------------------------------------------

@@ -36,6 +36,7 @@ function side(own: End, other: End, pin: string): PairingLink {
       own.ears = ears
       for (const bytes of own.waiting.splice(0)) ears.message(bytes)
     },
+    isPeerOutdated: () => false,
     proven: () => undefined,
     close: () => {
       for (const end of [own, other]) {

@@ -1,7 +1,7 @@
 import { type Disk, DiskFailed } from '../../disk/disk.ts'
 import { readSmallFile } from '../../disk/durable.ts'
 import { NewerHistory, readHistory } from '../../history/history-file.ts'
-import { foreignDirectory, readIdentity } from '../../identity/identity.ts'
+import { isFirstRelease, readFirstIdentity, readIdentity } from '../../identity/identity.ts'
 import { fileVault } from '../../identity/vault.ts'
 import {
   type Examination,
@@ -12,6 +12,7 @@ import {
 import { openOutbox } from '../../outbox/outbox.ts'
 import { listLogs } from '../../outbox/outbox-files.ts'
 import { scan } from '../../store/scan.ts'
+import { readOldOutbox } from '../../upgrade/old-outbox.ts'
 import { readSettings, settingsFile } from './device-settings.ts'
 import { inboxDir, intentFile, invitationFile, joiningDir, membershipDirs } from './layout.ts'
 import { litterIn } from './litter.ts'
@@ -28,21 +29,43 @@ export async function checkUp(disk: Disk): Promise<Examination> {
   const journal = await examineJournal(disk)
   const findings = [
     ...journal.findings,
-    ...(await guarded('identity', () => identityFindings(disk))),
-    ...(await guarded('outbox', () => outboxFindings(disk))),
-    ...(await guarded('notes', () => notesFindings(disk))),
-    ...(await guarded('history', () => historyFindings(disk))),
+    ...(await guarded('identity', () => membershipFindings(disk))),
     ...(await guarded(settingsFile, () => settingsFindings(disk))),
     ...(await guarded('.', () => topFindings(disk))),
   ]
   return { verdict: verdictOf(findings), findings, summary: journal.summary }
 }
 
-/** Explains why this version can neither check nor export the directory; null if it can. */
-export async function whyUnread(disk: Disk): Promise<string | null> {
-  const foreign = await foreignDirectory(disk)
-  return foreign?.kind === 'older' ? `${foreign.file}: ${foreign.message}.` : null
+async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
+  // An unreadable identity is reported below.
+  if (await isFirstRelease(disk).catch(() => false)) return firstReleaseFindings(disk)
+  return [
+    ...(await guarded('identity', () => identityFindings(disk))),
+    ...(await guarded('outbox', () => outboxFindings(disk))),
+    ...(await guarded('notes', () => notesFindings(disk))),
+    ...(await guarded('history', () => historyFindings(disk))),
+  ]
 }
+
+/** The conversion needs the journal, the identity and the outbox. It takes what it can read of the histories. */
+async function firstReleaseFindings(disk: Disk): Promise<JournalFinding[]> {
+  const identity = await readFirstIdentity(disk)
+  if (!identity.ok) {
+    const { file, message } = identity.error
+    return [damaged(file, `Who this device is cannot be read: ${message}.`, restoreAdvice)]
+  }
+  const { pending, isDamaged } = await readOldOutbox(disk, () => null)
+  const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
+  const isLacking = isDamaged || (await unsentMissing(disk, pending)) > 0
+  return [
+    note('identity', toConvert),
+    ...(isLacking ? [damaged('outbox', 'Some pending edits cannot be read.', missingAdvice)] : []),
+    ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
+  ]
+}
+
+const toConvert =
+  'An earlier release of Quire wrote this directory. The next start converts it, and keeps the old files in old/. The device is then a group of one.'
 
 function verdictOf(findings: readonly JournalFinding[]): JournalVerdict {
   if (findings.some(({ severity }) => severity === 'damaged')) return 'damaged'

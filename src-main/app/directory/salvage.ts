@@ -8,9 +8,12 @@ import {
 import { awakeNote, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { contentIn, isSoundIn } from '../../files/content-file.ts'
+import { isFirstRelease } from '../../identity/identity.ts'
 import { salvage } from '../../journal/salvage.ts'
 import { openOutbox } from '../../outbox/outbox.ts'
 import type { StateRecord } from '../../replica/ports.ts'
+import { salvageOldDirectory } from '../../upgrade/old-directory.ts'
+import { pendingUnder } from '../../upgrade/pending-edits.ts'
 import { type ExportedNote, exportedNote } from '../transfer/export-paths.ts'
 import type { FilesOut } from '../transfer/zip-out.ts'
 
@@ -25,6 +28,24 @@ export interface Salvaged {
  * meant to be imported into a new directory.
  */
 export async function salvaged(disk: Disk): Promise<Salvaged> {
+  const isOld = await isFirstRelease(disk).catch(() => false)
+  const { state, pending } = await (isOld ? readOld(disk) : readCurrent(disk))
+  return {
+    notes: exportedFrom(state, pending),
+    files: {
+      records: state.files.values(),
+      isHere: ({ hash }) => isSoundIn(disk, hash),
+      stream: (file) => contentIn(disk, file),
+    },
+  }
+}
+
+interface Read {
+  readonly state: NotesState
+  readonly pending: readonly PendingNote[]
+}
+
+async function readCurrent(disk: Disk): Promise<Read> {
   const { index, records, entries } = await salvage(disk)
   const state = index === 0 ? newState() : await restored(records)
   for (const { type, data, term, index: at } of entries) {
@@ -33,14 +54,12 @@ export async function salvaged(disk: Disk): Promise<Salvaged> {
     if (applyEntry(state, data, { term, index: at }).kind === 'newer') break
   }
   const outbox = await openOutbox(disk, { dir: 'outbox' })
-  return {
-    notes: exportedFrom(state, outbox.ok ? outbox.value.pending : []),
-    files: {
-      records: state.files.values(),
-      isHere: ({ hash }) => isSoundIn(disk, hash),
-      stream: (file) => contentIn(disk, file),
-    },
-  }
+  return { state, pending: outbox.ok ? outbox.value.pending : [] }
+}
+
+async function readOld(disk: Disk): Promise<Read> {
+  const old = await salvageOldDirectory(disk)
+  return { state: old.state, pending: pendingUnder('0', old) }
 }
 
 async function restored(records: AsyncIterable<StateRecord>): Promise<NotesState> {

@@ -3,23 +3,18 @@ import { type Document, draftOfDocument } from '../../../src-shared/notes/editin
 import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
-import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { awake } from '../../../src-shared/notes/resting.ts'
 import type { Member } from '../member/member.ts'
 import { planText, textAt } from '../writing/based-edit.ts'
+import { bringPurges, setLacking, wasBrought } from './bring-facts.ts'
 import { bringFiles } from './bring-files.ts'
+import { type BroughtNote, bringDiverged, bringWhole } from './bring-history.ts'
 import { KnownToGroup } from './known-to-group.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import type { Parent } from './parent-file.ts'
-
-/** True if an attempt before a crash already brought the note. Other members may have edited it since. */
-function wasBrought(to: Member, id: NoteId): boolean {
-  const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
-  return isPending || awakeNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
-}
 
 /** Whether the membership has a note with a title or text. Empty notes do not count. */
 export function hasNotes({ machine, documents }: Member): boolean {
@@ -36,7 +31,7 @@ export function hasNotes({ machine, documents }: Member): boolean {
 }
 
 /**
- * Proposes the old membership's notes to the new group, keeping their ids. The same text is not brought twice. For a
+ * Proposes the old membership's notes to the new group, keeping their ids and versions. The same text is not brought twice. For a
  * note with shared history (a recovered group), only the missing edits are brought; when the device rejoins the same group, only
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
@@ -70,31 +65,48 @@ export async function bringAlong(before: Member, to: Member, parents: Parents): 
   const bringing: Promise<unknown>[] = [...pendingOf(from)]
     .filter(({ id }) => isShared(id))
     .map((draft) => bringLeft(move, draft))
-  for (const draft of draftsOf(from)) {
-    const { id, title, text, tags, origin, createdAt, trashed } = draft
-    if (isShared(id) || (title === null && text === '')) continue
-    const bringText = (): Promise<unknown> | 'nothing' => {
-      if (wasBrought(to, id)) return 'nothing'
-      const isSameText = awakeNote(to.machine.state, id)?.body === text
-      if (isSameText && !changesOnlyFacts(from.pending.get(id))) return 'nothing'
-      const note = () => ({
-        title,
-        body: relink(text, origin),
-        tags,
-        fields: {},
-        origin,
-        at: createdAt,
-      })
-      const since = bringSince(move, draft, !isNewer(id))
-      const isKnown = isSameText || older.has(id)
-      return since ?? (isKnown ? 'nothing' : to.documents.bring(id, note(), trashed))
-    }
+  // In an unrelated group, what was done here since a recovery or a conversion is still new.
+  const since = shared > 0 ? shared : (parents.from?.index ?? Number.POSITIVE_INFINITY)
+  const bringNote = async (draft: BroughtNote): Promise<void> => {
+    const { id, text, origin } = draft
     const isNew = isNewer(id) || !from.state.notes.has(id)
-    bringing.push(
-      Promise.resolve(bringText()).then(() => (isNew ? setLacking(to, draft) : undefined)),
-    )
+    const relinked = { ...draft, text: relink(text, origin) }
+    const isInGroup = to.machine.state.notes.has(id)
+    if (isNew && isInGroup && !isBackup && !older.has(id) && !wasBrought(to, id)) {
+      const brought = await bringDiverged(move, relinked, { known, since })
+      if (brought === 'all' && shared > 0) return
+    }
+    await to.texts.wake(id)
+    await bringText(draft, relinked)
+    if (isNew) await setLacking(to, draft)
   }
+  const bringText = (draft: BroughtNote, relinked: BroughtNote): Promise<unknown> | 'nothing' => {
+    const { id, text } = draft
+    if (wasBrought(to, id)) return 'nothing'
+    const isSameText = awakeNote(to.machine.state, id)?.body === text
+    if (isSameText && !changesOnlyFacts(from.pending.get(id))) return 'nothing'
+    const merged = bringSince(move, draft, !isNewer(id))
+    return merged ?? (isSameText || older.has(id) ? 'nothing' : bringAsNew(move, relinked))
+  }
+  for (const draft of draftsOf(from)) {
+    if (!isShared(draft.id) && !isBlank(from, draft)) bringing.push(bringNote(draft))
+  }
+  if (!isBackup) bringing.push(bringPurges(move, shared))
   await Promise.all(bringing)
+}
+
+/** A note that never had a text. One that was emptied has versions to keep. */
+function isBlank({ state }: LastState, { id, title, text }: BroughtNote): boolean {
+  return title === null && text === '' && (state.notes.get(id)?.rev ?? 1) === 1
+}
+
+/** Brings a note without a known common version. If the group has its id, the lines of both texts are kept. */
+async function bringAsNew(sides: Sides, draft: BroughtNote): Promise<void> {
+  const { id, title, text: body, tags, origin, createdAt: at, trashed } = draft
+  const { documents, machine, texts } = sides.to
+  if (!machine.state.notes.has(id) && (await bringWhole(sides, draft))) return
+  await texts.wake(id)
+  await documents.bring(id, { title, body, tags, fields: {}, origin, at }, trashed)
 }
 
 interface Sides {
@@ -181,40 +193,17 @@ export async function bringPending(from: LastState, to: Member): Promise<void> {
 /** Brings a note's unsent edits from the old membership. */
 async function bringLeft(move: Move, draft: BroughtNote): Promise<void> {
   const { from, to } = move
-  const { id, title, text, tags, origin, createdAt, trashed, purged } = draft
+  const { id, purged } = draft
   const left = from.pending.get(id)
   if (wasBrought(to, id)) return
   if (left === undefined || (await adopt(move, left)) || purged) return
-  const note = { title, body: text, tags, fields: {}, origin, at: createdAt }
-  await to.documents.bring(id, note, trashed)
+  await bringAsNew(move, draft)
   await setLacking(to, draft)
 }
 
 function adopt({ from, to, histories }: Move, left: PendingNote): Promise<boolean> {
   const history = histories.get(left.noteId) ?? []
   return to.documents.adopt(left, { before: from.selfId, history })
-}
-
-/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
-async function setLacking(to: Member, { id, title, tags, fields }: BroughtNote): Promise<void> {
-  await to.texts.wake(id)
-  const open = to.documents.find(id)
-  const known = open === null ? null : draftOfDocument(open.document)
-  if (open === null || known === null) return
-  const lacking = Object.entries(fields).filter(([field]) => !Object.hasOwn(known.fields, field))
-  const wishes: Wish[] = [
-    { kind: 'title', title: known.title ?? title },
-    { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
-    ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
-  ]
-  const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
-  let { document } = open
-  for (const wanted of wishes) {
-    const wished = wish(document, wanted, at)
-    if (wished.ok) document = wished.value
-  }
-  if (document === open.document) to.documents.letGo(open)
-  else await to.documents.edit(open, document)
 }
 
 /**
@@ -262,8 +251,6 @@ function commonRev(mine: Note, theirs: Note): number | null {
 function* pendingOf(from: LastState) {
   for (const draft of draftsOf(from, true)) if (from.pending.has(draft.id)) yield draft
 }
-
-type BroughtNote = ReturnType<typeof draftsOf> extends Generator<infer Draft> ? Draft : never
 
 /** Every note with its pending edits applied, including trashed notes. */
 function* draftsOf({ state, pending }: LastState, withPurged = false) {

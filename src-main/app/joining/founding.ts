@@ -16,7 +16,7 @@ import type { LastState } from './last-state.ts'
 import { writeParent } from './parent-file.ts'
 
 export interface Founding {
-  readonly from: LastState
+  readonly from: Pick<LastState, 'state' | 'clusterId' | 'agreedIndex' | 'logEnd'>
   /** The founder's identity in the new group. */
   readonly identity: Identity
   readonly name: string
@@ -40,7 +40,7 @@ export async function foundFrom(
   try {
     const { state, clusterId, agreedIndex, logEnd } = from
     // A log that lost its tail may end before the applied index.
-    const index = Math.max(logEnd.index, agreedIndex)
+    const index = Math.max(logEnd.index, agreedIndex, 1)
     const term = Math.max(logEnd.term, 1)
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }

@@ -10,11 +10,12 @@ import {
   windowMs,
 } from '../../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../../identity/pairing-window.ts'
+import { updateFirst } from '../../identity/refusal-messages.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import type { Refused } from '../api/device-api.ts'
 import type { Member } from '../member/member.ts'
 import { burnt } from './ending-words.ts'
-import { type InvitingPorts, isLost, letIn } from './inviting.ts'
+import { type InvitingPorts, isLost, leftBehind, letIn } from './inviting.ts'
 
 export interface HostingPorts {
   readonly clock: Clock
@@ -154,7 +155,7 @@ export class Hosting {
       void member().reaching.link(present.id, newcomer.addresses)
       return this.#show({ ...closed, state: 'joined', detail: `${newcomer.name} is linked again.` })
     }
-    if (!(await this.#isWelcome(newcomer.name))) {
+    if (!(await this.#isWelcome(newcomer))) {
       asked.refuse(`${name()} did not let this device in.`)
       return this.#show(closed)
     }
@@ -174,7 +175,7 @@ export class Hosting {
   }
 
   /** Asks the user. A timeout counts as a refusal. */
-  #isWelcome(name: string): Promise<boolean> {
+  #isWelcome(newcomer: NewcomerFacts): Promise<boolean> {
     return new Promise((settle) => {
       const stopClock = this.#ports.clock.after(windowMs, () => this.#answer(false))
       this.#answer = (isWelcome) => {
@@ -182,7 +183,8 @@ export class Hosting {
         stopClock()
         settle(isWelcome)
       }
-      this.#show({ ...closed, state: 'asking', detail: `Let ${name} in?` })
+      const lines = [`Let ${newcomer.name} in?`, leftBehind(newcomer) ?? []]
+      this.#show({ ...closed, state: 'asking', detail: lines.flat().join(' ') })
     })
   }
 
@@ -192,9 +194,18 @@ export class Hosting {
     if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
     switch (state.kind) {
       case 'waiting': {
-        const { code, expiresAt } = state
+        const { code, expiresAt, outdated } = state
+        const detail = outdated === undefined ? null : updateFirst(outdated)
         const [address = null, ...otherAddresses] = this.#ports.places()
-        this.#show({ ...closed, state: 'waiting', code, expiresAt, address, otherAddresses })
+        this.#show({
+          ...closed,
+          state: 'waiting',
+          code,
+          expiresAt,
+          address,
+          otherAddresses,
+          detail,
+        })
         break
       }
       case 'burnt':

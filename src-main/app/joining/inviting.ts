@@ -8,6 +8,7 @@ import { type Credential, newCredential } from '../../identity/credential.ts'
 import { pairWith } from '../../identity/pair-with.ts'
 import type {
   Answering,
+  NewcomerFacts,
   PairedNewcomer,
   PairingRefused,
   PairingRefusedKind,
@@ -141,16 +142,24 @@ export function isLost(member: Member, { clusterId, id, others }: PresentGroup):
   return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
 }
 
+/** Tells the user what the newcomer's notes would come without; null if they come whole. */
+export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): string | null {
+  if (!hasNotes || reads !== undefined) return null
+  return `${name} runs an older version of Quire, so the version history of its notes is left behind. To keep the history, update Quire on ${name} first.`
+}
+
 async function whyNot(
   member: Member,
   { newcomer }: PairedNewcomer,
   bring: boolean,
 ): Promise<Refused | null> {
   if (newcomer.hasNotes && !bring) {
-    return {
-      kind: 'newcomer-has-notes',
-      message: `${newcomer.name} has notes of its own. Add it with its notes, or not at all; the code is still good.`,
-    }
+    const kind = 'newcomer-has-notes'
+    const message = `${newcomer.name} has notes of its own. Add it with its notes, or not at all; the code is still good.`
+    const warning = leftBehind(newcomer)
+    return warning === null
+      ? { kind, message }
+      : { kind, message: `${message} ${warning}`, warning }
   }
   const can = await member.group.canChange()
   if (can.ok) return null

@@ -21,24 +21,25 @@ export class KnownToGroup {
 
   /** The text that the group's note had at this revision; null: unknown or forgotten. */
   async textAt(id: NoteId, rev: number): Promise<string | null> {
-    const past = await this.#past(id)
+    const past = await this.past(id)
     return past === null ? null : textAt(past, rev)
   }
 
   /** Whether any older version of the group's note had this text. */
   async hadText(id: NoteId, text: string): Promise<boolean> {
-    const past = await this.#past(id)
+    const past = await this.past(id)
     for (const older of past === null ? [] : textsBefore(past)) if (older === text) return true
     return false
   }
 
   /** The commands that changed the group's note. */
   async commands(id: NoteId): Promise<readonly NoteCommand[]> {
-    await this.#past(id)
+    await this.past(id)
     return this.#member.history.commands(id)
   }
 
-  async #past(id: NoteId): Promise<NotePast | null> {
+  /** Null: the group has no such note. */
+  async past(id: NoteId): Promise<NotePast | null> {
     const { texts, history, fetcher, clock } = this.#member
     const read = async () => {
       const note = await texts.note(id)

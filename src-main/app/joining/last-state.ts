@@ -10,6 +10,8 @@ import {
   type NotesState,
   putSeries,
 } from '../../../src-shared/notes/replicated/state.ts'
+import type { HistoryFrame } from '../../history/frames.ts'
+import { LogTail } from '../../history/log-tail.ts'
 import type { Member } from '../member/member.ts'
 
 /** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
@@ -28,6 +30,10 @@ export interface LastState {
   readonly logEnd: LogPlace
   /** False if the log has an entry that only a newer version of the app can read. */
   readonly isWhole: boolean
+  /** The history of the entries after `agreedIndex`. */
+  readonly tail: LogTail
+  /** A note's history, with that of the tail. */
+  frames(id: NoteId): Promise<readonly HistoryFrame[]>
 }
 
 /**
@@ -36,13 +42,14 @@ export interface LastState {
  * others. The membership is not modified, because it may still continue.
  */
 export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<LastState> {
-  const { machine, replica, texts, identity, selfId, attachments } = member
+  const { machine, replica, texts, identity, selfId, attachments, history } = member
   await texts.wakeAll()
   const state = copyOf(machine.state)
   const { index: agreedIndex } = machine
   const { logEnd } = replica
+  const tail = new LogTail(state.notes.values())
   const isWhole =
-    !machine.isWaiting && (!isToLogEnd || applyRest(state, replica.logAfter(agreedIndex)))
+    !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(agreedIndex)))
   // Drop incomplete multi-entry commands: their remaining parts will never arrive.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   return {
@@ -54,6 +61,14 @@ export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<
     agreedIndex,
     logEnd,
     isWhole,
+    tail,
+    frames: async (id) => {
+      // The membership may have applied more since.
+      const applied = (await history.frames(id)).filter(
+        (frame) => frame.kind === 'text' || frame.index <= agreedIndex,
+      )
+      return [...applied, ...tail.steps(id)]
+    },
   }
 }
 
@@ -78,12 +93,17 @@ function copyOf(state: NotesState): NotesState {
 }
 
 /** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */
-function applyRest(state: NotesState, entries: ReturnType<Member['replica']['logAfter']>): boolean {
+function applyRest(
+  state: NotesState,
+  tail: LogTail,
+  entries: ReturnType<Member['replica']['logAfter']>,
+): boolean {
   for (const { type, data, index, term } of entries) {
     if (type !== 'EntryNormal') continue
-    const { kind } = applyEntry(state, data, { index, term })
-    assert(kind !== 'resting', 'all texts were woken')
-    if (kind === 'newer') return false
+    const applied = applyEntry(state, data, { index, term })
+    assert(applied.kind !== 'resting', 'all texts were woken')
+    if (applied.kind === 'newer') return false
+    if (applied.kind === 'note') tail.add(applied, { index, term })
   }
   return true
 }

@@ -8,6 +8,7 @@ import { type DeviceId, newDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/contract.ts'
+import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { codeCheck } from '../../identity/code-check.ts'
 import { type Credential, newCredential } from '../../identity/credential.ts'
 import {
@@ -19,6 +20,7 @@ import {
   windowMs,
 } from '../../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../../identity/pairing-window.ts'
+import { updateFirst } from '../../identity/refusal-messages.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Refused } from '../api/device-api.ts'
@@ -275,7 +277,8 @@ export class Newcomer {
 
   #card(id: DeviceId, pin: string): NewcomerFacts {
     const { name, listener, hasNotes } = this.#ports
-    const card = { id, name: name(), addresses: listener.addresses, pin, hasNotes: hasNotes() }
+    const notes = { hasNotes: hasNotes(), reads: commandVersion }
+    const card = { id, name: name(), addresses: listener.addresses, pin, ...notes }
     const { selfId, identity, roster, isRemoved, isDisowned } = this.#ports.member()
     const others = roster.memberIds().filter((each) => each !== selfId)
     if (others.length === 0 || isRemoved || isDisowned) return card
@@ -304,9 +307,10 @@ export class Newcomer {
     const shown = { ...closed, state: stateOf(state), address }
     switch (state.kind) {
       case 'waiting': {
-        const { code, expiresAt, triesLeft } = state
+        const { code, expiresAt, triesLeft, outdated } = state
         const isUntried = triesLeft === null || triesLeft === triesMax
-        const detail = isUntried ? this.#warning() : `A code was tried. ${triesLeft} more may be.`
+        const usual = isUntried ? this.#warning() : `A code was tried. ${triesLeft} more may be.`
+        const detail = outdated === undefined ? usual : updateFirst(outdated)
         const command = opening()
         const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
         return { ...shown, code, expiresAt, detail, ...more }

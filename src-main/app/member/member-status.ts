@@ -8,6 +8,7 @@ import type {
 } from '../../../src-shared/ipc/contract.ts'
 import { currentMembers, sortedMembers, votersWish } from '../../../src-shared/members/table.ts'
 import { cleanName } from '../../identity/name.ts'
+import { type UpgradeNotice, upgradeMessage } from '../../upgrade/upgrade-notice.ts'
 import { type GroupView, sentence } from '../group/status-sentence.ts'
 import { votingOf } from '../group/voting.ts'
 import type { Parent } from '../joining/parent-file.ts'
@@ -24,6 +25,7 @@ export interface StatusAbout {
   readonly parent: Parent | null
   readonly caution: string | null
   readonly loss: string | null
+  readonly upgrade?: UpgradeNotice | null
   /** Whether the member is running but unreachable. */
   isApart(id: DeviceId): boolean
 }
@@ -52,6 +54,7 @@ export function statusOf(about: StatusAbout): Status {
     trouble,
     caution,
     loss,
+    ...(about.upgrade ? { upgrade: upgradeMessage(about.upgrade) } : {}),
     sentence: sentence(groupView(about, commands)),
     steady: steadyOf(about),
     version,

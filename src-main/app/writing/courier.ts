@@ -2,7 +2,6 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
-import { inFlightMax } from '../../../src-shared/notes/editing/document.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -109,7 +108,7 @@ export class Courier {
   save(open: OpenNote): Promise<void> {
     open.stopBurst?.()
     open.stopBurst = null
-    open.document = markSent(open.document, inFlightMax)
+    open.document = markSent(open.document)
     if (open.document.pending !== open.handed) open.savedAt = this.#ports.clock.now()
     return this.keep(open)
   }

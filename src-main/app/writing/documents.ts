@@ -260,18 +260,22 @@ export class Documents {
    * the group has no such note.
    */
   async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
-    const { client, courier } = this.#ports
-    const { noteId } = left
-    const note = this.#agreed(noteId)
+    const note = this.#agreed(left.noteId)
     if (note === null) return false
-    const pending = inherited(left, note, { ...former, now: client })
-    if (pending.commands.length === 0) return true
-    const document = openDocument({ noteId, client, note, pending, version: ++this.#versionFloor })
-    const open = this.#add(document, { ...pending, commands: [] })
+    const pending = inherited(left, note, { ...former, now: this.#ports.client })
+    if (pending.commands.length > 0) await this.enqueue(pending)
+    return true
+  }
+
+  /** Takes a whole queue of commands for a note that is not open. Resolves when it is durable. */
+  enqueue(pending: PendingNote): Promise<void> {
+    const { client, courier } = this.#ports
+    const { noteId } = pending
+    const opening = { noteId, client, note: this.#agreed(noteId), version: ++this.#versionFloor }
+    const open = this.#add(openDocument({ ...opening, pending }), { ...pending, commands: [] })
     open.durable = null
     this.#ports.changed(noteId)
-    await courier.save(open)
-    return true
+    return courier.save(open)
   }
 
   /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */

@@ -172,6 +172,7 @@ export function statusOf(status: Status) {
     version,
     trouble,
     loss,
+    ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
     diagnostics,
   }
 }

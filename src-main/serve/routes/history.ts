@@ -18,8 +18,8 @@ function retentionOf({ from, policy }: KeptPast): string {
     : `every version since revision ${from} is kept`
 }
 
-function factsOf({ rev, index, term, deviceId, at }: NoteVersion) {
-  return { rev, index, term, deviceId, at }
+function factsOf({ rev, index, term, deviceId, deviceName, at }: NoteVersion) {
+  return { rev, index, term, deviceId, ...(deviceName === undefined ? {} : { deviceName }), at }
 }
 
 /** The versions of a note, and merges that wait for a review. */

@@ -23,10 +23,12 @@ interface HistoryDialogProps {
 }
 
 /** Shows the sittings on the left, the chosen version on the right, and the restore button below. */
-export function HistoryDialog({ note, closed, nameOf, onClose }: HistoryDialogProps) {
+export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: HistoryDialogProps) {
   const notes = useNotes()
   const { versions, isComplete, kept, cursor, problem, more } = useVersions(notes, note.id)
   const sittings = useMemo(() => sittingsOf(versions ?? []), [versions])
+  const nameOf = (device: string): string | null =>
+    memberName(device) ?? versions?.find(({ deviceId }) => deviceId === device)?.deviceName ?? null
   const [chosen, choose] = useState(0)
   const [slid, slide] = useState<NoteVersion | null>(null)
   const sitting = sittings[Math.min(chosen, sittings.length - 1)]

@@ -3,8 +3,16 @@ import type { NoteCommand } from '../replicated/command.ts'
 import { type Document, inFlightMax } from './document.ts'
 import type { PendingNote } from './pending.ts'
 
+/** The versions of a note that is brought to a group make a queue longer than this. It is sent in larger batches. */
+export const longQueueMin = 256
+export const longQueueInFlightMax = 64
+
+function inFlightOf({ pending }: Document): number {
+  return pending.commands.length > longQueueMin ? longQueueInFlightMax : inFlightMax
+}
+
 /** Marks the commands that may be sent now. The caller writes `pending` to the outbox and proposes once it is durable [D1]. */
-export function markSent(document: Document, inFlight: number = inFlightMax): Document {
+export function markSent(document: Document, inFlight: number = inFlightOf(document)): Document {
   const { pending, isSettled } = document
   // After opening, the first command is sent alone: our seqs are certain only once the group has applied one of them.
   // (Power may fail before a confirmation reaches our disk.)

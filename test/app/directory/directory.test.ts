@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
@@ -33,19 +32,17 @@ test('a log without its identity is refused, and nothing is changed', async () =
   expect(await readdir(dir)).not.toContain('identity')
 })
 
-test('a directory of a build from before the first release is named, and stays as it is to the byte', async () => {
+test('a directory of release 7101224 with a damaged identity is refused, and stays as it is to the byte', async () => {
   const dir = await usedDir()
   const older = '{"format":"quire-identity","version":2,"identity":{},"crc32":0}'
   await writeFile(join(dir, 'identity/identity.json'), older)
   const before = await contents(dir)
   const { kind, message } = await refused(dir)
-  expect(kind).toBe('older')
-  expect(message).toContain('--export FILE')
+  expect(kind).toBe('damaged')
+  expect(message).toContain('identity/identity.json: it does not match its checksum')
   const said: string[] = []
-  const zip = join(await house.newDir(), 'notes.zip')
-  expect(await consult(['--data-dir', dir, '--export', zip], (line) => said.push(line))).toBe(3)
-  expect(said.join()).toContain('before the first release')
-  expect(existsSync(zip)).toBe(false)
+  expect(await consult(['--data-dir', dir], (line) => said.push(line))).toBe(2)
+  expect(said.join()).toContain('it does not match its checksum')
   expect(await contents(dir)).toEqual(before)
 })
 

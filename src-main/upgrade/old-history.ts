@@ -1,0 +1,97 @@
+/** Converts a history file of release 7101224. Chains hash the encoded commands, so they are computed anew. */
+import { crc32 } from 'node:zlib'
+import { isCount, isFields, readJson } from '../../src-shared/base/json.ts'
+import { isNoteCommand } from '../../src-shared/notes/replicated/command-tuple.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import type { Disk } from '../disk/disk.ts'
+import { readIfThere } from '../disk/durable.ts'
+import { type HistoryFrame, headerBytes, type StepFrame, versionIn } from '../history/frames.ts'
+import { completeName, partName, pieceBytes } from '../history/history-file.ts'
+import { after, beginning, type Walk } from '../history/walk.ts'
+import { commandFromOldTuple } from './old-commands.ts'
+
+export interface ConvertedHistory {
+  /** With the chain that the frames lead to. */
+  readonly note: Note
+  readonly frames: readonly HistoryFrame[]
+  readonly walk: Walk
+}
+
+const frameHeaderBytes = 8
+
+/** The history up to `note`, which is from the snapshot. Later commands come from the log. */
+export async function convertHistory(disk: Disk, note: Note): Promise<ConvertedHistory> {
+  const bytes =
+    (await readWhole(disk, completeName('history', note.id))) ??
+    (await readWhole(disk, partName('history', note.id)))
+  const frames: HistoryFrame[] = []
+  let walk = beginning
+  const add = (frame: HistoryFrame): boolean => {
+    const next = after(walk, frame)
+    if (next === null || next.index > note.index) return false
+    frames.push(frame)
+    walk = next
+    return true
+  }
+  for (const frame of bytes === null ? [] : framesIn(bytes)) if (!add(frame)) break
+  if (frames.length > 0 && walk.index < note.index) stepsAfter(walk, note).every(add)
+  if (walk.index !== note.index || walk.rev !== note.rev) return { note, frames, walk }
+  const [first] = frames
+  const isCreation = first?.kind === 'step' && first.command.kind === 'note.create'
+  const origin = isCreation ? first.command.origin : note.origin
+  return { note: { ...note, origin, chain: walk.chain }, frames, walk }
+}
+
+/** A file may end before the snapshot, after a crash. The note's recent changes complete it, if they reach back far enough. */
+function stepsAfter(walk: Walk, note: Note): readonly StepFrame[] {
+  const missing = note.recent.filter(({ rev }) => rev > walk.rev)
+  if (missing.length < note.rev - walk.rev) return []
+  const noteId = note.id
+  const steps = missing.map(({ rev, index, term, removed, ...change }): StepFrame => {
+    const command = { kind: 'note.change', noteId, base: rev - 1, ...change } as const
+    return { kind: 'step', index, term, removed, command }
+  })
+  const last = Object.entries(note.seqs).find(([, { index }]) => index >= note.index)
+  if (steps.at(-1)?.index === note.index || last === undefined) return steps
+  // The last command changed no text. A chain must end at its index, so an empty command stands for it.
+  const [client, { seq, at }] = last
+  const command = { kind: 'note.tags', noteId, client, seq, at, add: [], remove: [] } as const
+  return [...steps, { kind: 'step', index: note.index, term: 0, removed: '', command }]
+}
+
+async function readWhole(disk: Disk, name: string): Promise<Uint8Array | null> {
+  for (let size = pieceBytes; ; size *= 8) {
+    const bytes = await readIfThere(disk, name, 0, size)
+    if (bytes === null || bytes.length < size) return bytes
+  }
+}
+
+/** The valid prefix of a file. */
+function* framesIn(bytes: Uint8Array): Iterable<HistoryFrame> {
+  if (versionIn(bytes) === null) return
+  const view = new DataView(bytes.buffer, bytes.byteOffset)
+  for (let at = headerBytes; at + frameHeaderBytes <= bytes.length; ) {
+    const end = at + frameHeaderBytes + view.getUint32(at, true)
+    const payload = bytes.subarray(at + frameHeaderBytes, end)
+    const isSound = crc32(payload) === view.getUint32(at + 4, true)
+    const frame = isSound ? frameFrom(readJson(payload)) : null
+    if (frame === null) return
+    yield frame
+    at = end
+  }
+}
+
+function frameFrom(value: unknown): HistoryFrame | null {
+  if (!isFields(value)) return null
+  const { i: index, t: term, c: tuple, r: removed = '', x: rev, b: body, g: gap, k: kept } = value
+  const mark = gap ?? kept
+  if (Array.isArray(mark)) {
+    const [rev, index, chain] = mark as [number, number, string]
+    return { kind: gap === undefined ? 'kept' : 'gap', rev, index, chain }
+  }
+  if (isCount(rev) && typeof body === 'string') return { kind: 'text', rev, body }
+  const command = commandFromOldTuple(tuple, () => null)
+  if (command === null || !isNoteCommand(command)) return null
+  if (!isCount(index) || !isCount(term) || typeof removed !== 'string') return null
+  return { kind: 'step', index, term, command, removed }
+}
