@@ -2,175 +2,170 @@
  * Resolves links in a note to files. A link is relative to the folder that the note was imported from, not to its current
  * notebook, so moving a note never changes which files it shows.
  */
-import { type FileRecord, type NamedFile, sourceOf } from './file.ts'
-import { folded } from './fold.ts'
+import {
+  decodePercents,
+  fragmentStart,
+  isExternalAddress,
+  unescapeMarkdown,
+} from '../markdown/destination.ts'
+import { applyEdits, type Edit } from '../markdown/edits.ts'
+import { decodeEntities } from '../markdown/entities.ts'
+import { escapeForQuote } from '../markdown/front-matter-links.ts'
+import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { fileNameOf, type LinkHome, PathIndex } from '../markdown/paths.ts'
+import type { Span } from '../markdown/span.ts'
+import { type FileRecord, sourceOf } from './file.ts'
 
-/** The base of a note's links: its import source and its folder there. Both are "" for a note created in the app. */
-export interface LinkHome {
-  readonly source: string
-  readonly folder: string
-}
+export type { LinkHome } from '../markdown/paths.ts'
 
-/** `source` and `path` come from the note's origin. */
+/** `source` and `path` come from the note's origin. Both are "" for a note created in the app. */
 export function homeOf(source: string, path: string): LinkHome {
   return { source: sourceOf(source), folder: path.slice(0, Math.max(0, path.lastIndexOf('/'))) }
 }
 
-/** In UTF-16 units. */
+/** In UTF-16 units. A longer link finds no file. */
 export const linkLengthMax = 2048
 
-const marks = [
-  // [words](path) and ![words](path), also with <path> and a title behind it
-  /\]\(\s{0,9}(?:<([^<>\n]{1,2048})>|([^\s<>](?:(?!\]\()\S){0,2047}))/g,
-  // [[name]], ![[name|300]], [[name#part]]
-  /\[\[([^[\]|#\n]{1,2048})/g,
-  // <img src="path">
-  /\bsrc\s{0,9}=\s{0,9}(?:"([^"\n]{1,2048})"|'([^'\n]{1,2048})')/gi,
-  // [name]: path
-  /^ {0,3}\[[^\]\n]{1,200}\]:[ \t]{0,9}(?:<([^<>\n]{1,2048})>|([^\s<>]{1,2048}))/gm,
-]
-
-/** The distinct link targets in a text, as written. `FileNames.find` resolves them to files. */
-export function linksIn(text: string): readonly string[] {
-  return [...new Set(saidIn(text).map(({ said }) => said))]
+/** A link as one string for `FileNames.find`: its destination, or the name of a wiki link in its brackets. */
+export function fileLinkOf(link: MarkdownLink): string {
+  return link.kind === 'wiki' ? `[[${link.path}]]` : link.destination
 }
 
-/** Replaces link targets. `change` gets each target with its offset, and returns null to keep it. */
+/** The distinct links of a text, as `fileLinkOf` writes them. */
+export function linksIn(text: string): readonly string[] {
+  return [...new Set(linksOf(text).map(fileLinkOf))]
+}
+
+/** What `relinked` replaces: the destination, or the name of a wiki link. */
+export function targetOf(link: MarkdownLink): Span & { readonly text: string } {
+  return link.kind === 'wiki'
+    ? { ...link.pathSpan, text: link.path }
+    : { ...link.destinationSpan, text: link.destination }
+}
+
+/** One link for each target that is written in the text, in their order. Reference links share the target in their definition. */
+export function linksByTarget(text: string): MarkdownLink[] {
+  const links = new Map(linksOf(text).map((link) => [targetOf(link).from, link]))
+  return [...links].sort(([a], [b]) => a - b).map(([, link]) => link)
+}
+
+export function targetEdit(link: MarkdownLink, target: string): Edit {
+  const { from, to } = targetOf(link)
+  return { from, to, insert: escapeForQuote(target, link.quote) }
+}
+
+/** Replaces link targets. `change` gets each target as written, and returns null to keep it. */
 export function relinked(
   text: string,
-  change: (link: string, from: number) => string | null,
+  change: (target: string, link: MarkdownLink) => string | null,
 ): string {
-  let [after, at] = ['', 0]
-  for (const { said, from } of saidIn(text).sort((a, b) => a.from - b.from)) {
-    const link = from < at ? null : change(said, from)
-    if (link === null) continue
-    after += text.slice(at, from) + link
-    at = from + said.length
-  }
-  return after + text.slice(at)
-}
-
-function saidIn(text: string): { readonly said: string; readonly from: number }[] {
-  if (!text.includes('](') && !text.includes('[[') && !/\bsrc\b|\]:/i.test(text)) return []
-  return marks.flatMap((mark) =>
-    [...text.matchAll(mark)].flatMap((match) => {
-      const [whole, angled, plain = ''] = match
-      const said = angled ?? withoutRest(plain)
-      // The target is at the end of the match.
-      const from = match.index + whole.lastIndexOf(angled ?? plain)
-      return said === '' ? [] : [{ said, from }]
-    }),
-  )
-}
-
-/** A path ends at the parenthesis that closes the link. Parentheses inside the path are balanced. */
-function withoutRest(said: string): string {
-  let open = 0
-  for (let at = 0; at < said.length; at++) {
-    const letter = said[at]
-    if (letter === '\\') at++
-    else if (letter === '(') open++
-    else if (letter === ')' && --open < 0) return said.slice(0, at)
-  }
-  return said
-}
-
-/** The decoded path of a link target; null for a URL, an anchor, or an empty or overlong target. */
-export function pathIn(link: string): string | null {
-  const said = link.trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
-  if (said === '' || said.length > linkLengthMax) return null
-  if (/^(?:[a-z][a-z0-9+.-]+:|\/\/|#|\?)/i.test(said)) return null
-  return decoded(said).normalize()
-}
-
-function decoded(said: string): string {
-  try {
-    return decodeURIComponent(said)
-  } catch {
-    return said // a stray percent sign
-  }
+  const edits = linksByTarget(text).flatMap((link) => {
+    const target = change(targetOf(link).text, link)
+    return target === null ? [] : targetEdit(link, target)
+  })
+  return applyEdits(text, edits)
 }
 
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */
 export function linkTo(path: string): string {
-  return path.replace(/[\s()<>[\]\\%#?"*_`|]/gu, (letter) =>
+  return path.replace(/[\s()<>[\]\\%#?"*_`|]|&(?=\w+;)|(?<=^[\w+.-]+):/gu, (letter) =>
     letter < '\x7f'
       ? `%${letter.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`
       : letter,
   )
 }
 
-/** Resolves `path` against `folder`. Null if the result is empty or above the root. */
-export function joinedPath(folder: string, path: string): string | null {
-  const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
-  for (const name of path.split('/')) {
-    if (name === '' || name === '.') continue
-    if (name !== '..') names.push(name)
-    else if (names.pop() === undefined) return null
-  }
-  return names.length === 0 ? null : names.join('/')
+/** One way to read a link. */
+interface Reading {
+  readonly path: string
+  /** What follows the path, as written: `#page=2`, `?raw=true` or "". */
+  readonly rest: string
+}
+
+/** The strict reading comes first, then those that other editors mean. None for an address, an anchor or an overlong link. */
+function readingsOf(link: string): Reading[] {
+  const name = /^\[\[(.*)\]\]$/.exec(link)?.[1]
+  const written = (name ?? link).trim()
+  if (written.length > linkLengthMax || /^(?:$|#|\?)/.test(written)) return []
+  if (name === undefined ? isExternalAddress(written) : written.includes('://')) return []
+  const ends = new Set([fragmentStart(written), written.indexOf('?'), written.length])
+  const strict = name === undefined ? [] : [{ path: written, rest: '' }]
+  return strict.concat(
+    [...ends].flatMap((end) =>
+      end < 0
+        ? []
+        : spellingsOf(written.slice(0, end)).map((path) => ({ path, rest: written.slice(end) })),
+    ),
+  )
+}
+
+function spellingsOf(written: string): string[] {
+  if (!/[\\%&]/.test(written)) return [written]
+  // No name of a file holds a backslash, so one that is left separates folders.
+  const paths = [unescapeMarkdown(written), decodeEntities(written), written]
+    .flatMap((path) => [decodePercents(path), path])
+    .map((path) => path.replace(/\\+/g, '/'))
+  return [...new Set(paths)]
+}
+
+/** The decoded path of a link target; null for a URL, an anchor, or an empty or overlong target. */
+export function pathIn(link: string): string | null {
+  return readingsOf(link)[0]?.path.normalize() ?? null
+}
+
+export interface FileMatch extends Reading {
+  readonly file: FileRecord
 }
 
 /** An index of the files, for resolving links. */
 export class FileNames {
-  readonly #byPath = new Map<string, FileRecord>()
-  readonly #byName = new Map<string, FileRecord[]>()
+  readonly #index = new PathIndex<FileRecord>()
+  readonly #endings = new Set<string>()
+  #mention: RegExp | undefined
 
   constructor(records: Iterable<FileRecord>) {
     for (const record of records) {
       if (record.state === 'purged') continue
-      this.#byPath.set(placed(record), record)
-      const name = alike(record.path.slice(record.path.lastIndexOf('/') + 1))
-      const others = this.#byName.get(name)
-      if (others === undefined) this.#byName.set(name, [record])
-      else others.push(record)
+      this.#index.add(record, record)
+      this.#endings.add(/\.([a-z\d]+)$/i.exec(record.path)?.[1]?.toLowerCase() ?? '')
     }
   }
 
-  /**
-   * Resolves a link relative to the note's folder, then to the root, then by file name in any folder. Files from the note's
-   * import source are tried before files added in the app.
-   */
-  find(link: string, { source, folder }: LinkHome): FileRecord | null {
-    const path = pathIn(link)
-    if (path === null) return null
-    const found = this.#findPath(path, { source, folder })
-    const mark = path.indexOf('#')
-    return found ?? (mark > 0 ? this.#findPath(path.slice(0, mark), { source, folder }) : null)
+  /** `link` is a destination as written, or what `fileLinkOf` returns. */
+  find(link: string, home: LinkHome): FileRecord | null {
+    return this.match(link, home)?.file ?? null
   }
 
-  #findPath(path: string, { source, folder }: LinkHome): FileRecord | null {
-    for (const from of source === '' ? [''] : [source, '']) {
-      for (const start of [folder, '']) {
-        const whole = joinedPath(start, path)
-        const found =
-          whole === null ? undefined : this.#byPath.get(placed({ source: from, path: whole }))
-        if (found !== undefined) return found
-      }
-      const named = this.#named(path, from)
-      if (named !== null) return named
-    }
-    return null
+  resolve(link: MarkdownLink, home: LinkHome): FileRecord | null {
+    return this.find(fileLinkOf(link), home)
   }
 
-  /** Among files whose path ends with `path`, the shortest path wins; ties go by sort order. */
-  #named(path: string, source: string): FileRecord | null {
-    const end = joinedPath('', path.replace(/^(?:\.\.?\/)+/, ''))
-    if (end === null) return null
-    const name = alike(end.slice(end.lastIndexOf('/') + 1))
-    const fits = (this.#byName.get(name) ?? []).filter(
-      (record) => record.source === source && `/${alike(record.path)}`.endsWith(`/${alike(end)}`),
+  /** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */
+  match(link: string, home: LinkHome): FileMatch | null {
+    const readings = readingsOf(link).filter(
+      ({ path }) => this.#index.named(fileNameOf(path)).length > 0,
     )
-    const [first] = fits.sort((a, b) => a.path.length - b.path.length || (a.path < b.path ? -1 : 1))
-    return first ?? null
+    if (readings.length === 0) return null
+    const order = link.startsWith('[[') ? 'root-first' : 'folder-first'
+    const paths = readings.map(({ path }) => path)
+    const file =
+      this.#index.find(paths, home, order) ??
+      this.#index.find(paths.map(withoutStart), home, order) ??
+      this.#index.find(paths.map(fileNameOf), home, order)
+    if (file === null) return null
+    const isItsName = ({ path }: Reading): boolean =>
+      this.#index.named(fileNameOf(path)).some(({ item }) => item === file)
+    return { ...(readings.find(isItsName) as Reading), file }
+  }
+
+  /** False if the text cannot link to any of the files, because it has none of their endings. Much faster than a parse. */
+  mayBeLinkedFrom(text: string): boolean {
+    if (this.#endings.has('')) return true
+    this.#mention ??= new RegExp(`(?:\\.|%2e)(?:${[...this.#endings].join('|')})`, 'i')
+    return this.#endings.size > 0 && this.#mention.test(text)
   }
 }
 
-function placed({ source, path }: Pick<NamedFile, 'source' | 'path'>): string {
-  return `${alike(source)}\n${alike(path)}`
-}
-
-/** Programs differ in case and Unicode normalisation when they name the same file. */
-function alike(name: string): string {
-  return folded(name.normalize())
+function withoutStart(path: string): string {
+  return path.replace(/^(?:\.{0,2}\/)+/, '')
 }

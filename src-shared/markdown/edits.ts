@@ -23,3 +23,19 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
   }
   return result + text.slice(at)
 }
+
+/** Maps ranges of `applyEdits(text, edits)` back to `text`. The ranges must be in order and not empty. */
+export function spansBefore(edits: readonly Edit[], spans: readonly Span[]): Span[] {
+  const ordered = disjointEdits(edits)
+  let [next, shift] = [0, 0]
+  /** The source of the unit at this offset. */
+  const sourceOf = (offset: number): Span => {
+    for (let edit = ordered[next]; edit !== undefined; edit = ordered[++next]) {
+      if (offset + shift < edit.from) break
+      if (offset + shift < edit.from + edit.insert.length) return edit
+      shift += edit.to - edit.from - edit.insert.length
+    }
+    return { from: offset + shift, to: offset + shift + 1 }
+  }
+  return spans.map(({ from, to }) => ({ from: sourceOf(from).from, to: sourceOf(to - 1).to }))
+}

@@ -99,3 +99,25 @@ function looseDestination(read: Read, from: number): { to: number; destination: 
   const destination = trimmed({ text: inner.replace(afterPath, ''), from: from + 1 })
   return { to: from + inner.length + 2, destination }
 }
+
+const definitionRest = /^(:[ \t]*)(<[^<>\r\n]+>|[^\s<]\S*)(?:[ \t]+["'(].*)?[ \t]*(?:[\r\n]|$)/
+
+/** A definition as a loose link. One that follows a paragraph without an empty line counts too, as it does in other editors. */
+export function definitionAt(node: SyntaxNode, read: Read): MarkdownLink | null {
+  const common = {
+    from: node.from,
+    kind: 'reference',
+    isEmbed: false,
+    isLoose: true,
+    label: null,
+  } as const
+  if (node.name === 'LinkReference') {
+    const url = node.getChild('URL')
+    return url && createLink({ ...common, to: node.to, destination: slice(read, url.from, url.to) })
+  }
+  if (node.from === 0 || !/[\r\n]/.test(read(node.from - 1, node.from))) return null
+  const [, colon = '', text] = definitionRest.exec(read(node.to, node.to + looseUnitsMax)) ?? []
+  if (text === undefined) return null
+  const from = node.to + colon.length
+  return createLink({ ...common, to: from + text.length, destination: { text, from } })
+}

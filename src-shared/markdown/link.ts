@@ -19,7 +19,7 @@ export interface MarkdownLink extends Span {
   readonly quote: '"' | "'" | null
   /** An address with a scheme. `path` is then the whole address. */
   readonly isExternal: boolean
-  /** Counts for attachments only: an HTML attribute, or a destination with bare spaces. */
+  /** Counts for attachments only: an HTML attribute, a destination with bare spaces, or a definition that no link uses. */
   readonly isLoose: boolean
   /** The destination stands between `<` and `>`. */
   readonly isAngled: boolean

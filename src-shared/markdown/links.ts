@@ -2,7 +2,7 @@ import { frontMatterOf } from '../notes/front-matter.ts'
 import { frontMatterLinksOf } from './front-matter-links.ts'
 import { htmlLinksIn } from './html.ts'
 import type { MarkdownLink } from './link.ts'
-import { lazyDefinitions, linkAt } from './link-nodes.ts'
+import { definitionAt, lazyDefinitions, linkAt } from './link-nodes.ts'
 import { type Parse, parseMarkdown } from './parse.ts'
 import type { Read } from './span.ts'
 
@@ -10,7 +10,7 @@ export type { MarkdownLink } from './link.ts'
 export { type Definitions, definitionsIn, linkAt } from './link-nodes.ts'
 
 const linkSign = /\[\[|\][(:]|(?:src|href|poster|data)\s{0,80}=/gi
-const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image'])
+const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image', 'LinkReference'])
 
 /** Every link in the order of the text, external ones too. Bare addresses are not listed. */
 export function linksOf(text: string, parse: Parse = parseMarkdown): MarkdownLink[] {
@@ -23,12 +23,13 @@ export function linksOf(text: string, parse: Parse = parseMarkdown): MarkdownLin
   tree.iterate({
     enter: (node) => {
       if (linkNodes.has(node.name)) {
-        const link = linkAt(node.node, read, definitions)
+        const link = linkAt(node.node, read, definitions) ?? definitionAt(node.node, read)
         if (link !== null) links.push(link)
       } else if (node.name === 'HTMLTag' || node.name === 'HTMLBlock') {
         for (const link of htmlLinksIn(read(node.from, node.to), node.from)) links.push(link)
       }
     },
   })
-  return links
+  const used = new Set(links.flatMap((link) => (link.isLoose ? [] : link.destinationSpan.from)))
+  return links.filter((link) => !link.isLoose || !used.has(link.destinationSpan.from))
 }

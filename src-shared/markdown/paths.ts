@@ -86,13 +86,15 @@ export class PathIndex<T> {
     return this.#byName.get(nameKey(fileName)) ?? []
   }
 
-  /** `paths` are the spellings of one link, tried in order: first all in the note's own source, then in the others. */
+  /** `paths` are the spellings of one link, tried in order: in the note's own source, in what was made in Quire, in the others. */
   find(paths: readonly string[], home: LinkHome, order: SearchOrder): T | null {
     const source = nameKey(home.source)
-    for (const isOwn of [true, false]) {
+    const rankOf = (other: string): number =>
+      other === home.source || nameKey(other) === source ? 0 : other === '' ? 1 : 2
+    for (const rank of [0, 1, 2]) {
       for (const path of paths) {
         const entries = (this.#byName.get(nameKey(fileNameOf(path))) ?? []).filter(
-          (entry) => (entry.source === home.source || nameKey(entry.source) === source) === isOwn,
+          (entry) => rankOf(entry.source) === rank,
         )
         const found = entries.length === 0 ? undefined : choose(entries, path, home.folder, order)
         if (found !== undefined) return found.item

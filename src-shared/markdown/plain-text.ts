@@ -1,5 +1,5 @@
 /** What a reader sees of a text: its words without marks, addresses, comments and front matter. Lines are kept. */
-import type { SyntaxNode } from '@lezer/common'
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
 import { applyEdits, type Edit } from './edits.ts'
 import { decodeEntities, entityPattern } from './entities.ts'
 import { htmlTagsIn } from './html.ts'
@@ -37,7 +37,7 @@ interface Context {
 }
 
 /** Returns true if the node's children are to be visited. */
-type Rule = (node: SyntaxNode, context: Context) => boolean | undefined
+type Rule = (node: SyntaxNodeRef, context: Context) => boolean | undefined
 
 function markupIn(top: SyntaxNode, read: Read, definitions: Definitions | undefined): Edit[] {
   const edits: Edit[] = []
@@ -47,7 +47,7 @@ function markupIn(top: SyntaxNode, read: Read, definitions: Definitions | undefi
   const context = { read, definitions, replace }
   top.cursor().iterate((node) => {
     const rule = rules.get(node.name)
-    return rule === undefined || rule(node.node, context) === true
+    return rule === undefined || rule(node, context) === true
   })
   return edits.sort((a, b) => a.from - b.from)
 }
@@ -60,18 +60,19 @@ const hideWithSpace: Rule = ({ from, to }, { read, replace }) =>
 /** `|300` or `|300x200` after the words of a picture. */
 const size = /(?:^|\\?\|)\d{1,5}(?:x\d{1,5})?$/
 
-const markdownLink: Rule = (node, { read, definitions, replace }) => {
-  const link = linkAt(node, read, definitions)
+const markdownLink: Rule = ({ node }, { read, definitions, replace }) => {
   const [opening, closing, parenthesis] = node.getChildren('LinkMark')
-  const isLink = parenthesis !== undefined || (link !== null && (!link.isLoose || link.isEmbed))
-  if (!isLink || opening === undefined || closing === undefined) return true
-  const sizeLength = link?.isEmbed ? (size.exec(link.label ?? '')?.[0].length ?? 0) : 0
+  if (opening === undefined || closing === undefined) return true
+  const isPicture = node.name === 'Image'
+  const link = parenthesis === undefined ? linkAt(node, read, definitions) : undefined
+  if (link === null || (link?.isLoose && !isPicture)) return true
+  const sizeLength = isPicture ? (size.exec(read(opening.to, closing.from))?.[0].length ?? 0) : 0
   replace(node.from, opening.to)
   replace(closing.from - sizeLength, link?.to ?? node.to)
   return true
 }
 
-const wikiLink: Rule = (node, { replace }) => {
+const wikiLink: Rule = ({ node }, { replace }) => {
   const label = node.getChild('WikiLabel')
   const to = label?.to ?? (node.getChild('WikiSubpath') ?? node.getChild('WikiTarget'))?.to
   const hash = node.getChild('WikiTarget') === null ? 1 : 0
@@ -120,7 +121,7 @@ const rulesByNames: Readonly<Record<string, Rule>> = {
     if (colour.test(read(from + 2, from + 4))) replace(from + 2, from + 4)
     return true
   },
-  CalloutHeader: (node, { replace }) => {
+  CalloutHeader: ({ node }, { replace }) => {
     replace(node.from, node.getChild('CalloutTitle')?.from ?? node.to)
     return true
   },

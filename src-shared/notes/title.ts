@@ -1,4 +1,6 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
+import { applyEdits, spansBefore } from '../markdown/edits.ts'
+import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from './front-matter.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
@@ -7,8 +9,10 @@ import { isInsidePair } from './replicated/splice.ts'
 export const previewLengthMax = 160
 /** How far into a text title and preview are looked for. UTF-16 units. */
 const lookLengthMax = 20_000
-/** Extra input for the preview, because removing markup and line breaks shortens it. */
-const spareLength = 32
+/** Nearly always enough for both, although the marks go. The list needs ten thousand previews at once. */
+const firstLookLength = 192
+/** How much further a look goes to reach the end of a line or a comment. */
+const overhangMax = 2_048
 
 /** How a note is shown in a list. */
 export interface Head {
@@ -17,8 +21,7 @@ export interface Head {
 }
 
 export function headOf({ title, body, origin }: Pick<Note, 'title' | 'body' | 'origin'>): Head {
-  const path = origin?.path ?? null
-  return { title: title ?? derivedTitle(body, path), preview: preview(body, title, path) }
+  return readHead(body, title, origin?.path ?? null)
 }
 
 /**
@@ -27,31 +30,59 @@ export function headOf({ title, body, origin }: Pick<Note, 'title' | 'body' | 'o
  */
 export function derivedTitle(text: string, path: string | null = null): string {
   const matter = frontMatterOf(text)
-  return namedTitle(matter, path) ?? firstLine(text, matter?.end ?? 0).words
+  const named = namedTitle(matter, path)
+  if (named !== null) return named
+  for (const source of beginnings(text, matter?.end ?? 0)) {
+    const { words } = firstLine(plainTextOf(source))
+    if (words !== '') return words
+  }
+  return ''
 }
 
 /** The words after front matter and title, on one line and without the marks of Markdown. */
 export function preview(text: string, title: string | null, path: string | null = null): string {
-  const from = startBehindTitle(text, title ?? derivedTitle(text, path))
-  // Start with a short slice: it is nearly always enough, and the list needs ten thousand previews at once.
-  // A preview may also keep the string that it was sliced from in memory.
-  for (let length = previewLengthMax + spareLength; ; length *= 8) {
-    const line = plainWords(text.slice(from, from + Math.min(length, lookLengthMax)))
-    const isAll = length >= lookLengthMax || from + length >= text.length
-    if (line.length > previewLengthMax || isAll) return cut(line, previewLengthMax)
+  return readHead(text, title, path).preview
+}
+
+function readHead(text: string, given: string | null, path: string | null): Head {
+  const matter = frontMatterOf(text)
+  const start = matter?.end ?? 0
+  let title = given ?? namedTitle(matter, path)
+  let words = ''
+  for (const source of beginnings(text, start)) {
+    const plain = plainTextOf(source)
+    const first = firstLine(plain)
+    if (first.words !== '') title ??= first.words
+    words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
+    if (words.length > previewLengthMax) break
   }
+  return { title: title ?? '', preview: cut(words, previewLengthMax) }
 }
 
 /** The offset after the front matter, and after the first line if that repeats the title. */
 export function startBehindTitle(text: string, title: string): number {
   const start = frontMatterOf(text)?.end ?? 0
-  const first = firstLine(text, start)
-  return first.words === title ? first.end : start
+  for (const source of beginnings(text, start)) {
+    const markup = markupOf(source)
+    const { words, end } = firstLine(applyEdits(source, markup))
+    if (words === '') continue
+    if (words !== title) return start
+    const [last] = spansBefore(markup, [{ from: end - 1, to: end }])
+    lineEnd.lastIndex = start + (last?.from ?? 1) - 1
+    return lineEnd.exec(text)?.index ?? text.length
+  }
+  return title === '' ? text.length : start
+}
+
+/** A plain text without its first line, if that repeats the title. */
+export function withoutTitle(plain: string, title: string): string {
+  const first = firstLine(plain)
+  return first.words === title ? plain.slice(first.end) : plain
 }
 
 /** The text on one line, without Markdown markup. */
 export function plainWords(text: string): string {
-  return onOneLine(withoutMarks(text))
+  return onOneLine(plainTextOf(text))
 }
 
 const textFile = /\.(?:md|markdown|mdown|mkd|txt)$/i
@@ -63,52 +94,40 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
   return names.find((name) => name !== '') ?? null
 }
 
-const fence = /^\s*(?:`{3,}|~{3,})/
-const rule = /^[\s|:=*_-]+$/
-const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[ xX]\]\s+)?)?/
-/** The repetitions are bounded to avoid quadratic time on a text full of brackets. */
-const picture =
-  /!\[\[[^\][\n]{0,400}\]\]|!\[([^\][|\n]{0,200})(?:\|[^\][\n]{0,50})?\]\([^()\n]{0,500}\)/g
-const link = /\[([^\][\n]{0,200})\](?:\([^()\n]{0,500}\))/g
-const wikiLink = /\[\[([^\][\n]{0,200}\|)?([^\][\n]{0,200})\]\]/g
-const strong = /\*\*|~~|`+/g
-const slant =
-  /(?<![\p{L}\p{N}_*])[_*]{1,8}(?=[\p{L}\p{N}\p{P}])|(?<=[\p{L}\p{N}\p{P}])[_*]{1,8}(?![\p{L}\p{N}_*])/gu
-
-/** A heuristic that is good enough for previews; it does not parse Markdown. */
-function withoutMarks(text: string): string {
-  const lines = text.split(/[\r\n]/).map((line) => {
-    if (fence.test(line) || rule.test(line)) return ''
-    const seen = line.replace(lead, '')
-    const bare = seen.includes('[') ? withoutLinks(seen) : seen
-    const upright = bare.replace(strong, '')
-    const plain = /[_*]/.test(upright) ? upright.replace(slant, '') : upright
-    return plain.trimStart().startsWith('|') ? plain.replaceAll('|', ' ') : plain
-  })
-  return lines.join('\n')
+/** Ever longer beginnings of the text after `start`, each behind a line break, so that a rule is not read as more front matter. */
+function* beginnings(text: string, start: number): Generator<string> {
+  for (let length = firstLookLength; ; length *= 4) {
+    const end = endOfLook(text, start, Math.min(length, lookLengthMax))
+    yield `\n${text.slice(start, end)}`
+    if (end >= text.length || length >= lookLengthMax) return
+  }
 }
 
-function withoutLinks(line: string): string {
-  return line.replace(picture, '$1').replace(wikiLink, '$2').replace(link, '$1')
+/** A look ends with a line, and behind a comment that it has opened, so that it cuts no construct in two. */
+function endOfLook(text: string, start: number, length: number): number {
+  if (start + length >= text.length) return text.length
+  const seen = text.slice(start, start + length)
+  const ahead = text.slice(start + length, start + length + overhangMax)
+  const isInComment = seen.includes('%%') && seen.split('%%').length % 2 === 0
+  const comment = isInComment ? ahead.indexOf('%%') + 1 : 0
+  const rest = ahead.slice(comment).search(/[\r\n]/)
+  return start + length + (rest < 0 ? ahead.length : comment + rest)
 }
 
 const lineEnd = /[\r\n]/g
+const line = /\S[^\r\n]*/g
 
-/** The first line with words. If there is none, `end` is the end of the text. */
-function firstLine(text: string, start: number): { readonly words: string; readonly end: number } {
-  const gap = /\s*/y
-  let from = start
-  while (from < Math.min(text.length, start + lookLengthMax)) {
-    gap.lastIndex = from
-    from += gap.exec(text)?.[0].length ?? 0
-    lineEnd.lastIndex = from
-    const end = lineEnd.exec(text)?.index ?? text.length
-    const line = text.slice(from, Math.min(end, from + lookLengthMax))
-    const words = cut(onOneLine(withoutMarks(line).replace(/^\s*#+/, '')), titleLengthMax)
-    if (words !== '') return { words, end }
-    from = end + 1
+/** The first line with words in a plain text. If there is none, `end` is the end of the text. */
+function firstLine(plain: string): { readonly words: string; readonly end: number } {
+  line.lastIndex = 0
+  for (let found = line.exec(plain); found !== null; found = line.exec(plain)) {
+    const words = cut(
+      onOneLine(found[0].slice(0, lookLengthMax).replace(/^#+/, '')),
+      titleLengthMax,
+    )
+    if (words !== '') return { words, end: line.lastIndex }
   }
-  return { words: '', end: text.length }
+  return { words: '', end: plain.length }
 }
 
 /** Turns each run of white space and control characters into one space. */

@@ -3,12 +3,12 @@ import type { FileRecord } from '../../src-shared/files/file.ts'
 import {
   FileNames,
   homeOf,
-  joinedPath,
   linksIn,
   linkTo,
   pathIn,
   relinked,
 } from '../../src-shared/files/links.ts'
+import { joinedPath } from '../../src-shared/markdown/paths.ts'
 
 function record(source: string, path: string): FileRecord {
   const named = { source, path, hash: 'a'.repeat(64), size: 1, type: 'image/png' }
@@ -24,7 +24,14 @@ test('links are found in every way that people and programs write them', () => {
     '[ref]: f.png "title"',
     '[web](https://example.org/g.png) [here](#part) [](h.png)[](i.png)',
   ].join('\n')
-  const names = ['a.png', 'my film.mp4', 'b(1).png', 'c.png', 'Other note', '../_resources/d.png']
+  const names = [
+    'a.png',
+    'my film.mp4',
+    'b(1).png',
+    '[[c.png]]',
+    '[[Other note]]',
+    '../_resources/d.png',
+  ]
   const rest = ['e.png', 'f.png', 'https://example.org/g.png', '#part', 'h.png', 'i.png']
   expect([...linksIn(text)].sort()).toEqual([...names, ...rest].sort())
   expect(linksIn('no links, only [words] and (more)')).toEqual([])
@@ -85,7 +92,8 @@ test('a link means the nearest file, and first of all what came with its note', 
   expect(find('deep/photo.png', 'Vault')).toBe('Vault:img/deep/photo.png')
   expect(find('photo.png', 'Work')).toBe('Work:photo.png')
   expect(find('photo.png#part', 'Other')).toBe(':photo.png')
-  expect(find('soup.png')).toBeNull()
+  expect(find('soup.png')).toBe('Vault:img/soup.png')
+  expect(find('stew.png')).toBeNull()
   expect(find('gone.png')).toBeNull()
   expect(find('https://example.org/photo.png')).toBeNull()
 })
@@ -93,4 +101,68 @@ test('a link means the nearest file, and first of all what came with its note', 
 test('a letter written in two ways is one letter', () => {
   const files = new FileNames([record('', 'Cafe\u0301.png')])
   expect(files.find('Caf\u00e9.png', homeOf('', ''))?.path).toBe('Cafe\u0301.png')
+})
+
+/** The paths of the files that a text uses. */
+function used(text: string, paths: string[], home = homeOf('Vault', 'Garden/Beds.md')) {
+  const files = new FileNames(paths.map((path) => record('Vault', path)))
+  expect(files.mayBeLinkedFrom(text)).toBe(true)
+  return linksIn(text).flatMap((link) => files.find(link, home)?.path ?? [])
+}
+
+test.each([
+  ['| a |\n|---|\n| ![[cell.png\\|120]] |', 'cell.png'],
+  ['<a href="lease.pdf">lease</a>', 'Files/lease.pdf'],
+  ['<video controls>\n<source src=film.mp4#t=3>\n</video>', 'film.mp4'],
+  ['<img src="q&amp;a.png">', 'q&a.png'],
+  ['![](q&amp;a.png)', 'q&a.png'],
+  ['![](img/two words.png)', 'Garden/img/two words.png'],
+  ['[scan](img/two words (1).pdf "Title")', 'img/two words (1).pdf'],
+  ['![](a.png =100x)', 'a.png'],
+  ['![](img\\back.png)', 'img/back.png'],
+  ['![](..\\img\\_back.png)', 'img/_back.png'],
+  ['![](img%5Cback.png)', 'img/back.png'],
+  ['![](my%20scan.png)', 'my%20scan.png'],
+  ['![[my%20scan.png]]', 'my%20scan.png'],
+  ['![](a.png?raw=true#x)', 'a.png'],
+  ['![](Track #1.mp3)', 'Track #1.mp3'],
+  ['![[Plan: roof.pdf#page=3]]', 'Plan: roof.pdf'],
+  ['[Report [final]](report.pdf)', 'report.pdf'],
+  ['---\ncover: "[[cover.jpg]]"\n---\n', 'cover.jpg'],
+  ['[[LICENSE]]', 'LICENSE'],
+])('%j uses the file %j', (text, path) => {
+  expect(used(text, [path, 'other.png'])).toEqual([path])
+})
+
+test('the strict reading of a link wins over a lenient one', () => {
+  const paths = ['my%20scan.png', 'my scan.png']
+  expect(used('![](my%20scan.png)', paths)).toEqual(['my scan.png'])
+  expect(used('![[my%20scan.png]]', paths)).toEqual(['my%20scan.png'])
+})
+
+test('a wiki link tries the root first, a Markdown link its folder, and both prefer a file below the note', () => {
+  expect(used('![[a.png]] ![](a.png)', ['a.png', 'Garden/a.png'])).toEqual([
+    'a.png',
+    'Garden/a.png',
+  ])
+  const below = ['Car/attachments/image.png', 'Garden/attachments/image.png']
+  expect(used('![[image.png]]', below)).toEqual([below[1]])
+})
+
+test('a link that was copied into another note still finds its file', () => {
+  for (const home of [homeOf('', ''), homeOf('Other', 'a/b/c.md')]) {
+    const paths = ['Garden/img/a.png', 'x/a.png']
+    expect(used('![](../img/a.png) ![](old/a.png)', paths, home)).toEqual(paths)
+  }
+})
+
+test('a link in code is neither a use nor changed', () => {
+  const text = '`[[a.png]]`\n\n```\n![](a.png)\n```\n'
+  expect(used(text, ['a.png'])).toEqual([])
+  expect(relinked(text, () => 'b.png')).toBe(text)
+})
+
+test('a target in front matter is escaped for its quotes', () => {
+  const text = "---\ncover: '[[a.png]]'\n---\n"
+  expect(relinked(text, () => "Bo's.png")).toBe("---\ncover: '[[Bo''s.png]]'\n---\n")
 })

@@ -64,6 +64,7 @@ export class Attachments {
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
+  #stopScanning: () => void = () => undefined
 
   constructor(ports: AttachmentsPorts) {
     this.#ports = ports
@@ -115,6 +116,7 @@ export class Attachments {
   close(): void {
     this.#ports.contents.onDamage.delete(this.#damaged)
     this.#fetcher.close()
+    this.#stopScanning()
   }
 
   /** Call once per tick. */
@@ -123,8 +125,15 @@ export class Attachments {
     this.naming.tick()
     this.#holders.tick()
     this.#ticks++
-    if (this.#ticks % linksTicks === 0) this.links.settle()
+    if (this.#ticks % linksTicks === 0) this.#scanLinks()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
+  }
+
+  /** Parsing every note after a start takes seconds, so it is done in slices. */
+  #scanLinks(): void {
+    this.#stopScanning()
+    if (this.links.settle()) return
+    this.#stopScanning = this.#ports.clock.after(scanPauseMs, () => this.#scanLinks())
   }
 
   /** Some device is known to lack the bytes of a file. */
@@ -137,8 +146,10 @@ export class Attachments {
     return this.#holders.isAnyUnreported
   }
 
-  /** Returns a test for whether a member holds every file that the note links to; null if the note links to none. */
+  /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
+    // The usual case needs no parse of the note.
+    if (!this.naming.hasPending && this.#holders.isAllHeld) return null
     const files = this.links.filesOf(note)
     if (files.length === 0) return null
     return (member) => files.every((file) => this.#holders.has(member, file))
@@ -345,6 +356,7 @@ export class Attachments {
 
 /** Ticks between scans of changed texts for links. */
 const linksTicks = 10
+const scanPauseMs = 30
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000
 

@@ -102,6 +102,18 @@ export class Holders {
     return false
   }
 
+  /** Every member is known to hold every content. False in doubt. Takes no time for each file. */
+  get isAllHeld(): boolean {
+    const { here, memberIds, selfId } = this.#ports
+    const holdsAll = (id: DeviceId): boolean => {
+      const told = this.#told.get(id)
+      return told?.isAll === true && told.index >= this.#newest && told.lacks.size === 0
+    }
+    const held = here()
+    if (held === null || !this.#isWhole(held)) return false
+    return memberIds().every((id) => id === selfId || holdsAll(id))
+  }
+
   /** There are files, and a member has said nothing of them since this device started. */
   get isAnyUnreported(): boolean {
     const { memberIds, selfId } = this.#ports

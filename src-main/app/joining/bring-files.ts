@@ -39,16 +39,18 @@ export async function bringFiles(from: LastState, to: Member, since: Since): Pro
   if (renamed.size === 0) return (text) => text
   const names = new FileNames(from.state.files.values())
   return (text, origin) =>
-    relinked(text, (link) => {
-      const file = names.find(link, homeOfNote(origin))
+    relinked(text, (target, link) => {
+      const file = names.resolve(link, homeOfNote(origin))
       const now = file === null ? undefined : renamed.get(addressOf(file))
-      return now === undefined ? null : withName(link, now)
+      return now === undefined ? null : withName(target, link.kind === 'wiki', now)
     })
 }
 
 /** Replaces the file name in a link and keeps its folder as written. */
-function withName(link: string, { path }: NamedFile): string {
-  return link.slice(0, link.lastIndexOf('/') + 1) + linkTo(path.slice(path.lastIndexOf('/') + 1))
+function withName(target: string, isWiki: boolean, { path }: NamedFile): string {
+  const name = path.slice(path.lastIndexOf('/') + 1)
+  const isLiteral = isWiki && !/[[\]|#]/.test(name)
+  return target.slice(0, target.lastIndexOf('/') + 1) + (isLiteral ? name : linkTo(name))
 }
 
 /** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */

@@ -167,11 +167,11 @@ function excerptAround(text: string, at: number, words: readonly RegExp[]): stri
   const [start, end] = linesAround(text, at)
   const near = text.slice(start, end)
   for (const shown of [plainWords, onOneLine]) {
-    const line = shown(near)
+    const line = shown(near.replace(/^---$/gm, ''))
     const match = firstMatch(line, words)
     if (match === null) continue
     const from = wordStart(line, Math.max(0, match - excerptBefore), match)
-    return `${start + from > 0 ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
+    return `${start + from > 4 ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
   }
   return ''
 }

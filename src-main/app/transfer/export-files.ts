@@ -1,7 +1,8 @@
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { addressOf, sourceOf } from '../../../src-shared/files/file.ts'
 import { folded } from '../../../src-shared/files/fold.ts'
-import { FileNames, joinedPath, linksIn, pathIn } from '../../../src-shared/files/links.ts'
+import { type FileMatch, FileNames, linksIn } from '../../../src-shared/files/links.ts'
+import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
 import {
@@ -37,9 +38,12 @@ export function exportFiles(
   for (const file of displaced) places.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
-    for (const { said, file } of filesIn(note, names)) {
+    for (const { path: written, file } of filesIn(note, names)) {
       if (isAsBrought(path, note, file)) continue
-      const place = joinedPath(path.slice(0, Math.max(0, path.lastIndexOf('/'))), said)
+      const place = joinedPath(
+        path.slice(0, Math.max(0, path.lastIndexOf('/'))),
+        written.normalize(),
+      )
       if (place !== null) places.put(place, file)
     }
   }
@@ -55,7 +59,7 @@ export function filesShownIn(
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {
   const names = new FileNames([...records].filter(({ state }) => state === 'kept'))
-  return [...new Set(notes.flatMap((note) => [...filesIn(note, names)].map(({ file }) => file)))]
+  return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
 }
 
 function isBrought({ source }: FileRecord): boolean {
@@ -70,22 +74,10 @@ export function isAsBrought(path: string, note: ExportedNote, file: FileRecord):
 
 type Linking = Pick<ExportedNote, 'body' | 'origin'>
 
-function* filesIn(
-  note: Linking,
-  names: FileNames,
-): Generator<{ readonly said: string; readonly file: FileRecord }> {
+function filesIn(note: Linking, names: FileNames): readonly FileMatch[] {
+  if (!names.mayBeLinkedFrom(note.body)) return []
   const home = homeOfNote(note.origin)
-  for (const link of linksIn(note.body)) {
-    const file = names.find(link, home)
-    if (file !== null) yield { said: partsOfLink(link, file).said, file }
-  }
-}
-
-/** Splits a link to the file into its decoded path and a fragment such as `#page=2`. */
-export function partsOfLink(link: string, file: FileRecord): { said: string; fragment: string } {
-  const mark = file.path.includes('#') ? -1 : link.indexOf('#')
-  const end = mark < 0 ? link.length : mark
-  return { said: pathIn(link.slice(0, end)) ?? '', fragment: link.slice(end) }
+  return linksIn(note.body).flatMap((link) => names.match(link, home) ?? [])
 }
 
 /** The paths assigned so far in the export. */

@@ -51,7 +51,7 @@ async function fill(zip: ZipFile, { notes, files, isOver }: Filling): Promise<vo
   const entries: ManifestEntry[] = []
   const paths = exportPaths(notes)
   const placed = exportFiles(paths, files.records)
-  const linking = new ExportLinks(placed)
+  const linking = new ExportLinks(paths, placed)
   for (const { path, note } of paths) {
     const mtime = timeOf(note.updatedAt)
     zip.addReadStreamLazy(path, { mtime, mode: 0o100644 }, (ready) => {
