@@ -55,6 +55,16 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['@codemirror/state'],
   },
   'src-shared/notes/front-matter.ts': { modules: [], packages: ['yaml'] },
+  'src-shared/links': {
+    modules: [
+      ...base,
+      'src-shared/files',
+      'src-shared/ipc',
+      'src-shared/markdown',
+      'src-shared/notes',
+    ],
+    packages: [],
+  },
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {

@@ -17,6 +17,7 @@ import type { Access } from './api/access.ts'
 import type { DeviceEvent } from './api/device-api.ts'
 import { DeviceEvents } from './api/device-events.ts'
 import { GroupApi } from './api/group-api.ts'
+import { LinksApi } from './api/links-api.ts'
 import { NotesApi } from './api/notes-api.ts'
 import { PairingApi } from './api/pairing-api.ts'
 import { TransferApi } from './api/transfer-api.ts'
@@ -74,6 +75,7 @@ export class Install {
   readonly #neighbourhood: Neighbourhood
   readonly #contents: Contents
   readonly notes: NotesApi
+  readonly links: LinksApi
   readonly versions: VersionsApi
   readonly transfer: TransferApi
   readonly files: FileApi
@@ -117,6 +119,7 @@ export class Install {
       firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
       firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
     })
+    this.links = new LinksApi(access)
     this.versions = new VersionsApi(access)
     this.transfer = new TransferApi(access, disk)
     this.windows = new WindowsApi({
@@ -176,6 +179,7 @@ export class Install {
     if (!opened.ok) return opened
     this.#memberships.begin()
     this.#events.begin()
+    this.#startLinks(this.#memberships.current)
     this.#keep({})
     await this.pairing.start()
     this.#neighbourhood.start()
@@ -344,7 +348,12 @@ export class Install {
     this.#settingsFile.changed()
   }
 
+  #startLinks({ links }: Member): void {
+    links.start((event) => this.#events.tell({ name: 'links', event }))
+  }
+
   #replaced(before: Member, now: Member): void {
+    this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)
     this.#events.tell({ name: 'device', event: { id: now.selfId } })
     this.#events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])

@@ -17,6 +17,7 @@ import { attachmentRoutes } from './routes/attachments.ts'
 import { deviceRoutes } from './routes/devices.ts'
 import { eventRoutes } from './routes/events.ts'
 import { historyRoutes } from './routes/history.ts'
+import { linkRoutes } from './routes/links.ts'
 import { noteRoutes } from './routes/notes.ts'
 import { transferRoutes } from './routes/transfer.ts'
 import { windowSockets } from './window-socket.ts'
@@ -124,6 +125,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
     return next()
   })
   noteRoutes(app, options.device)
+  linkRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)
   transferRoutes(app, options.device, connections)

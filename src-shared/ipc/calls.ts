@@ -2,9 +2,9 @@
  * Every call that a window may make: its name, request schema and response type. Preload, main process, headless device and
  * window all use this table.
  */
+
 import { z } from 'zod'
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../base/ids.ts'
-import type { Outcome } from '../base/outcome.ts'
 import { fileBytesMax, filePathLengthMax } from '../files/file.ts'
 import { addressLengthMax } from '../members/member.ts'
 import {
@@ -15,6 +15,7 @@ import {
   tagLengthMax,
   titleLengthMax,
 } from '../notes/replicated/limits.ts'
+import { type Call, call } from './call.ts'
 import type {
   AddedFile,
   Consequences,
@@ -42,6 +43,7 @@ import type {
   WindowId,
 } from './contract.ts'
 import { searchLimitMax } from './contract.ts'
+import { linkCalls } from './link-calls.ts'
 import {
   authorLengthMax,
   changesShape,
@@ -110,25 +112,8 @@ const cursors = z
 const oneNote = z.strictObject({ id: noteId })
 const oneDevice = z.strictObject({ id: deviceId })
 
-interface Call<Ask, Answer> {
-  readonly ask: z.ZodType<Ask>
-  /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
-  readonly mayRefuse: boolean
-  /** Carries the type only; never set. */
-  readonly answer?: Answer
-}
-
-function call<Ask>(ask: z.ZodType<Ask>) {
-  return {
-    answers: <Answer>(): Call<Ask, Answer> => ({ ask, mayRefuse: false }),
-    tries: <Value, Failure = Refusal>(): Call<Ask, Outcome<Value, Failure>> => ({
-      ask,
-      mayRefuse: true,
-    }),
-  }
-}
-
 export const calls = {
+  ...linkCalls,
   'status/get': call(nothing).answers<Status>(),
   /**
    * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even

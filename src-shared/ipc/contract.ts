@@ -3,11 +3,13 @@
  *
  * Over 300 lines, because it holds only declarations, which are easier to read in one place.
  */
+
 import type { DeviceId, NoteId } from '../base/ids.ts'
 import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
+import type { LinksChanged } from './links.ts'
 
 // ---- notes -------------------------------------------------------------------------------------------------------
 
@@ -21,6 +23,8 @@ export interface NoteSummary extends FieldValues {
   /** Log index of the last command on this note; 0 while it exists only in this device's outbox. */
   readonly index: number
   readonly tags: readonly string[]
+  /** The `#tags` in the text. Absent if there are none, or until the link index has read the note. */
+  readonly inlineTags?: readonly string[]
   readonly trashed: boolean
   readonly createdAt: string
   readonly updatedAt: string
@@ -466,6 +470,7 @@ export interface Events {
   presence: Presence
   /** Files arrived, were removed or were named. A window that shows files must fetch them again. */
   files: null
+  links: LinksChanged
 }
 
 export type EventName = keyof Events
@@ -480,4 +485,5 @@ export const eventNames = {
   pairing: true,
   presence: true,
   files: true,
+  links: true,
 } as const satisfies Record<EventName, true>

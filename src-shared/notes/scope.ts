@@ -14,6 +14,7 @@ interface Placed {
   readonly pinned: boolean
   readonly notebook: string | null
   readonly tags: readonly string[]
+  readonly inlineTags?: readonly string[]
   /** Number of unreviewed merges. */
   readonly reviews: number
 }
@@ -31,8 +32,27 @@ export function isInScope(note: Placed, scope: Scope): boolean {
     case 'notebook':
       return !note.trashed && isInNotebook(note.notebook, scope.notebook)
     case 'tag':
-      return !note.trashed && note.tags.some((tag) => isSameName(tag, scope.tag))
+      return !note.trashed && hasTag(note, scope.tag)
   }
+}
+
+type Tagged = Pick<Placed, 'tags' | 'inlineTags'>
+
+/** A note's own tags and those in its text, each once. */
+export function tagsOf({ tags, inlineTags = [] }: Tagged): readonly string[] {
+  if (inlineTags.length === 0) return tags
+  return [...tags, ...inlineTags.filter((tag) => !tags.some((own) => isSameName(own, tag)))]
+}
+
+/** Counts both kinds of tag, and nested ones. */
+export function hasTag({ tags, inlineTags }: Tagged, parent: string): boolean {
+  const isUnder = (tag: string) => isUnderTag(tag, parent)
+  return tags.some(isUnder) || inlineTags?.some(isUnder) === true
+}
+
+/** Whether the tag is `parent` itself or nested in it. */
+export function isUnderTag(tag: string, parent: string): boolean {
+  return isInNotebook(tag, parent)
 }
 
 export function isInNotebook(notebook: string | null, within: string): boolean {

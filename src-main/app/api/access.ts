@@ -1,6 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import { withFormerName } from '../links/text-edits.ts'
 import type { Member } from '../member/member.ts'
 import { Writes, woken } from '../writing/writes.ts'
 import type { Refused } from './device-api.ts'
@@ -46,6 +47,7 @@ export function writesOf(member: Member, clock: Clock, by?: WindowId): Writes {
     clock,
     offload,
     refusal: () => refusalOf(member),
+    amend: (before, after, at) => withFormerName(member.links, before, after, at),
   })
 }
 

@@ -152,6 +152,7 @@ export type RefusalKind =
   | 'no-such-file' //         404
   | 'unknown-device' //       404 no such member, or nobody nearby under that ref
   | 'not-now' //              409 the reason is in the message; nothing was changed
+  | 'name-taken' //           409 another note in that notebook has the name
   | 'to-confirm' //           409 more than one may expect: ask again, and say that it is wanted
   | 'rev-too-old' //          409 the base is no longer known: read again
   | 'newcomer-has-notes' //   409 the code is unspent: ask again with notes
@@ -168,13 +169,14 @@ export interface Refused extends Refusal {
   readonly kind: RefusalKind
 }
 
-/** What happens on the device. The first six are the contract's, for windows; the rest are for scripts. */
+/** What happens on the device. The first seven are the contract's, for windows; the rest are for scripts. */
 export type DeviceEvent =
   | { readonly name: 'status'; readonly event: Events['status'] }
   | { readonly name: 'notes'; readonly event: Events['notes'] }
   | { readonly name: 'pairing'; readonly event: Events['pairing'] }
   | { readonly name: 'presence'; readonly event: Events['presence'] }
   | { readonly name: 'files'; readonly event: Events['files'] }
+  | { readonly name: 'links'; readonly event: Events['links'] }
   /** Only for `windows`, which have the note open. */
   | { readonly name: 'note'; readonly event: Events['note']; readonly windows: readonly WindowId[] }
   /** A committed change of a note was applied here. */

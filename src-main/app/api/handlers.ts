@@ -63,6 +63,20 @@ function answersOf(device: Device): Answers {
     'notes/resolve': ({ id, ...ask }, window) =>
       quietly(device.versions.resolve(id, ask, saved, window)),
     'notes/search': (ask) => device.notes.search(ask),
+    'links/resolve': (request) => device.links.resolve(request),
+    'links/backlinks': (request) => device.links.backlinks(request),
+    'links/mentions': (request) => device.links.mentions(request),
+    'links/link-mention': (request) => device.links.linkMention(request),
+    'links/name-block': (request) => device.links.nameBlock(request),
+    'links/graph': (request) => device.links.graph(request),
+    'links/names': (request) => device.links.names(request),
+    'links/tasks': () => device.links.tasks(),
+    'links/tags': () => device.links.tags(),
+    'links/text': ({ id }) => device.links.text(id),
+    'links/rename': ({ id, name }) => device.links.rename(id, name),
+    'links/move': (request) => device.links.move(request),
+    'links/title-left': ({ id }) => device.links.titleLeft(id),
+    'links/undo': ({ undo }) => device.links.undo(undo),
     'files/import': ({ files, ...run }, window) =>
       device.transfer.importFiles(
         run,

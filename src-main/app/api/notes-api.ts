@@ -9,10 +9,11 @@ import type {
   SearchAnswer,
 } from '../../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
-import { keptFields } from '../../../src-shared/notes/fields.ts'
+import { keptFields, shownFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { FileApi } from '../attachments/file-api.ts'
+import { namesTag, withInlineTags } from '../links/inline-tags.ts'
 import { tooLarge } from '../writing/based-edit.ts'
 import type { Writes } from '../writing/writes.ts'
 import { type Access, awakened, refusalOf, writesOf } from './access.ts'
@@ -68,13 +69,17 @@ export class NotesApi {
   }
 
   async list(ask: ListNotes): Promise<Outcome<NotePage, Refused>> {
-    const { texts, view } = await this.#ports.member()
+    const { texts, view, links } = await this.#ports.member()
+    if (ask.tag !== null || namesTag(ask.query ?? '')) await links.index.read()
     if ((ask.query ?? '') !== '') await texts.wakeAll()
-    return view.page(ask)
+    const page = view.page(ask)
+    if (!page.ok) return page
+    return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
   }
 
   async search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
-    const { texts, view } = await this.#ports.member()
+    const { texts, view, links } = await this.#ports.member()
+    if (ask.within.kind === 'tag' || namesTag(ask.query)) await links.index.read()
     await texts.wakeAll()
     return view.search(ask)
   }
@@ -89,7 +94,12 @@ export class NotesApi {
     if (unread !== null) return fail(unread)
     const detail = member.view.detail(id)
     if (detail === null) return fail(noSuchNote)
-    return ok({ ...detail, files: await this.#ports.files.of(id, detail.draft ?? detail.body) })
+    const [summary = detail.summary] = await withInlineTags(member.links, [detail.summary])
+    return ok({
+      ...detail,
+      summary,
+      files: await this.#ports.files.of(id, detail.draft ?? detail.body),
+    })
   }
 
   async create(note: NewNote, wait: Wait): Writing {
@@ -126,7 +136,7 @@ export class NotesApi {
 
   /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */
   async putText(id: NoteId, ask: PutText, wait: Wait): Writing {
-    return (await this.#writes()).putText(id, ask, wait)
+    return this.#moving(id, ask, wait, (writes, ms) => writes.putText(id, ask, ms))
   }
 
   /** Takes a change set made at `baseRev`, mapped over what came since. */
@@ -135,7 +145,7 @@ export class NotesApi {
   }
 
   async edit(id: NoteId, ask: EditNote, wait: Wait): Writing {
-    return (await this.#writes()).edit(id, ask, wait)
+    return this.#moving(id, ask, wait, (writes, ms) => writes.edit(id, ask, ms))
   }
 
   trash(id: NoteId, wait: Wait): Writing {
@@ -152,6 +162,24 @@ export class NotesApi {
 
   async #wish(id: NoteId, wanted: Wish, wait: Wait): Writing {
     return (await this.#writes()).wish(id, wanted, wait)
+  }
+
+  /** A write that moves the note to another notebook repairs the links that this breaks. */
+  async #moving(
+    id: NoteId,
+    { notebook }: Pick<EditNote, 'notebook'>,
+    wait: Wait,
+    write: (writes: Writes, wait: Wait) => Writing,
+  ): Writing {
+    const member = await this.#ports.member()
+    const writes = writesOf(member, this.#ports.clock)
+    const note = notebook === undefined ? null : member.links.notes.note(id)
+    if (notebook === undefined || note === null || shownFields(note.fields).notebook === notebook) {
+      return write(writes, wait)
+    }
+    const options = { write: () => write(writes, { ms: 0 }) }
+    const moved = await member.links.renames.change([{ id, notebook }], options)
+    return moved.ok ? writes.change(id, ok, wait) : moved
   }
 
   async #writes(): Promise<Writes> {

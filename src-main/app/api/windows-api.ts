@@ -37,7 +37,10 @@ export class WindowsApi {
   }
 
   close(id: NoteId, window: WindowId): void {
-    void this.#ports.member().then(({ documents }) => documents.closeFor(id, window))
+    void this.#ports.member().then(({ documents, links }) => {
+      links.titles.closed(window, id)
+      documents.closeFor(id, window)
+    })
   }
 
   async push(
@@ -51,8 +54,12 @@ export class WindowsApi {
     // The refusal needs a second check only after an `await`.
     const unread = waking === null ? null : ((await waking) ?? refusalOf(member))
     if (unread !== null) return fail(unread)
+    const before = member.documents.get(ask.id)
     const pushed = member.documents.push(ask, window)
     if (pushed.ok) {
+      const after = member.documents.get(ask.id)
+      if (before !== undefined && after !== undefined)
+        member.links.titles.typed(before, after, window)
       // The window drops its steps when it gets the response, so they must be durable first.
       const kept = await isKept(member, ask.id)
       return kept.ok ? pushed : kept
@@ -108,7 +115,8 @@ export class WindowsApi {
   }
 
   windowGone(window: WindowId): void {
-    void this.#ports.member().then(({ documents, presence }) => {
+    void this.#ports.member().then(({ documents, presence, links }) => {
+      links.titles.closed(window)
       presence.tell(window, null)
       documents.windowGone(window)
     })

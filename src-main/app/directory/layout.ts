@@ -25,6 +25,7 @@ export const membershipDirs = [
   'outbox',
   'history',
   'names',
+  'renames',
 ] as const
 /** Attachment contents belong to the install and survive a membership switch, except when the device is erased. */
 const erasedDirs = [...membershipDirs, 'files'] as const

@@ -8,6 +8,7 @@ import type { HashesVerdict } from '../state/state-hashes.ts'
 import type { StateRepair } from '../state/state-repair.ts'
 import type { Health } from './health.ts'
 import type { MemberOptions, Removal } from './member-options.ts'
+import type { NoteObserver } from './note-observer.ts'
 
 /** The internals of a `Member` that only its own parts may use. */
 export interface Inside {
@@ -16,6 +17,8 @@ export interface Inside {
   readonly tickMs: number
   readonly replicaEvents: ReplicaEvents
   firstRows(): FirstRows
+  /** All views that are derived from the notes. */
+  views(): NoteObserver
   repair(): StateRepair
   /** The note store has been reconciled with the state, and now gets each change. */
   isStoreBased(): boolean

@@ -1,14 +1,13 @@
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import { awake } from '../../../src-shared/notes/resting.ts'
 import { snapshotLookMs } from '../past/past-fetcher.ts'
-import type { MachineEvents, StateMachine } from '../state/machine.ts'
+import type { MachineEvents } from '../state/machine.ts'
+import { awakeNotes } from './derived-views.ts'
 import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
 import { isDifference } from './trouble.ts'
 
-/** Passes applied entries on to documents, history, store, list and windows. Every handler must be quick. */
+/** Passes applied entries on to documents, history, store and the derived views. Every handler must be quick. */
 export function machineEvents(member: Member, inside: Inside): MachineEvents {
   const { machine } = member
   const { events, log } = inside.options
@@ -26,18 +25,13 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
     },
     restored: (metadata) => {
       const notes = awakeNotes(machine)
-      member.byIndex.reset(machine.state.notes.values())
+      inside.views().reset()
       member.history.replaced(notes)
       member.fetcher.lookIn(snapshotLookMs)
       member.documents.restored(isDifference(member.trouble))
       inside.repair().restored(metadata.index)
-      member.attachments.links.reset()
-      member.attachments.renamed()
       member.network.membersChanged()
       inside.files.store.reconcile(notes, metadata.index)
-      inside.firstRows().replaced()
-      member.view.searchIndex.replaced()
-      allNotesChanged()
       inside.membersChanged([], metadata.confState)
     },
     outdated: (version, index) => {
@@ -48,15 +42,10 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
   }
 }
 
-/** All notes. Only valid right after the state was loaded or replaced, when every text is in memory. */
-export function awakeNotes({ state }: StateMachine): readonly Note[] {
-  return Array.from(state.notes.values(), awake)
-}
-
 function tellOf(applied: Applied, at: LogPlace, member: Member, inside: Inside): void {
   const { events } = inside.options
   const { outbox, store } = inside.files
-  const { attachments, byIndex, documents, history } = member
+  const { attachments, documents, history } = member
   outbox.applied({ index: at.index, term: at.term, reporterTerm: member.replica.term })
   documents.applied(applied)
   if (applied.kind === 'device') events.status()
@@ -66,17 +55,12 @@ function tellOf(applied: Applied, at: LogPlace, member: Member, inside: Inside):
   const { noteId } = command
   if (note === null) {
     history.gone(noteId)
-    byIndex.remove(noteId)
-    attachments.links.gone(noteId)
     if (inside.isStoreBased()) store.gone(noteId, at.index)
+    inside.views().purged(noteId)
   } else {
     history.applied({ command, note, change }, at)
-    if (note.index === at.index) byIndex.touch(noteId, at.index)
     if (inside.isStoreBased()) store.reflect(note)
-    attachments.wrote(note)
+    inside.views().changed(noteId, 'applied')
   }
   events.applied(noteId, note?.rev ?? applied.result.rev)
-  events.notes([noteId])
-  inside.firstRows().changed(noteId)
-  member.view.searchIndex.changed(noteId)
 }

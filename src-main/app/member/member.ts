@@ -41,6 +41,7 @@ import type { Courier } from '../writing/courier.ts'
 import type { Documents } from '../writing/documents.ts'
 import { GroupContact } from '../writing/group-contact.ts'
 import type { PresenceExchange } from '../writing/presence.ts'
+import { awakeNotes, derivedViews } from './derived-views.ts'
 import {
   makeChanges,
   makeComparison,
@@ -57,8 +58,10 @@ import {
 } from './group-parts.ts'
 import { Health } from './health.ts'
 import type { Inside } from './inside.ts'
-import { awakeNotes, machineEvents } from './machine-events.ts'
+import { type Links, makeLinks } from './link-parts.ts'
+import { machineEvents } from './machine-events.ts'
 import type { MemberNetwork, MemberOptions, Removal } from './member-options.ts'
+import type { NoteObserver } from './note-observer.ts'
 import {
   closeFiles,
   makeAttachments,
@@ -121,6 +124,8 @@ export class Member {
   readonly texts: RestingTexts
   readonly attachments: Attachments
   readonly view: NotesView
+  readonly links: Links
+  readonly #views: NoteObserver
   readonly #firstRows: FirstRows
   readonly conditions: ConditionWaiter
   readonly byIndex = new NotesByIndex()
@@ -163,6 +168,7 @@ export class Member {
         halted: (error) => this.halt(error),
       },
       firstRows: () => this.#firstRows,
+      views: () => this.#views,
       repair: () => this.#repair,
       isStoreBased: () => this.#isStoreBased,
       membersChanged: (removed, confState) => this.#membersChanged(removed, confState),
@@ -206,6 +212,8 @@ export class Member {
     this.steady = makeSteady(this, inside)
     this.view = makeView(this, inside)
     this.#firstRows = makeFirstRows(this, inside)
+    this.links = makeLinks(this, inside)
+    this.#views = derivedViews(this, inside)
     this.byIndex.reset(machine.state.notes.values())
     this.history.begin(awakeNotes(this.machine))
     this.attachments.links.reset()
@@ -377,6 +385,7 @@ export class Member {
     this.outdatedMembers.close()
     this.conditions.close()
     this.presence.close()
+    this.links.index.close()
     const stopping = this.replica.stop()
     this.machine.release()
     await stopping
@@ -384,6 +393,7 @@ export class Member {
     this.fetcher.close()
     this.attachments.close()
     await this.#keepingDisowned
+    await this.links.renames.settled()
     await closeFiles(this, this.#inside)
   }
 

@@ -46,6 +46,7 @@ export function makeView(member: Member, inside: Inside): NotesView {
     group: () => ({ members: member.roster.memberIds(), applied: machine.index }),
     steady,
     hasFiles: (id) => member.attachments.hasFiles(id),
+    inlineTags: (id) => member.links.index.get(id)?.text?.tags ?? [],
   })
 }
 
@@ -98,9 +99,7 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
     stepped: events.stepped,
     changed: (id: NoteId) => {
       member.ticker.wake()
-      events.notes([id])
-      inside.firstRows().changed(id)
-      member.view.searchIndex.changed(id)
+      inside.views().changed(id, 'pending')
       member.presence.moved(id)
     },
     gaveUp: (id: NoteId, reason: string) => log.warn(`app: note ${id}: ${reason}`),

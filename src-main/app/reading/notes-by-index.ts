@@ -22,6 +22,11 @@ export class NotesByIndex {
     return this.#index.size
   }
 
+  /** 0: there is no such note. */
+  indexOf(id: NoteId): number {
+    return this.#index.get(id) ?? 0
+  }
+
   touch(id: NoteId, index: number): void {
     const last = this.#places.at(-1)
     assert(last === undefined || index >= last.index, 'a note is touched by a later entry only')

@@ -2,6 +2,7 @@
  * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page,
  * search and export must combine the two in the same way.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { isWallTime } from '../../../src-shared/base/json.ts'
@@ -13,6 +14,7 @@ import type {
   NoteSummary,
   SearchAnswer,
 } from '../../../src-shared/ipc/contract.ts'
+import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { shownFields } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
@@ -20,7 +22,7 @@ import { isFound, readQuery, type Searchable } from '../../../src-shared/notes/q
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
-import { isInNotebook, isSameName } from '../../../src-shared/notes/scope.ts'
+import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import type { ListNotes, NoteDetail, NotePage, Refused } from '../api/device-api.ts'
 import {
@@ -45,6 +47,8 @@ export interface NotesViewPorts {
   readonly steady: Steady
   /** Whether a member has the files that the note shows; null: it shows none. */
   readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
+  /** As far as the link index knows them. */
+  readonly inlineTags: (note: NoteId) => readonly string[]
 }
 
 /** Other work gets a turn this often while many texts are looked at. */
@@ -69,7 +73,10 @@ export class NotesView {
     this.searchIndex = new SearchIndex({
       clock: ports.clock,
       ids: () => this.#ids(),
-      summary: (id) => this.summary(id, { members: [], applied: 0 }),
+      summary: (id) => {
+        const note = this.summary(id, { members: [], applied: 0 })
+        return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
+      },
       text: (id) => {
         const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
         return typeof text === 'string' ? text : null
@@ -88,8 +95,12 @@ export class NotesView {
     const note = this.#ports.state().notes.get(id) ?? null
     const document = this.#ports.documents.get(id)
     const pending = document?.pending.commands.length ?? 0
-    if (document !== undefined && pending > 0) return this.#draftSummary(document, group)
-    return note === null ? null : this.#noteSummary(note, group)
+    const summary =
+      document !== undefined && pending > 0
+        ? this.#draftSummary(document, group)
+        : note && this.#noteSummary(note, group)
+    const inlineTags = this.#ports.inlineTags(id)
+    return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
   }
 
   /** As a window shows it. */
@@ -112,7 +123,7 @@ export class NotesView {
   first(among: Iterable<NoteId> = this.#ids()): FirstRow[] {
     const group = this.#ports.group()
     return topOf(this.#places(among)).flatMap(({ id }) => {
-      const { durability: _, ...row } = this.summary(id, group) ?? {}
+      const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
   }
@@ -140,7 +151,8 @@ export class NotesView {
     const wanted = [...this.#places()].filter(
       (place) =>
         place.trashed === (ask.trashed ?? false) &&
-        (tag === null || place.tags.some((each) => isSameName(each, tag))) &&
+        (tag === null ||
+          hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
         (notebook === null || isInNotebook(place.notebook, notebook)) &&
         (after === null || byAge(after, place) < 0),
     )
@@ -190,7 +202,8 @@ export class NotesView {
       if (trashed) return []
       const document = documents.get(id)
       const note = document === undefined ? state().notes.get(id) : draftOfDocument(document)
-      return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null }
+      const names = nameFieldsIn(note?.fields ?? {})
+      return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
     })
     return exportPaths(notes).map(({ path, note: { id, origin } }) => ({ id, origin, path }))
   }
@@ -216,9 +229,9 @@ export class NotesView {
   }
 
   #searchable(note: NoteSummary): Searchable {
-    const { id, title, tags, notebook, pinned, reviews } = note
+    const { id, title, notebook, pinned, reviews } = note
     const text = this.#ports.documents.get(id)?.text ?? this.#textOf(id)
-    return { title, text, tags, notebook, pinned, reviews }
+    return { title, text, tags: tagsOf(note), notebook, pinned, reviews }
   }
 
   #textOf(id: NoteId): string {

@@ -2,6 +2,9 @@
 
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../../src-shared/base/json.ts'
+import { mentionsIn } from '../../../src-shared/links/mentions.ts'
+import { textFactsOf } from '../../../src-shared/links/note-links.ts'
+import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { advance } from '../../../src-shared/notes/editing/advance.ts'
 import { rebased, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
 import { assemble } from '../../../src-shared/notes/replicated/apply-entry.ts'
@@ -27,9 +30,12 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeFrames,
   encodeNote,
   encodeRecord,
+  linksOf,
+  mentionsIn,
   rebased,
   rebasedFile,
   remerged,
+  textFactsOf,
   textHash,
   walked,
   writeJson,

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { withinBytes } from '../../../src-shared/base/utf8.ts'
+import { nameFieldsIn, namesOf, renamedField } from '../../../src-shared/links/note-names.ts'
 import { draftOf } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { type FieldValues, shownFields } from '../../../src-shared/notes/fields.ts'
@@ -8,6 +9,7 @@ import {
   notebookOfPath,
   noteEndings,
 } from '../../../src-shared/notes/file-names.ts'
+import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { checkedPath } from './markdown-file.ts'
@@ -17,7 +19,10 @@ export type ExportedNote = Pick<
   Note,
   'id' | 'title' | 'body' | 'tags' | 'origin' | 'rev' | 'createdAt' | 'updatedAt'
 > &
-  FieldValues
+  FieldValues & {
+    /** The fields that renames have left; see note-names.ts. */
+    readonly names?: FieldMap
+  }
 
 /** The note with its pending edits; null if it is trashed or purged. */
 export function exportedNote(
@@ -40,13 +45,18 @@ export function chosenNote(
   const { text: body, purged: _purged, fields, ...facts } = draft
   // Only committed text has a revision.
   const rev = note !== null && note.body === body ? note.rev : 0
-  return { id, body, rev, ...facts, ...shownFields(fields) }
+  return { id, body, rev, ...facts, ...shownFields(fields), ...namesIn(fields) }
+}
+
+function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {
+  const names = nameFieldsIn(fields)
+  return Object.keys(names).length === 0 ? {} : { names }
 }
 
 /** The fields that determine a note's export path. */
 export type NamedNote = Pick<
   ExportedNote,
-  'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt'
+  'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt' | 'names'
 >
 
 export interface ExportPath<N> {
@@ -58,20 +68,23 @@ export interface ExportPath<N> {
 export const titleBytesMax = 200
 
 /**
- * Each note's export path, sorted by path. An imported note keeps its original path unless it was moved to another notebook;
+ * Each note's export path, sorted by path. An imported note keeps its original path unless it was moved or renamed;
  * only names that some system rejects are changed. Other notes go into their notebook's folder, named after their original file
- * or their title. On a collision the older note (by creation, then id) wins and the other gets a number: `name (2).md`. Paths
+ * or their title. On a collision the note that had the path first wins and the other gets a number: `name (2).md`. Paths
  * are compared case-insensitively, as on most machines.
  */
 export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
-  const sorted = [...notes].sort(byAge)
+  const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
+    .sort(bySeniority)
+    .map(({ note }) => note)
   const folders = new Set(sorted.flatMap((note) => foldersOf(wantedPath(note)).map(folded)))
   const taken = new Taken()
   const paths: ExportPath<N>[] = []
   const late: { wanted: string; note: N }[] = []
   for (const note of sorted) {
     const wanted = wantedPath(note)
-    const isOwn = wanted === keptPath(note) && !folders.has(folded(wanted))
+    const isOriginal = wanted === keptPath(note) && sinceOf(note) === note.createdAt
+    const isOwn = isOriginal && !folders.has(folded(wanted))
     if (isOwn && taken.add(wanted)) paths.push({ path: wanted, note })
     else late.push({ wanted, note })
   }
@@ -87,11 +100,12 @@ function keptPath(note: NamedNote): string | null {
 }
 
 function wantedPath(note: NamedNote): string {
-  const kept = keptPath(note)
-  if (kept !== null) return kept.split('/').map(everywhere).join('/')
   const path = originPath(note)
   const own = path?.slice(path.lastIndexOf('/') + 1)
-  const name = own === undefined ? `${fileNameOf(note)}.md` : everywhere(own)
+  const isTitled = own === undefined || note.names?.[renamedField] === true
+  const name = isTitled ? fileNameOf(note) + (parted(own ?? '').ending || '.md') : everywhere(own)
+  const kept = keptPath(note)
+  if (kept !== null) return [...kept.split('/').slice(0, -1).map(everywhere), name].join('/')
   const folders = note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ?? []
   return [...folders, name].join('/')
 }
@@ -127,9 +141,18 @@ export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): strin
   return name === '' ? 'Untitled' : avoidReservedName(name)
 }
 
-function byAge(a: NamedNote, b: NamedNote): number {
-  if (a.createdAt !== b.createdAt) return a.createdAt < b.createdAt ? -1 : 1
-  return compared(a.id, b.id)
+function sinceOf(note: NamedNote): string {
+  const { names, notebook, title, body, origin } = note
+  if (names === undefined) return note.createdAt
+  const fields = withField(names, { field: 'notebook', value: notebook })
+  return namesOf({ ...note, fields, title: title ?? derivedTitle(body, origin?.path) }).since
+}
+
+type Dated = { readonly note: NamedNote; readonly since: string }
+
+function bySeniority(a: Dated, b: Dated): number {
+  if (a.since !== b.since) return a.since < b.since ? -1 : 1
+  return compared(a.note.id, b.note.id)
 }
 
 function compared(a: NoteId, b: NoteId): number {

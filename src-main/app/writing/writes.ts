@@ -37,6 +37,8 @@ export interface WritesPorts {
   refusal(): Refused | null
   /** The requesting window. The steps carry its id, so that it can undo them. */
   readonly by?: WindowId
+  /** Adds what must be saved together with an edit of a text or a title. */
+  amend?(before: Document, after: Document, at: string): Document
 }
 
 type Result = Outcome<Written, Refused>
@@ -115,11 +117,16 @@ export class Writes {
     return this.#edit(id, wait, (document, at) => withWishes(document, [wanted], at))
   }
 
+  /** Any edit, as it is: `amend` adds nothing to it. */
+  change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, edit, false)
+  }
+
   #isLive(id: NoteId): IsLive {
     return (rev) => this.#ports.documents.isLive(id, rev)
   }
 
-  async #edit(id: NoteId, wait: Wait, change: Edit): Promise<Result> {
+  async #edit(id: NoteId, wait: Wait, change: Edit, amends = true): Promise<Result> {
     const { documents, clock } = this.#ports
     const earlier = documents.writeOrder.enter(id)
     if (earlier !== null) await earlier
@@ -132,10 +139,12 @@ export class Writes {
         if (unread !== null) return fail(unread)
         const open = documents.find(id)
         if (open === null) return fail(noSuchNote)
-        const changed = change(open.document, clock.wall())
+        const at = clock.wall()
+        const changed = change(open.document, at)
         if (!(changed instanceof Promise) && changed.ok) {
+          const amended = amends ? this.#ports.amend?.(open.document, changed.value, at) : undefined
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
-          return this.#submit(open, this.#signed(open.document, changed.value), wait)
+          return this.#submit(open, this.#signed(open.document, amended ?? changed.value), wait)
         }
         documents.letGo(open)
         if (!(changed instanceof Promise)) return changed

@@ -172,7 +172,7 @@ function listAsk(query: URLSearchParams): ListNotes | string {
 
 function listed(note: NoteSummary) {
   const { id, title, titleDerived, rev, tags, trashed, createdAt, updatedAt, durability } = note
-  const places = { tags, trashed, ...fieldsIn(note) }
+  const places = { tags, inlineTags: note.inlineTags ?? [], trashed, ...fieldsIn(note) }
   return { id, title, titleDerived, rev, ...places, createdAt, updatedAt, durability }
 }
 

@@ -18,6 +18,7 @@ import type {
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
 import { windowUnderTest } from './build.ts'
+import { fakeLinks } from './fake-links.ts'
 import { FakeNotes } from './fake-notes.ts'
 import type { StatusNow } from './worlds.ts'
 
@@ -225,6 +226,7 @@ function usualAnswers(main: FakeMain): {
     'notes/reviews': () => ok([]),
     'notes/resolve': () => ok(null),
     'notes/search': (ask) => notes.search(ask),
+    ...fakeLinks(notes),
     'files/import': ({ files }) => ok(importAll(main, files)),
     'files/zip': () => fail({ kind: 'malformed', message: 'This is not a zip.' }),
     'files/attach': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),

@@ -1,0 +1,69 @@
+/** The types of the window's calls and events about links. The calls are listed in link-calls.ts. */
+import type { NoteId } from '../base/ids.ts'
+
+/** The note that a link leads to. */
+export interface LinkedNote {
+  readonly id: NoteId
+  readonly title: string
+}
+
+/** A sentence that holds a link to a note, or mentions its name. */
+export interface LinkContext {
+  /** Where the link or the mention is in the text of its note. */
+  readonly from: number
+  readonly to: number
+  /** The sentence as plain words, in three parts; `match` is the link's label or the mention. */
+  readonly before: string
+  readonly match: string
+  readonly after: string
+}
+
+export interface LinkingNote extends LinkedNote {
+  /** The first few; `count` says how many there are. */
+  readonly contexts: readonly LinkContext[]
+  readonly count: number
+}
+
+export interface LinkingNotes {
+  /** Sorted by title. */
+  readonly notes: readonly LinkingNote[]
+  /** Includes the notes beyond the limit. */
+  readonly total: number
+}
+
+export interface LinkGraph {
+  readonly nodes: readonly (LinkedNote & { readonly notebook: string | null })[]
+  /** Indexes into `nodes`, two for each edge: from, to, from, to, … */
+  readonly edges: readonly number[]
+}
+
+export interface NameMatch extends LinkedNote {
+  readonly notebook: string | null
+  /** The alias that matched; null if the title, the name or the path did. */
+  readonly alias: string | null
+  /** The query is the whole title, name or alias. */
+  readonly isExact: boolean
+  /** What to write between `[[` and `]]` in the note `from`, without a label. */
+  readonly link: string
+}
+
+export interface TagCount {
+  readonly tag: string
+  /** Notes with exactly this tag, and notes with it or with a tag nested in it. */
+  readonly own: number
+  readonly count: number
+}
+
+export interface Renamed {
+  /** The notes whose links were rewritten. */
+  readonly updated: readonly NoteId[]
+  /** For `links/undo`; null if nothing changed. */
+  readonly undo: string | null
+}
+
+export interface LinksChanged {
+  /** A note came, went or got another name or alias, so any link may lead elsewhere now. */
+  readonly names: boolean
+  /** Notes whose text changed. */
+  readonly notes: readonly NoteId[]
+}

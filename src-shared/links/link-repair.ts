@@ -1,0 +1,206 @@
+/**
+ * Rewrites links after notes were renamed or moved. A plan names links by how they are written, not by position, so it still
+ * fits a text that was edited since, and can be applied again after a crash.
+ */
+import type { NoteId } from '../base/ids.ts'
+import type { Edit } from '../markdown/edits.ts'
+import { escapeForQuote } from '../markdown/front-matter-links.ts'
+import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { folded } from '../notes/scope.ts'
+import { destinationSource, labelSource, pathLink, reaches, spelled } from './link-spelling.ts'
+import type { LinkBase, LinkName, NameTable } from './name-table.ts'
+import { linkNameOf } from './note-links.ts'
+import { lastSegment, type NoteNames, splitEnding } from './note-names.ts'
+
+/** The parts of a link that a repair may change, as source text. */
+export type Written = readonly [form: LinkName['form'], path: string, label: string | null]
+
+/** One link of a text. If `after` equals `before`, it only keeps the place of a link that looks like a rewritten one. */
+export interface LinkRewrite {
+  readonly before: Written
+  readonly after: Written
+  /** The note that the link means; null for a link that is not rewritten. */
+  readonly target: NoteId | null
+  /** The words around the link. They tell equal links apart in a text that has gained or lost some. */
+  readonly around: string
+}
+
+/** The names, and the place of the linking note, before or after the rename. */
+export interface LinkView {
+  readonly names: NameTable
+  readonly from: LinkBase
+}
+
+export interface RepairContext {
+  readonly before: LinkView
+  readonly after: LinkView
+  /** Whether the link means an attachment, which goes before a note of that name. */
+  isFile(link: MarkdownLink): boolean
+  /** Rewrites that go before the rules: those that undo an earlier repair. */
+  readonly preferred?: readonly LinkRewrite[]
+  /** An earlier repair of this text, whose links are to keep meaning what they meant then. No other link changes. */
+  readonly earlier?: readonly LinkRewrite[]
+}
+
+interface Site {
+  readonly link: MarkdownLink
+  readonly name: LinkName
+  readonly written: Written
+  readonly around: string
+}
+
+/** On each side of a link, in UTF-16 units. */
+const aroundLength = 24
+
+/** In the order of the text; empty if no link has to change. */
+export function planRepair(text: string, context: RepairContext): readonly LinkRewrite[] {
+  const sites = sitesOf(text)
+  const preferred = matched(sites, context.preferred ?? [], 'before')
+  const earlier = matched(sites, context.earlier ?? [], 'after')
+  const all = sites.map((site): LinkRewrite => {
+    const { written, around } = site
+    const meant = earlier.get(site)?.target ?? null
+    const isFree = context.earlier === undefined || meant !== null
+    const change = preferred.get(site) ?? (isFree ? rewrite(site, context, meant) : null)
+    return {
+      before: written,
+      after: change?.after ?? written,
+      target: change?.target ?? null,
+      around,
+    }
+  })
+  const keys = new Set(all.filter(isChange).flatMap((each) => [each.before, each.after].map(keyOf)))
+  return all.filter(({ before }) => keys.has(keyOf(before)))
+}
+
+/** The edits that carry out a plan; none if the text shows that it was carried out already. */
+export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
+  const sites = sitesOf(text)
+  const present = new Set(sites.map(({ written }) => keyOf(written)))
+  const results = new Set(plan.map(({ after }) => keyOf(after)))
+  const sources = plan.map(({ before }) => keyOf(before))
+  const isUntouched = sources.some((key) => present.has(key) && !results.has(key))
+  const isAsPlanned = () => {
+    const known = new Set([...sources, ...results])
+    const keys = sites.map(({ written }) => keyOf(written)).filter((key) => known.has(key))
+    return keys.join('\n') === sources.join('\n')
+  }
+  if (!isUntouched && !isAsPlanned()) return []
+  const rewrites = matched(sites, plan, 'before')
+  // A link that was copied meanwhile follows the last of its kind.
+  const last = new Map(plan.map((each) => [keyOf(each.before), each]))
+  return sites.flatMap((site) => {
+    const { link, written } = site
+    const [, path, label] = (rewrites.get(site) ?? last.get(keyOf(written)))?.after ?? written
+    const edits: Edit[] = []
+    if (path !== written[1]) edits.push({ ...link.pathSpan, insert: path })
+    if (label !== written[2] && label !== null && link.labelSpan !== null) {
+      edits.push({ ...link.labelSpan, insert: label })
+    }
+    return edits
+  })
+}
+
+export function inverted(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
+  return plan.map((each) => ({ ...each, before: each.after, after: each.before }))
+}
+
+function rewrite(
+  site: Site,
+  { before, after, isFile }: RepairContext,
+  meant: NoteId | null,
+): Pick<LinkRewrite, 'after' | 'target'> | null {
+  const { link, name, written } = site
+  const found = before.names.resolve(before.from, name)
+  if (found?.by === 'id' || (found === null && meant === null) || isFile(link)) return null
+  const old = meant === null ? found?.note : before.names.get(meant)
+  const note = old === undefined ? undefined : after.names.get(old.id)
+  if (old === undefined || note === undefined) return null
+  const isRenamed = old.name !== note.name && found?.by !== 'alias'
+  const now = after.names.resolve(after.from, name)
+  const isRight = now?.note.id === note.id && (now.by !== 'former' || found?.by === 'former')
+  if (isRight && !isRenamed) return null
+  const quoted = (source: string) => escapeForQuote(source, link.quote)
+  const follows = isRenamed && written[2] === quoted(labelSource(name.form, old.name))
+  const label = follows ? quoted(labelSource(name.form, note.name)) : written[2]
+  const path = respelled(site, { old, note, view: after, quoted })
+  return { after: [name.form, path, label], target: note.id }
+}
+
+interface Respelling {
+  readonly old: NoteNames
+  readonly note: NoteNames
+  readonly view: LinkView
+  quoted(source: string): string
+}
+
+/** The link's path with only its name changed, or else the note's path from the root. */
+function respelled({ link, name, written }: Site, { old, note, view, quoted }: Respelling): string {
+  const { form } = name
+  const source = (path: string) =>
+    quoted(form === 'wiki' ? path : destinationSource(path, link.isAngled))
+  const isBare = folded(name.name).endsWith(folded(old.name))
+  const ending = isBare ? '' : splitEnding(name.name).ending
+  const file = spelled(form, note.name) + ending
+  const folderOf = (path: string) => path.slice(0, path.length - lastSegment(path).length)
+  const isRight = (path: string) => reaches(view.names, view.from, { form, name: path }, note)
+  // A slash in the old name was no folder.
+  const hasFolder = !old.name.includes('/')
+  if (file !== ending && isRight((hasFolder ? folderOf(name.name) : '') + file)) {
+    return (hasFolder ? folderOf(written[1]) : '') + source(file)
+  }
+  return source(pathLink(view.names, view.from, note, { form, ending }))
+}
+
+function sitesOf(text: string): readonly Site[] {
+  return linksOf(text).flatMap((link) => {
+    const name = linkNameOf(link)
+    if (name === null || name.name === '' || link.isExternal) return []
+    const { pathSpan, labelSpan } = link
+    // In `[Plan]` and `[Plan][]` the label is what finds the definition.
+    const isKey = link.kind === 'reference' && link.to - (labelSpan?.to ?? 0) <= '][]'.length
+    const label = labelSpan === null || isKey ? null : text.slice(labelSpan.from, labelSpan.to)
+    const before = text
+      .slice(Math.max(0, link.from - aroundLength), link.from)
+      .replace(/^.*\n/s, '')
+    const after = text.slice(link.to, link.to + aroundLength).replace(/\n.*$/s, '')
+    const path = text.slice(pathSpan.from, pathSpan.to)
+    return { link, name, written: [name.form, path, label], around: `${before}\n${after}` }
+  })
+}
+
+function keyOf(written: Written): string {
+  return JSON.stringify(written)
+}
+
+function isChange({ before, after }: LinkRewrite): boolean {
+  return keyOf(before) !== keyOf(after)
+}
+
+/** Pairs links with the rewrites that are written like them: in order, and if their numbers differ, first by the words around. */
+function matched(sites: readonly Site[], plan: readonly LinkRewrite[], side: 'before' | 'after') {
+  const pairs = new Map<Site, LinkRewrite>()
+  const groups = new Map<string, { sites: Site[]; rewrites: LinkRewrite[] }>()
+  for (const each of plan) {
+    const key = keyOf(each[side])
+    const group = groups.get(key) ?? { sites: [], rewrites: [] }
+    groups.set(key, group)
+    group.rewrites.push(each)
+  }
+  for (const site of sites) groups.get(keyOf(site.written))?.sites.push(site)
+  for (const group of groups.values()) {
+    const left = new Set(group.rewrites)
+    const take = (site: Site, fits: (each: LinkRewrite) => boolean): void => {
+      for (const each of pairs.has(site) ? [] : left) {
+        if (!fits(each)) continue
+        left.delete(each)
+        return void pairs.set(site, each)
+      }
+    }
+    if (group.sites.length !== left.size) {
+      for (const site of group.sites) take(site, ({ around }) => around === site.around)
+    }
+    for (const site of group.sites) take(site, () => true)
+  }
+  return pairs
+}

@@ -1,0 +1,57 @@
+/** Ranks notes by how well one of their names matches what was typed, for the quick switcher and for completion. */
+
+/** Ignores case and accents. */
+export function searchForm(text: string): string {
+  const lower = text.toLowerCase()
+  return /^[ -~]*$/.test(lower) ? lower : lower.normalize('NFD').replace(/[\u0300-\u036f]/g, '')
+}
+
+export const exactRank = 0
+
+/** Returns the rank of a name in search form: lower is better, null is no match. */
+export function nameRanker(typed: string): (name: string) => number | null {
+  const query = searchForm(typed).trim().replace(/\s+/g, ' ')
+  const words = query.split(' ')
+  const letters = [...words.join('')]
+  return (name) => {
+    if (!hasInOrder(name, letters)) {
+      return words.length > 1 && words.every((word) => name.includes(word)) ? 4 : null
+    }
+    if (name === query) return exactRank
+    const at = name.indexOf(query)
+    if (at === 0) return 1
+    if (at > 0) return /[\p{L}\p{N}]/u.test(name[at - 1] ?? '') ? 3 : 2
+    return words.every((word) => name.includes(word)) ? 4 : 6
+  }
+}
+
+/** Ranks behind every name that holds all words, and before those that only hold the letters. */
+export const pathRank = 5
+
+function hasInOrder(name: string, letters: readonly string[]): boolean {
+  let at = 0
+  for (const letter of letters) {
+    at = name.indexOf(letter, at) + 1
+    if (at === 0) return false
+  }
+  return true
+}
+
+/** Adds an item to a sorted list of the best `limit` items. */
+export function keepBest<T>(
+  best: T[],
+  item: T,
+  limit: number,
+  compare: (a: T, b: T) => number,
+): void {
+  const last = best[limit - 1]
+  if (last !== undefined && compare(item, last) >= 0) return
+  let [low, high] = [0, best.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (compare(best[middle] as T, item) <= 0) low = middle + 1
+    else high = middle
+  }
+  best.splice(low, 0, item)
+  if (best.length > limit) best.pop()
+}

@@ -1,0 +1,268 @@
+/** Finds the note that a link means. The rules are in README.md. */
+import type { NoteId } from '../base/ids.ts'
+import { noteInLink } from '../ipc/note-link.ts'
+import { folded } from '../notes/scope.ts'
+import {
+  fileSpelling,
+  lastSegment,
+  type NoteNames,
+  type NotePath,
+  splitEnding,
+  wikiSpelling,
+} from './note-names.ts'
+
+/** A link's target without heading, block and label. A Markdown link's is percent-decoded. */
+export interface LinkName {
+  readonly form: 'wiki' | 'markdown'
+  readonly name: string
+}
+
+/** Where a link stands. */
+export type LinkBase = Pick<NoteNames, 'id' | 'source' | 'folder'>
+
+/** In the order in which they are tried. */
+const kinds = ['name', 'title', 'former', 'alias'] as const
+type Kind = (typeof kinds)[number]
+
+export interface Resolved {
+  readonly note: NoteNames
+  /** `number`: as `Plan (2)`, the second of several notes with one path. */
+  readonly by: Kind | 'id' | 'number'
+}
+
+/** One of the paths under which a note is found. */
+interface Entry {
+  readonly note: NoteNames
+  readonly kind: Kind
+  /** Folded, with the ending. */
+  readonly path: string
+  /** A title may hold slashes: a link must cover at least this much of the path. */
+  readonly nameLength: number
+  readonly since: string
+}
+
+const numbered = /^(.+) \(([1-9]\d{0,5})\)$/
+
+/** The key under which the index files a link: every note that it may mean has this among its `keysOf`. */
+export function linkKey(name: string): string {
+  return noteInLink(name) ?? keyOf(folded(name))
+}
+
+export function keysOf(note: NoteNames): ReadonlySet<string> {
+  return new Set([note.id, ...entriesOf(note).map(({ path }) => keyOf(path))])
+}
+
+/** The last segment without endings and numbers, so that all spellings of a name share one key. */
+function keyOf(path: string): string {
+  return lastSegment(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
+}
+
+export class NameTable {
+  readonly #notes = new Map<NoteId, NoteNames>()
+  /** By the last segment of their path. */
+  readonly #entries = new Map<string, readonly Entry[]>()
+
+  readonly #base: NameTable | null
+
+  /** With a `base`, the table shows the base's notes except where it has its own: names as they would be after a rename. */
+  constructor(base: NameTable | null = null) {
+    this.#base = base
+  }
+
+  get(id: NoteId): NoteNames | undefined {
+    return this.#notes.get(id) ?? this.#base?.get(id)
+  }
+
+  /** Without those of a base. */
+  notes(): IterableIterator<NoteNames> {
+    return this.#notes.values()
+  }
+
+  set(note: NoteNames): void {
+    this.delete(note.id)
+    this.#notes.set(note.id, note)
+    for (const entry of entriesOf(note)) {
+      const key = lastSegment(entry.path)
+      this.#entries.set(key, (this.#entries.get(key) ?? []).concat(entry))
+    }
+  }
+
+  delete(id: NoteId): void {
+    const note = this.#notes.get(id)
+    if (note === undefined) return
+    this.#notes.delete(id)
+    for (const { path } of entriesOf(note)) {
+      const key = lastSegment(path)
+      const others = this.#entries.get(key)?.filter((entry) => entry.note !== note) ?? []
+      if (others.length === 0) this.#entries.delete(key)
+      else this.#entries.set(key, others)
+    }
+  }
+
+  /** The table after these notes have got new names. It follows later changes of this one. */
+  with(notes: Iterable<NoteNames>): NameTable {
+    const table = new NameTable(this)
+    for (const note of notes) table.set(note)
+    return table
+  }
+
+  /** The notes that have this path, from any import, in the order in which an export numbers them. */
+  at(path: NotePath, ending = '.md'): readonly NoteNames[] {
+    return this.#sharing(fullPath(path, ending))
+  }
+
+  resolve(from: LinkBase, link: LinkName): Resolved | null {
+    const id = link.name === '' ? from.id : noteInLink(link.name)
+    if (id !== null) {
+      const note = this.get(id)
+      return note === undefined ? null : { note, by: 'id' }
+    }
+    const name = folded(link.name)
+    const entry = this.#find(from, link.form, name)
+    if (entry !== null) return { note: entry.note, by: entry.kind }
+    const { stem, ending } = splitEnding(name)
+    const [, plain, number] = numbered.exec(stem) ?? []
+    const first = plain === undefined ? null : this.#find(from, link.form, plain + ending)
+    const sharing = first === null ? [] : this.#sharing(fullPath(first.note, first.note.ending))
+    const note = sharing.length < 2 ? undefined : sharing[Number(number) - 1]
+    return note === undefined ? null : { note, by: 'number' }
+  }
+
+  #find(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
+    const spellings = [name, `${name}.md`]
+      .map((path) => ({ path, entries: this.#named(lastSegment(path)) }))
+      .filter(({ entries }) => entries.length > 0)
+    if (spellings.length === 0) return null
+    const folder = foldedFolder(from.folder)
+    for (const kind of kinds) {
+      for (const isOwn of [true, false]) {
+        for (const { path, entries } of spellings) {
+          const fits = (entry: Entry) =>
+            entry.kind === kind && (entry.note.source === from.source) === isOwn
+          const found = best(entries.filter(fits), path, folder, form)
+          if (found !== null) return found
+        }
+      }
+    }
+    return null
+  }
+
+  #sharing(path: string): readonly NoteNames[] {
+    const entries = this.#named(lastSegment(path))
+    return entries
+      .filter((entry) => entry.kind === 'name' && entry.path === path)
+      .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))
+      .map(({ note }) => note)
+  }
+
+  #named(key: string): readonly Entry[] {
+    const own = this.#entries.get(key) ?? []
+    if (this.#base === null) return own
+    return [...this.#base.#named(key).filter(({ note }) => !this.#notes.has(note.id)), ...own]
+  }
+}
+
+/** The best match within each import; among imports, the one that had its name first. */
+function best(
+  entries: readonly Entry[],
+  path: string,
+  folder: string,
+  form: LinkName['form'],
+): Entry | null {
+  if (entries.length === 0) return null
+  const rankOf = ranking(path, folder, form)
+  const bySource = new Map<string, { readonly entry: Entry; readonly rank: number }>()
+  for (const entry of entries) {
+    const rank = rankOf(entry)
+    if (rank === null) continue
+    const other = bySource.get(entry.note.source)
+    if (other === undefined || (rank - other.rank || byPath(entry, other.entry)) < 0) {
+      bySource.set(entry.note.source, { entry, rank })
+    }
+  }
+  return Array.from(bySource.values(), ({ entry }) => entry).sort(bySeniority)[0] ?? null
+}
+
+/** Lower is better; null: the link does not fit. */
+function ranking(
+  written: string,
+  folder: string,
+  form: LinkName['form'],
+): (entry: Entry) => number | null {
+  const slash = written.lastIndexOf('/') + 1
+  const path = foldedFolder(written.slice(0, slash)) + written.slice(slash)
+  const [fromRoot, fromFolder] = [joined('', path), joined(folder, path)]
+  if (/^\.{0,2}\//.test(path)) return (entry) => (entry.path === fromFolder ? 0 : null)
+  const [first, second] = form === 'wiki' ? [fromRoot, fromFolder] : [fromFolder, fromRoot]
+  const [end, below] = [`/${path}`, folder === '' ? '' : `${folder}/`]
+  return (entry) => {
+    if (path.length < entry.nameLength && slash === 0) return null
+    if (entry.path === first) return 0
+    if (entry.path === second) return 1
+    if (!entry.path.endsWith(end)) return null
+    return entry.path.startsWith(below) ? 2 : 3
+  }
+}
+
+function byPath(a: Entry, b: Entry): number {
+  if (a.path === b.path) return bySeniority(a, b)
+  return a.path.length - b.path.length || (a.path < b.path ? -1 : 1)
+}
+
+/** A name goes to the note that had it first, a former name to the note that had it last. */
+function bySeniority(a: Entry, b: Entry): number {
+  if (a.since === b.since) return a.note.id < b.note.id ? -1 : 1
+  return a.since < b.since === (a.kind !== 'former') ? -1 : 1
+}
+
+/** Null if the path leads above the root. */
+function joined(folder: string, path: string): string | null {
+  if (!path.includes('/')) return folder === '' ? path : `${folder}/${path}`
+  const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
+  for (const name of path.split('/')) {
+    if (name === '' || name === '.') continue
+    if (name !== '..') names.push(name)
+    else if (names.pop() === undefined) return null
+  }
+  return names.join('/')
+}
+
+/** An import tidies the white space in folder names when it makes notebooks of them. */
+function foldedFolder(folder: string): string {
+  return folded(folder)
+    .replace(/\s+/g, ' ')
+    .replace(/ ?\/ ?/g, '/')
+}
+
+function fullPath({ folder, name }: NotePath, ending: string): string {
+  const file = folded(name + ending)
+  return folder === '' ? file : `${foldedFolder(folder)}/${file}`
+}
+
+function entriesOf(note: NoteNames): readonly Entry[] {
+  const entries: Entry[] = []
+  const add = (kind: Kind, { folder, name }: NotePath, ending: string, since = note.since) => {
+    const path = fullPath({ folder, name }, ending)
+    if (name === '' || entries.some((entry) => entry.path === path)) return
+    entries.push({ note, kind, path, nameLength: folded(name + ending).length, since })
+  }
+  const addSpellings = (kind: Kind, { folder, name }: NotePath, since?: string) => {
+    add(kind, { folder, name }, note.ending, since)
+    add(kind, { folder, name }, '.md', since)
+    const inWiki = (each: string) => each.split('/').map(wikiSpelling).join('/')
+    add(kind, { folder: inWiki(folder), name: wikiSpelling(name) }, '.md', since)
+    const inFile = folder.split('/').map(fileSpelling).join('/')
+    add(kind, { folder: inFile, name: fileSpelling(name) }, '.md', since)
+  }
+  add('name', note, note.ending)
+  if (note.ending !== '.md' || isAwkward(note)) addSpellings('title', note)
+  if (note.title !== note.name) addSpellings('title', { folder: note.folder, name: note.title })
+  for (const former of note.formerNames) addSpellings('former', former, former.since)
+  for (const name of note.aliases) add('alias', { folder: note.folder, name }, '.md')
+  return entries
+}
+
+/** Whether a wiki link or an export spells the path differently. */
+function isAwkward({ folder, name }: NotePath): boolean {
+  return /[#|[\]/\\:*?"<>]|^[ .]|[ .]$|\s\s/.test(name) || /[#|[\]\\:*?"<>.]/.test(folder)
+}

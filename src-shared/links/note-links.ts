@@ -1,0 +1,67 @@
+/** The links of a text that may lead to notes, and what the link index keeps of a text. */
+
+import { noteInLink } from '../ipc/note-link.ts'
+import { decodePercents } from '../markdown/destination.ts'
+import type { MarkdownLink } from '../markdown/links.ts'
+import { scanMarkdown } from '../markdown/scan.ts'
+import { distinctTags } from '../markdown/tags.ts'
+import { frontMatterOf, listUnder } from '../notes/front-matter.ts'
+import type { Anchor } from './anchors.ts'
+import type { LinkName } from './name-table.ts'
+
+/** Null: an external address, or a form that counts for attachments only. */
+export function linkNameOf(link: MarkdownLink): LinkName | null {
+  if (link.isLoose) return null
+  const form = link.kind === 'wiki' ? 'wiki' : 'markdown'
+  if (!link.isExternal) return { form, name: link.path }
+  const [address = ''] = link.path.split('#')
+  return noteInLink(address) === null ? null : { form, name: address }
+}
+
+/** The heading or block that a link names. An address keeps them after its `#`. */
+export function anchorOf(
+  link: Pick<MarkdownLink, 'isExternal' | 'path' | 'heading' | 'block'>,
+): Anchor {
+  const mark = link.isExternal ? link.path.indexOf('#') : -1
+  if (mark < 0) return { heading: link.heading, block: link.block }
+  const part = decodePercents(link.path.slice(mark + 1))
+  return part.startsWith('^')
+    ? { heading: null, block: part.slice(1) }
+    : { heading: part || null, block: null }
+}
+
+/** A link name as one short string: the index holds a hundred thousand. */
+export function packLink({ form, name }: LinkName): string {
+  return (form === 'wiki' ? 'w' : 'm') + name
+}
+
+export function unpackLink(packed: string): LinkName {
+  return { form: packed[0] === 'w' ? 'wiki' : 'markdown', name: packed.slice(1) }
+}
+
+export interface TextFacts {
+  /** Distinct and packed, without links to the note's own headings and blocks. */
+  readonly links: readonly string[]
+  readonly tags: readonly string[]
+  readonly hasOpenTasks: boolean
+}
+
+export function textFactsOf(text: string): TextFacts {
+  const { links, tags, tasks } = scanMarkdown(text)
+  const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
+  return detached({
+    links: [...new Set(names.map(packLink))],
+    tags: distinctTags(tags),
+    hasOpenTasks: tasks.some(({ isDone }) => !isDone),
+  })
+}
+
+export function aliasesOf(text: string): readonly string[] {
+  const matter = frontMatterOf(text)
+  return matter === null ? [] : [...new Set(listUnder(matter, 'aliases', 'alias'))]
+}
+
+/** A copy whose strings are no slices, which would keep a whole text in memory. */
+export function detached<T>(value: T): T {
+  return JSON.parse(JSON.stringify(value)) as T
+}

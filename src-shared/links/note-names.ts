@@ -1,0 +1,155 @@
+/**
+ * The names by which links find a note. What a rename has to remember is kept in note fields, which every release stores and
+ * replicates without knowing them.
+ */
+import type { NoteId } from '../base/ids.ts'
+import { isWallTime } from '../base/json.ts'
+import { sourceOf } from '../files/file.ts'
+import { shownFields } from '../notes/fields.ts'
+import { noteEndings } from '../notes/file-names.ts'
+import type { FieldMap, FieldSetting } from '../notes/replicated/field-map.ts'
+import { textHash } from '../notes/replicated/forgetting.ts'
+import type { Note } from '../notes/replicated/note.ts'
+import { folded } from '../notes/scope.ts'
+
+/** A notebook ("" for none) and a name without its ending. */
+export interface NotePath {
+  readonly folder: string
+  readonly name: string
+}
+
+export interface FormerName extends NotePath {
+  /** When the note got this path. */
+  readonly since: string
+}
+
+export interface NoteNames extends NotePath {
+  readonly id: NoteId
+  /** The import that the note came from; "" if it was written in Quire. */
+  readonly source: string
+  readonly ending: string
+  readonly title: string
+  /** The note has the name of the file that it was imported from, and no other note had it then. */
+  readonly isOriginal: boolean
+  /** Since when the note has its path. Of two notes with one path, links find the earlier. */
+  readonly since: string
+  readonly formerNames: readonly FormerName[]
+  readonly aliases: readonly string[]
+}
+
+/** True: an imported note is named by its title, no longer by its file. */
+export const renamedField = 'renamed'
+/**
+ * Each path has a field of its own, so that concurrent renames do not overwrite each other's. A rename records the new path too:
+ * it becomes a former one if a concurrent rename wins.
+ */
+const formerPrefix = 'former'
+/** The oldest are dropped. */
+export const formerNamesMax = 32
+
+export type NamedFacts = Pick<Note, 'id' | 'origin' | 'fields' | 'createdAt'> & {
+  /** As shown: explicit or derived. */
+  readonly title: string
+}
+
+const none: readonly never[] = []
+
+export function namesOf(note: NamedFacts, aliases: readonly string[] = none): NoteNames {
+  const { id, origin, fields, title, createdAt } = note
+  const file = origin === null ? null : splitEnding(lastSegment(origin.path))
+  const isFileNamed = file !== null && fields[renamedField] !== true
+  const path = { folder: shownFields(fields).notebook ?? '', name: isFileNamed ? file.stem : title }
+  const formerNames = formerNamesIn(fields)
+  const isCurrent = (former: NotePath) => folded(pathOf(former)) === folded(pathOf(path))
+  const since = formerNames.find(isCurrent)?.since ?? createdAt
+  return {
+    id,
+    source: sourceOf(origin?.taken.source ?? ''),
+    folder: path.folder,
+    name: path.name,
+    ending: file?.ending || '.md',
+    title,
+    isOriginal: isFileNamed && since === createdAt,
+    since,
+    formerNames,
+    aliases,
+  }
+}
+
+export function pathOf({ folder, name }: NotePath): string {
+  return folder === '' ? name : `${folder}/${name}`
+}
+
+export function isSamePath(one: NotePath, other: NotePath): boolean {
+  return one.folder === other.folder && one.name === other.name
+}
+
+export function lastSegment(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+export function splitEnding(file: string): { readonly stem: string; readonly ending: string } {
+  const lower = file.toLowerCase()
+  const at = file.length - (noteEndings.find((each) => lower.endsWith(each))?.length ?? 0)
+  return { stem: file.slice(0, at), ending: file.slice(at) }
+}
+
+/** The name without the characters that would end a wiki link or start its heading or label. */
+export function wikiSpelling(name: string): string {
+  return /[#|[\]]/.test(name) ? withSpaces(name, /[#|[\]]+/g) : name
+}
+
+/** The name without the characters that a file name cannot hold, as in an export. */
+export function fileSpelling(name: string): string {
+  return withSpaces(name, /[/\\:*?"<>|]+/g).replace(/^[ .]+|[ .]+$/g, '')
+}
+
+function withSpaces(name: string, marks: RegExp): string {
+  return name.replace(marks, ' ').replace(/\s+/g, ' ').trim()
+}
+
+/** The field settings that add these paths to a note's former names. */
+export function remembering(
+  fields: FieldMap,
+  paths: readonly FormerName[],
+): readonly FieldSetting[] {
+  const added = new Map<string, string>()
+  for (const path of paths) {
+    if (path.name !== '')
+      added.set(formerField(path), [path.since, path.folder, path.name].join('\n'))
+  }
+  const kept = Object.keys(fields).filter((field) => isFormerField(field) && !added.has(field))
+  // A value starts with its time.
+  kept.sort((a, b) => (String(fields[a]) < String(fields[b]) ? 1 : -1))
+  const dropped = kept.slice(Math.max(0, formerNamesMax - added.size))
+  return [
+    ...dropped.map((field) => ({ field, value: null })),
+    ...Array.from(added, ([field, value]) => ({ field, value })),
+  ]
+}
+
+/** The fields that this module keeps, for an export's manifest. */
+export function nameFieldsIn(fields: FieldMap): FieldMap {
+  const isOurs = (field: string) => field === renamedField || isFormerField(field)
+  return Object.fromEntries(Object.entries(fields).filter(([field]) => isOurs(field)))
+}
+
+/** Field names hold letters only, so the digits of the hash become capitals. */
+function formerField(path: NotePath): string {
+  const hash = textHash(folded(pathOf(path))).slice(0, 16)
+  return formerPrefix + hash.replace(/\d/g, (digit) => String.fromCharCode(65 + Number(digit)))
+}
+
+function isFormerField(field: string): boolean {
+  return /^former[a-fA-J]{16}$/.test(field)
+}
+
+function formerNamesIn(fields: FieldMap): readonly FormerName[] {
+  const names: FormerName[] = []
+  for (const field in fields) {
+    if (!isFormerField(field)) continue
+    const [since = '', folder = '', name = ''] = String(fields[field]).split('\n')
+    if (name !== '' && isWallTime(since)) names.push({ since, folder, name })
+  }
+  return names.length === 0 ? none : names
+}

@@ -1,0 +1,41 @@
+/** The sentence around a link or a mention. */
+import type { LinkContext } from '../ipc/links.ts'
+import type { Span } from '../markdown/span.ts'
+import { isInsidePair } from '../notes/replicated/splice.ts'
+import { plainWords } from '../notes/title.ts'
+
+/** How much of a sentence is shown on each side, in UTF-16 units. */
+export const contextLengthMax = 200
+
+/** Skips links, whose names may hold full stops. */
+const sentenceEnd = /\[\[[^\]\n]*\]\]|\]\([^)\n]*\)|([.!?]["'”’)*_]*[ \t]+(?!\p{Ll})|[。！？])/gu
+const placeholder = '\ufffc'
+
+export function sentenceAround(text: string, { from, to }: Span): Span {
+  const whole = (at: number) => (isInsidePair(text, at) ? at - 1 : at)
+  const start = whole(Math.max(0, from - contextLengthMax))
+  const before =
+    text
+      .slice(start, from)
+      .split(/[\r\n]/)
+      .at(-1) ?? ''
+  const after = text.slice(to, whole(to + contextLengthMax)).split(/[\r\n]/)[0] ?? ''
+  const ends = (part: string) =>
+    [...part.matchAll(sentenceEnd)]
+      .filter((match) => match[1] !== undefined)
+      .map((match) => match.index + match[0].length)
+  return {
+    from: from - before.length + (ends(before).at(-1) ?? 0),
+    to: to + (ends(after)[0] ?? after.length),
+  }
+}
+
+export function contextOf(text: string, span: Span, match: string): LinkContext {
+  const { from, to } = span
+  const sentence = sentenceAround(text, span)
+  const [head, tail] = [text.slice(sentence.from, from), text.slice(to, sentence.to)].map((part) =>
+    part.replaceAll(placeholder, ''),
+  )
+  const [before = '', after = ''] = plainWords(head + placeholder + tail).split(placeholder)
+  return { from, to, before, match, after }
+}
