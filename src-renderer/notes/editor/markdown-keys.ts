@@ -91,9 +91,15 @@ interface Span {
   readonly to: number
 }
 
-const marked: Readonly<Record<string, string>> = { '**': 'StrongEmphasis', '*': 'Emphasis' }
+const marked: Readonly<Record<string, string>> = {
+  '**': 'StrongEmphasis',
+  '*': 'Emphasis',
+  '~~': 'Strikethrough',
+  '==': 'Highlight',
+  '`': 'InlineCode',
+}
 
-/** The marks of the bold or italic span that contains the selection. */
+/** The marks of the span of this kind that contains the selection. */
 function marksAround(state: EditorState, chosen: Span, mark: string): readonly Span[] | null {
   const range = withoutMarks(state, chosen)
   const at = range.from === range.to ? range.from : range.from + 1
@@ -115,11 +121,11 @@ function marksAround(state: EditorState, chosen: Span, mark: string): readonly S
 /** Trims marks from both ends of the span: text that is both bold and italic has nested marks. */
 function withoutMarks(state: EditorState, { from, to }: Span): Span {
   const text = state.sliceDoc(from, to)
-  const words = text.replace(/^[*_~]+/, '')
+  const words = text.replace(/^[*_~=`]+/, '')
   const start = from + text.length - words.length
   return words === ''
     ? { from, to }
-    : { from: start, to: start + words.replace(/[*_~]+$/, '').length }
+    : { from: start, to: start + words.replace(/[*_~=`]+$/, '').length }
 }
 
 /** The marks that already exist inside the range. */

@@ -146,7 +146,14 @@ export async function addFiles(
           end.of(id),
           ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),
         ]
-        return state.update({ changes: { from, insert }, effects, userEvent: 'input.paste' })
+        const isWaiting = state.selection.main.head === from
+        const selection = isWaiting ? { anchor: from + insert.length } : undefined
+        return state.update({
+          changes: { from, insert },
+          selection,
+          effects,
+          userEvent: 'input.paste',
+        })
       })
       separator = '\n'
     }
