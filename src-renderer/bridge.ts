@@ -1,6 +1,8 @@
+/** The window's two ways to its device, side by side, so that they offer the same. */
 import { toHex } from '../src-shared/base/bytes.ts'
 import type { NoteId } from '../src-shared/base/ids.ts'
 import type { Outcome } from '../src-shared/base/outcome.ts'
+import { portableFileName } from '../src-shared/files/choosing.ts'
 import { mayBeOpened, shownAs } from '../src-shared/files/media.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
@@ -27,6 +29,12 @@ export interface WindowBridge extends Bridge {
   readonly filesAt: string
   /** Saves a copy: through a save dialog on the desktop, as a download in a browser. */
   saveFile(file: OutsideFile): Promise<Exported>
+  /** The bytes of an attached file; null if this device does not have them. */
+  readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
+  /** Saves a note's page as a file that is named by the title. */
+  saveHtml(title: string, html: string): Promise<Exported>
+  /** Saves what the window would print. Null in a browser, whose print dialog does that. */
+  readonly savePdf: ((title: string) => Promise<Exported>) | null
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileFacts): boolean
   /** Opens the file in another program or a new tab. */
@@ -81,6 +89,9 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     exportNotes: async (ids) => exported(await desktop.export(ids)),
     filesAt: desktop.filesAt,
     saveFile: async (file) => exported(await desktop.saveFile(file)),
+    readFile: (hash) => desktop.readFile(hash),
+    saveHtml: async (title, html) => exported(await desktop.saveHtml(title, html)),
+    savePdf: async (title) => exported(await desktop.savePdf(title)),
     opensFile: ({ path }) => mayBeOpened(path),
     openFile: (file) => refusalOf(desktop.openFile(file)),
     openLink: (address) => {
@@ -147,6 +158,18 @@ function browserBridge(): WindowBridge {
       follow(filesAt + hash, name)
       return { kind: 'saved', name }
     },
+    readFile: async (hash) => {
+      const response = await fetch(filesAt + hash)
+      return response.ok ? new Uint8Array(await response.arrayBuffer()) : null
+    },
+    saveHtml: async (title, html) => {
+      const name = portableFileName(`${title}.html`)
+      const address = URL.createObjectURL(new Blob([html], { type: 'text/html' }))
+      follow(address, name)
+      after(60_000, () => URL.revokeObjectURL(address))
+      return { kind: 'begun', name }
+    },
+    savePdf: null,
     opensFile: ({ type }) =>
       type === 'application/pdf' || (shownAs(type) !== null && type !== 'image/svg+xml'),
     openFile: async ({ hash }) => {

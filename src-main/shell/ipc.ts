@@ -19,12 +19,16 @@ import {
   openFileChannel,
   openLinkChannel,
   openNoteChannel,
+  readFileChannel,
   saveFileChannel,
+  saveHtmlChannel,
+  savePdfChannel,
 } from './channels.ts'
 import { type Colours, isColours } from './desktop-settings.ts'
 import { openFile, saveFile, writeWhole } from './files-out.ts'
 import { parseUnconfirmed } from './handing-over.ts'
 import { isOwnFrame } from './navigation.ts'
+import { readFile, saveHtml, savePdf } from './note-out.ts'
 import { openOutside } from './outside.ts'
 
 type Answer = (event: IpcMainInvokeEvent, ...asked: unknown[]) => Promise<unknown>
@@ -54,6 +58,9 @@ export function serveIpc(device: Device, acts: ShellActs): void {
   })
   guarded(exportChannel, (_event, ids) => exportTo(device, ids))
   guarded(saveFileChannel, (_event, file) => saveFile(device.files, file))
+  guarded(readFileChannel, (_event, hash) => readFile(device.files, hash))
+  guarded(saveHtmlChannel, (_event, title, html) => saveHtml(title, html))
+  guarded(savePdfChannel, (event, title) => savePdf(event.sender, title))
   guarded(openFileChannel, (_event, file) => openFile(device.files, file))
   guarded(openLinkChannel, (_event, text) => openOutside(text))
   guarded(openNoteChannel, async (_event, note) => {

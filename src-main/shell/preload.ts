@@ -14,7 +14,10 @@ import {
   openFileChannel,
   openLinkChannel,
   openNoteChannel,
+  readFileChannel,
   saveFileChannel,
+  saveHtmlChannel,
+  savePdfChannel,
   shownFilesAt,
 } from './channels.ts'
 
@@ -40,6 +43,9 @@ const desktop: DesktopBridge = {
   },
   filesAt: shownFilesAt,
   saveFile: (file) => ipcRenderer.invoke(saveFileChannel, file),
+  readFile: (hash) => ipcRenderer.invoke(readFileChannel, hash),
+  saveHtml: (title, html) => ipcRenderer.invoke(saveHtmlChannel, title, html),
+  savePdf: (title) => ipcRenderer.invoke(savePdfChannel, title),
   openFile: (file) => ipcRenderer.invoke(openFileChannel, file),
   export: (ids) => ipcRenderer.invoke(exportChannel, ids),
   openLink: (address) => ipcRenderer.invoke(openLinkChannel, address),

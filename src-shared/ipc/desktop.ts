@@ -25,6 +25,12 @@ export interface DesktopBridge extends Bridge {
   readonly filesAt: string
   /** Shows a save dialog and writes the file. Returns the file name, or null if cancelled. */
   saveFile(file: OutsideFile): Promise<Outcome<string | null, Refusal>>
+  /** The bytes of an attached file; null if this device does not have them. */
+  readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
+  /** Shows a save dialog and writes a note's page. Returns the file name, or null if cancelled. */
+  saveHtml(title: string, html: string): Promise<Outcome<string | null, Refusal>>
+  /** The same with a PDF of what the window would print. */
+  savePdf(title: string): Promise<Outcome<string | null, Refusal>>
   /** Opens a read-only copy in the system's default program. */
   openFile(file: OutsideFile): Promise<Outcome<null, Refusal>>
   /** Opens an https, http or mailto address outside; the main process checks it again. */

@@ -47,12 +47,14 @@ class App extends EventEmitter {
   relaunch = ({ args }: { args: readonly string[] }): void =>
     void process.stdout.write(`again: ${args.join(' ')}\n`)
 
+  getLocaleCountryCode = (): string => 'GB'
+
   getPath(name: string): string {
     const appData = process.env.XDG_CONFIG_HOME ?? ''
     const usual =
       name === 'appData' ? appData : join(appData, name === 'userData' ? this.name : name)
     // Those of the system are there.
-    if (name === 'temp' || name === 'downloads') mkdirSync(usual, { recursive: true })
+    if (['temp', 'downloads', 'documents'].includes(name)) mkdirSync(usual, { recursive: true })
     return this.#paths.get(name) ?? usual
   }
 

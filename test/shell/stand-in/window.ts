@@ -82,6 +82,10 @@ class WebContents extends EventEmitter {
   /** It promises nothing, as Electron's. */
   reload = (): void => void this.#load(this.getURL(), true).catch(() => undefined)
 
+  async printToPDF({ pageSize, printBackground }: { pageSize: string; printBackground: boolean }) {
+    return this.page?.pdf({ format: pageSize, printBackground })
+  }
+
   get session() {
     return { addWordToSpellCheckerDictionary: (word: string) => stand.spelling.words.push(word) }
   }

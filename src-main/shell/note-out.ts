@@ -1,0 +1,54 @@
+/** Saves one note as PDF or HTML. The window renders it; this process asks where, and writes. */
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { app, dialog, type WebContents } from 'electron'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { portableFileName } from '../../src-shared/files/choosing.ts'
+import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import type { FileApi } from '../app/attachments/file-api.ts'
+import { writeWhole } from './files-out.ts'
+
+type Saved = Outcome<string | null, Refusal>
+
+/** Elsewhere paper is A4. */
+const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
+
+async function save(
+  title: unknown,
+  ending: string,
+  make: () => Promise<Uint8Array>,
+): Promise<Saved> {
+  if (typeof title !== 'string') return fail({ kind: 'malformed', message: 'A title is text.' })
+  const { canceled, filePath } = await dialog.showSaveDialog({
+    defaultPath: join(app.getPath('documents'), portableFileName(`${title}.${ending}`)),
+    filters: [{ name: ending.toUpperCase(), extensions: [ending] }],
+  })
+  async function* bytes(): AsyncIterable<Uint8Array> {
+    yield await make()
+  }
+  return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytes())
+}
+
+export async function saveHtml(title: unknown, html: unknown): Promise<Saved> {
+  if (typeof html !== 'string') return fail({ kind: 'malformed', message: 'A page is text.' })
+  return save(title, 'html', async () => Buffer.from(html))
+}
+
+/** The window's print style sheet shows the note alone. */
+export function savePdf(contents: WebContents, title: unknown): Promise<Saved> {
+  const pageSize = letterCountries.includes(app.getLocaleCountryCode()) ? 'Letter' : 'A4'
+  const options = {
+    pageSize,
+    printBackground: true,
+    generateTaggedPDF: true,
+    generateDocumentOutline: true,
+  } as const
+  return save(title, 'pdf', () => contents.printToPDF(options))
+}
+
+/** The page may show a file but not fetch it, and needs its bytes to put a picture into an HTML file. */
+export async function readFile(files: FileApi, hash: unknown): Promise<Uint8Array | null> {
+  const opened =
+    typeof hash === 'string' && /^[0-9a-f]{64}$/.test(hash) ? await files.content(hash) : null
+  return opened === null ? null : new Uint8Array(await buffer(opened.stream(0, opened.facts.size)))
+}
