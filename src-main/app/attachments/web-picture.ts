@@ -3,54 +3,60 @@ import { lookup } from 'node:dns'
 import { once } from 'node:events'
 import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
-import { BlockList, isIP } from 'node:net'
+import { isIP } from 'node:net'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
 import type { Refused } from '../api/device-api.ts'
+import { type AddressScope, scopeOf } from './address-scope.ts'
 
 export const webPictureBytesMax = 100 * 1024 * 1024
 const redirectsMax = 5
-/** Idle timeout, in ms. */
-const silentMsMax = 20_000
 
-/** Loopback and link-local services often trust any caller, so a note must not be able to send them requests (SSRF). */
-const ownAddresses = new BlockList()
-ownAddresses.addSubnet('127.0.0.0', 8, 'ipv4')
-ownAddresses.addSubnet('0.0.0.0', 8, 'ipv4')
-ownAddresses.addSubnet('169.254.0.0', 16, 'ipv4')
-ownAddresses.addAddress('::1', 'ipv6')
-ownAddresses.addAddress('::', 'ipv6')
-ownAddresses.addSubnet('fe80::', 10, 'ipv6')
-
-export function isOwnAddress(address: string): boolean {
-  const plain = address.replace(/^\[|\]$/g, '').replace(/%.*$/, '')
-  const mapped = /^::ffff:([\d.]+)$/i.exec(plain)?.[1] ?? plain
-  return ownAddresses.check(mapped, isIP(mapped) === 6 ? 'ipv6' : 'ipv4')
+export interface WebPictureOptions {
+  readonly scopeOf: (address: string) => AddressScope
+  /** How long the server may be silent, and how long the whole download may take with its redirects, in ms. */
+  readonly silentMsMax: number
+  readonly totalMsMax: number
 }
+
+const defaults: WebPictureOptions = { scopeOf, silentMsMax: 20_000, totalMsMax: 120_000 }
 
 export interface WebPicture {
   readonly type: string
   /** The file name from the URL. */
   readonly name: string
-  /** Throws if the connection breaks or the size exceeds `webPictureBytesMax`. */
+  /** Throws if the connection breaks, the time is up or the size exceeds `webPictureBytesMax`. */
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-/** `isRefused` returns true for IP addresses that must not be contacted. */
+/** A picture may lie on a private address, such as a NAS, but no public server may redirect there. */
 export async function webPicture(
   address: string,
-  isRefused: (address: string) => boolean = isOwnAddress,
+  given: Partial<WebPictureOptions> = {},
 ): Promise<Outcome<WebPicture, Refused>> {
+  const options = { ...defaults, ...given }
+  const deadline = AbortSignal.timeout(options.totalMsMax)
+  let wasPublic = false
+  const whyNot = (ip: string): string | null => {
+    const scope = options.scopeOf(ip)
+    if (scope === 'own') return 'it leads to this machine itself'
+    return scope === 'private' && wasPublic
+      ? 'a public server redirects to a private address'
+      : null
+  }
   let url = parsed(address)
   for (let left = redirectsMax; ; left--) {
     if (url === null || !/^https?:$/.test(url.protocol) || url.username !== '') {
       return refused('Its address is not one of the web.')
     }
     const { host } = url
-    const answer = await ask(url, isRefused).catch((error: Error) => error)
+    const answer = await request(url, whyNot, options.silentMsMax, deadline).catch(
+      (error: Error) => error,
+    )
     if (answer instanceof Error) return refused(`${host} cannot be reached: ${answer.message}.`)
     const { statusCode = 0, headers } = answer
     if (statusCode === 200) return judged(url, answer)
+    wasPublic ||= options.scopeOf(answer.socket.remoteAddress ?? '') === 'public'
     answer.destroy()
     const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
     if (!isMoved || left === 0) return refused(`${host} answers ${statusCode}.`)
@@ -62,26 +68,39 @@ function parsed(address: string, base?: string): URL | null {
   return URL.canParse(address, base) ? new URL(address, base) : null
 }
 
-async function ask(url: URL, isRefused: (address: string) => boolean): Promise<IncomingMessage> {
-  const notAsked = (): Error => new Error('it leads to this machine itself')
+/** `whyNot` gives the reason why an IP address must not be contacted. */
+async function request(
+  url: URL,
+  whyNot: (ip: string) => string | null,
+  silentMsMax: number,
+  deadline: AbortSignal,
+): Promise<IncomingMessage> {
   const literal = url.hostname.replace(/^\[|\]$/g, '')
-  if (isIP(literal) !== 0 && isRefused(literal)) throw notAsked()
+  const reason = isIP(literal) === 0 ? null : whyNot(literal)
+  if (reason !== null) throw new Error(reason)
   const get = url.protocol === 'https:' ? getSecure : getPlain
-  const request = get(url, {
+  const sent = get(url, {
     agent: false,
+    signal: deadline,
+    timeout: silentMsMax,
     headers: { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' },
     lookup: (name, options, done) =>
       lookup(name, { ...options, all: true }, (error, found) => {
-        const free = error === null ? found.filter((each) => !isRefused(each.address)) : []
-        const [first] = free
-        if (first === undefined) return done(error ?? notAsked(), [])
-        if (options.all === true) done(null, free)
+        if (error !== null) return done(error, [])
+        const allowed = found.filter((each) => whyNot(each.address) === null)
+        const [first] = allowed
+        if (first === undefined) return done(new Error(whyNot(found[0]?.address ?? '') ?? ''), [])
+        if (options.all === true) done(null, allowed)
         else done(null, first.address, first.family)
       }),
   })
-  request.setTimeout(silentMsMax, () => request.destroy(new Error('it says nothing')))
-  const [answer] = await once(request, 'response')
-  return answer
+  // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
+  sent.on('error', () => undefined)
+  sent.on('timeout', () => sent.destroy(new Error('it does not respond')))
+  const [response] = await once(sent, 'response').catch((error: unknown) => {
+    throw deadline.aborted ? new Error('it takes too long') : error
+  })
+  return response
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
@@ -95,7 +114,7 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
       head = Buffer.concat([head, next.value])
     }
   } catch {
-    return refused('The connection broke.')
+    return refused('The download stalled or the connection broke.')
   }
   const type = typeOf(head.subarray(0, kindBytes))
   if (shownAs(type) !== 'picture') {
@@ -103,16 +122,24 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
     return refused('What is at this address is no picture.')
   }
   const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
-  return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }) })
+  return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, answer) })
 }
 
-async function* bounded(head: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array> {
-  let size = head.length
-  yield head
-  for await (const piece of rest) {
-    size += piece.length
-    if (size > webPictureBytesMax) throw new Error('it is larger than 100 MiB')
-    yield piece
+async function* bounded(
+  head: Buffer,
+  rest: AsyncIterable<Buffer>,
+  response: IncomingMessage,
+): AsyncGenerator<Uint8Array> {
+  try {
+    let size = head.length
+    yield head
+    for await (const chunk of rest) {
+      size += chunk.length
+      if (size > webPictureBytesMax) throw new Error('it is larger than 100 MiB')
+      yield chunk
+    }
+  } finally {
+    response.destroy() // also when the reader gives up early
   }
 }
 
