@@ -4,6 +4,7 @@ import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
 import { offloadUnitsMin } from '../app/threads/threads.ts'
+import { jsonLimitError } from './json-limits.ts'
 import { problemResponse } from './problem.ts'
 
 /**
@@ -77,6 +78,8 @@ async function parsed(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
     if (isLong) await pause(1)
     const text = decoder.decode(bytes)
     if (isLong) await pause(1)
+    const limitError = jsonLimitError(text)
+    if (limitError !== null) return fail(`the body is too complex: ${limitError}`)
     const value: unknown = JSON.parse(text)
     if (isLong) await pause(1)
     return ok(value)

@@ -16,6 +16,7 @@ export type GateKind =
   | 'no-such-call'
   | 'wrong-method'
   | 'wrong-content-type'
+  | 'busy'
   | 'broken'
 
 interface Row {
@@ -46,6 +47,7 @@ const rows: Readonly<Record<RefusalKind | GateKind, Row>> = {
   'wrong-content-type': { status: 415, title: 'The content type is not the one expected' },
   'does-not-fit': { status: 422, title: 'The changes do not fit the text' },
   broken: { status: 500, title: 'Something broke' },
+  busy: { status: 503, title: 'Too many connections' },
   unreachable: { status: 503, title: 'Nobody answers there' },
   unavailable: { status: 503, title: 'No majority of the devices answers' },
   stopped: { status: 503, title: 'This device takes no writes' },

@@ -8,7 +8,7 @@ import type { Log } from '../replica/ports.ts'
 import { pathOf } from './answer.ts'
 import type { Api } from './api.ts'
 import { serveAsset } from './assets.ts'
-import { boundedConnections, type Connections } from './connections.ts'
+import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
 import { shownFile, shownFilesPath } from './file-answer.ts'
 import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
@@ -99,7 +99,7 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
     if (connections.asked(request.socket, response)) void answer(request, response)
   })
   return new Promise((resolve, reject) => {
-    server.listen(port, hostname, () => {
+    server.listen({ port, host: hostname, backlog: 4 * connectionsMax }, () => {
       server.off('error', reject)
       // For example, no file descriptor is left for a new connection. Open connections keep working.
       server.on('error', (error) => log.warn(`serve: the listener: ${error.message}`))

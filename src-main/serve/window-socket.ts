@@ -12,6 +12,7 @@ import { pathOf } from './answer.ts'
 import { jsonBytesMax } from './body.ts'
 import type { Connections } from './connections.ts'
 import { checkOrigin, type Gate, isToken } from './gate.ts'
+import { jsonLimitError } from './json-limits.ts'
 import { keyProtocolPrefix, type PageKeys } from './page-keys.ts'
 
 export const windowPath = '/v1/window'
@@ -149,6 +150,7 @@ interface Frame {
 }
 
 function parseFrame(text: string): Frame | null {
+  if (jsonLimitError(text) !== null) return null
   let value: unknown
   try {
     value = JSON.parse(text)

@@ -33,10 +33,13 @@ test('who has shown the token may leave more', () => {
   expect(askOften(2 * pipelinedMax)).not.toContain(false)
 })
 
-test('beyond `connectionsMax` the oldest connection that has not proven itself is closed', () => {
+test('beyond `connectionsMax` the oldest connection that has not proven itself is told to retry', () => {
   const { connections, socket } = connection()
   connections.proven(socket)
   const others = Array.from({ length: connectionsMax }, () => new PassThrough())
   for (const other of others) connections.opened(other)
-  expect([socket, ...others].flatMap(({ destroyed }, at) => (destroyed ? [at] : []))).toEqual([1])
+  expect(
+    [socket, ...others].flatMap(({ writableEnded }, at) => (writableEnded ? [at] : [])),
+  ).toEqual([1])
+  expect(String(others[0].read())).toMatch(/^HTTP\/1.1 503 .*\r\nRetry-After: 1\r\n/)
 })

@@ -33,6 +33,7 @@ import {
 } from '../transfer/export-paths.ts'
 import type { KnownNote } from '../transfer/known-files.ts'
 import type { Documents } from '../writing/documents.ts'
+import { AgeOrder } from './age-order.ts'
 import { durabilityOf, type Holdings } from './holdings.ts'
 import { search } from './search.ts'
 import { SearchIndex } from './search-index.ts'
@@ -66,6 +67,7 @@ export class NotesView {
   readonly #ports: NotesViewPorts
   /** Cache of titles and previews. */
   readonly #heads = new WeakMap<Note, Head>()
+  readonly #byAge = new AgeOrder()
   readonly searchIndex: SearchIndex
 
   constructor(ports: NotesViewPorts) {
@@ -148,18 +150,18 @@ export class NotesView {
     }
     const conditions = readQuery(ask.query ?? '')
     const { tag, notebook = null } = ask
-    const wanted = [...this.#places()].filter(
-      (place) =>
-        place.trashed === (ask.trashed ?? false) &&
-        (tag === null ||
-          hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
-        (notebook === null || isInNotebook(place.notebook, notebook)) &&
-        (after === null || byAge(after, place) < 0),
-    )
+    const isWanted = (place: Place) =>
+      place.trashed === (ask.trashed ?? false) &&
+      (tag === null ||
+        hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
+      (notebook === null || isInNotebook(place.notebook, notebook))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const group = this.#ports.group()
     const notes: NoteSummary[] = []
-    for (const { id } of wanted.sort(byAge)) {
+    const { state, documents } = this.#ports
+    const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    for (const { id } of this.#byAge.after(after, state(), group.applied, drafts)) {
+      if (![...this.#places([id])].some(isWanted)) continue
       const note = this.summary(id, group)
       if (note === null) continue
       if (conditions.length > 0 && !isFound(this.#searchable(note), conditions)) continue
