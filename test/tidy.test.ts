@@ -155,6 +155,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/ipc',
       'src-shared/notes/replicated/limits.ts',
       'src-main/app',
+      'src-main/host/busy-retry.ts',
       'src-main/host/system-random.ts',
       'src-main/identity/vault.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.

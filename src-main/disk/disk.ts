@@ -33,8 +33,11 @@ export interface DiskEntry {
   readonly size: number
 }
 
-/** missing: no such file. full: ENOSPC, EDQUOT. read-only: EROFS. broken: EIO and all others, fatal for a writer. */
-export type DiskFailure = 'missing' | 'full' | 'read-only' | 'broken'
+/** Failures that lose nothing and may pass. full: ENOSPC, EDQUOT. read-only: EROFS. busy: another program holds the file. */
+export type TransientFailure = 'full' | 'read-only' | 'busy'
+
+/** missing: no such file. broken: EIO and all others, fatal for a writer. */
+export type DiskFailure = TransientFailure | 'missing' | 'broken'
 
 export class DiskFailed extends Error {
   override readonly name = 'DiskFailed'

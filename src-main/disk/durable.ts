@@ -1,4 +1,4 @@
-import { type Disk, DiskFailed } from './disk.ts'
+import { type Disk, DiskFailed, type TransientFailure } from './disk.ts'
 
 /** Continues after short writes. A disk that accepts no bytes counts as full. */
 export async function writeAll(
@@ -63,9 +63,11 @@ async function finalIfFailed(syncing: Promise<void>): Promise<void> {
   }
 }
 
-/** Whether the failure is transient (full or read-only): no data is lost, and a retry may succeed. */
-export function isTransient(cause: unknown): cause is DiskFailed {
-  return cause instanceof DiskFailed && (cause.failure === 'full' || cause.failure === 'read-only')
+/** Whether the failure is transient: no data is lost, and a retry may succeed. */
+export function isTransient(
+  cause: unknown,
+): cause is DiskFailed & { readonly failure: TransientFailure } {
+  return cause instanceof DiskFailed && cause.failure !== 'missing' && cause.failure !== 'broken'
 }
 
 function isMissing(cause: unknown): boolean {

@@ -3,6 +3,7 @@ import { constants, existsSync, promises, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { retryWhileBusy } from './busy-retry.ts'
 import { lockByFile } from './file-lock.ts'
 import { every } from './intervals.ts'
 import { ownRecord, readOwnerRecord, writeOwnerRecord } from './owner-record.ts'
@@ -88,7 +89,7 @@ async function renewFiles(path: string): Promise<void> {
       await promises.copyFile(file, copy, constants.COPYFILE_FICLONE)
       const handle = await promises.open(copy, 'r+')
       await handle.sync().finally(() => handle.close())
-      await promises.rename(copy, file)
+      await retryWhileBusy(() => promises.rename(copy, file))
     }
   }
   await renewBelow(path)

@@ -1,5 +1,6 @@
 import type { DiskFailure } from '../disk/disk.ts'
 import { DiskFailed } from '../disk/disk.ts'
+import { isBusy } from './busy-retry.ts'
 
 const known: Readonly<Record<string, DiskFailure>> = {
   ENOENT: 'missing',
@@ -12,5 +13,11 @@ const known: Readonly<Record<string, DiskFailure>> = {
 export function diskFailure(name: string, cause: unknown): DiskFailed {
   const code = (cause as NodeJS.ErrnoException).code ?? 'unknown'
   const syscall = (cause as NodeJS.ErrnoException).syscall ?? 'call'
-  return new DiskFailed(known[code] ?? 'broken', name, `${syscall} failed with ${code}`)
+  // A file that may not be removed harms nothing, so the clean-up is put off on every system.
+  const isHeld = isBusy(cause) || (syscall === 'unlink' && (code === 'EPERM' || code === 'EACCES'))
+  return new DiskFailed(
+    isHeld ? 'busy' : (known[code] ?? 'broken'),
+    name,
+    `${syscall} failed with ${code}`,
+  )
 }

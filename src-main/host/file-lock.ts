@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { constants } from 'node:fs'
+import { retryWhileBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 
 /** Held until it is released or the process ends, however it ends. */
@@ -20,7 +21,7 @@ export function lockByFile(directory: string): Promise<LockAttempt> {
  * locks an inherited descriptor. The lock belongs to the open file and lasts until we close it.
  */
 async function lockOnLinux(directory: string): Promise<LockAttempt> {
-  const fd = await calls.open(directory, constants.O_RDONLY, 0)
+  const fd = await retryWhileBusy(() => calls.open(directory, constants.O_RDONLY, 0))
   const attempt = await new Promise<'held' | 'taken' | 'none'>((settle) => {
     const command = spawn('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'pipe', fd] })
     let complaint = ''
@@ -38,6 +39,8 @@ async function lockOnLinux(directory: string): Promise<LockAttempt> {
   return attempt
 }
 
+/** On Windows a scanner's handle looks like another Quire's. Kept short, because a second start waits this long for its refusal. */
+const guardBusyMs = 1_500
 const exclusive = process.platform === 'win32' ? 0x1000_0000 : 0x20
 
 /** open(2) with O_EXLOCK on macOS, without sharing on Windows. */
@@ -45,7 +48,10 @@ async function lockByOpening(directory: string): Promise<LockAttempt> {
   const wait = process.platform === 'win32' ? 0 : constants.O_NONBLOCK
   const flags = constants.O_RDWR | constants.O_CREAT | exclusive | wait
   try {
-    const fd = await calls.open(`${directory}/lock.guard`, flags, 0o600)
+    const fd = await retryWhileBusy(
+      () => calls.open(`${directory}/lock.guard`, flags, 0o600),
+      guardBusyMs,
+    )
     return { release: () => calls.close(fd) }
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? ''

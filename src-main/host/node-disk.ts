@@ -1,6 +1,7 @@
 import { constants, promises } from 'node:fs'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { DiskFailed } from '../disk/disk.ts'
+import { retryWhileBusy } from './busy-retry.ts'
 import { diskFailure } from './disk-failure.ts'
 import * as calls from './file-calls.ts'
 import { OpenFiles } from './open-files.ts'
@@ -95,25 +96,31 @@ export class NodeDisk implements Disk {
   async rename(from: string, to: string): Promise<void> {
     await this.#guard(from, async (path) => {
       const target = this.#path(to)
-      // Windows renames no open file, and a cached handle must not outlive the name it was opened by.
-      await this.#files.forget(path)
-      await this.#files.forget(target)
-      this.#mayChange()
-      await promises.rename(path, target)
+      await retryWhileBusy(async () => {
+        // Windows renames no open file, and a cached handle must not outlive the name it was opened by.
+        await this.#files.forget(path)
+        await this.#files.forget(target)
+        this.#mayChange()
+        await promises.rename(path, target)
+      })
     })
   }
 
   async remove(name: string): Promise<void> {
-    await this.#guard(name, async (path) => {
-      await this.#files.forget(path)
-      this.#mayChange()
-      await promises.unlink(path)
-    })
+    await this.#guard(name, (path) =>
+      retryWhileBusy(async () => {
+        await this.#files.forget(path)
+        this.#mayChange()
+        await promises.unlink(path)
+      }),
+    )
   }
 
   async names(dir: string): Promise<readonly string[]> {
     return this.#guard(dir, async (path) => {
-      const found = await promises.readdir(path, { withFileTypes: true }).catch(emptyWhenMissing)
+      const found = await retryWhileBusy(() =>
+        promises.readdir(path, { withFileTypes: true }),
+      ).catch(emptyWhenMissing)
       return found.map((each) => (each.isDirectory() ? `${each.name}/` : each.name)).sort()
     })
   }
@@ -124,9 +131,10 @@ export class NodeDisk implements Disk {
       const sized = async (name: string): Promise<DiskEntry[]> => {
         if (name.endsWith('/')) return [{ name, size: 0 }]
         // A temporary file may have been renamed since the names were read.
-        return promises
-          .lstat(`${path}/${name}`)
-          .then(({ size }) => [{ name, size }], emptyWhenMissing)
+        return retryWhileBusy(() => promises.lstat(`${path}/${name}`)).then(
+          ({ size }) => [{ name, size }],
+          emptyWhenMissing,
+        )
       }
       const entries: DiskEntry[] = []
       for (let at = 0; at < names.length; at += statsAtOnce) {
@@ -140,7 +148,7 @@ export class NodeDisk implements Disk {
   async makeDir(dir: string): Promise<void> {
     this.#mayChange()
     await this.#guard(dir, async (path) => {
-      await promises.mkdir(path, { recursive: true, mode: privateDirectory })
+      await retryWhileBusy(() => promises.mkdir(path, { recursive: true, mode: privateDirectory }))
     })
   }
 
@@ -148,7 +156,7 @@ export class NodeDisk implements Disk {
     // Windows cannot fsync a directory; there the file system's own journal protects the names.
     if (process.platform === 'win32') return
     await this.#guard(dir, async (path) => {
-      const handle = await promises.open(path, constants.O_RDONLY)
+      const handle = await retryWhileBusy(() => promises.open(path, constants.O_RDONLY))
       try {
         await handle.sync()
       } finally {

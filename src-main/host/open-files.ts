@@ -1,4 +1,5 @@
 import { closeSync, constants } from 'node:fs'
+import { retryWhileBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 
 const privateFile = 0o600
@@ -74,7 +75,7 @@ export class OpenFiles {
 }
 
 async function openFile(key: string, path: string, purpose: Purpose): Promise<OpenFile> {
-  const fd = await calls.open(path, flagsFor(purpose), privateFile)
+  const fd = await retryWhileBusy(() => calls.open(path, flagsFor(purpose), privateFile))
   return { fd, key, users: 0, isForgotten: false }
 }
 

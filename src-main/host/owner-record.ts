@@ -1,4 +1,5 @@
 import { promises, readFileSync } from 'node:fs'
+import { retryWhileBusy } from './busy-retry.ts'
 import { processMark } from './process-mark.ts'
 
 /** The content of the file `lock`: `PID MARK OWNER LOCK BEAT`, separated by spaces. */
@@ -39,8 +40,8 @@ export async function writeOwnerRecord(file: string, record: OwnerRecord): Promi
   const fresh = `${file}.tmp`
   try {
     const text = `${pid} ${mark} ${owner} ${isLocked ? 'file' : 'none'} ${beat}\n`
-    await promises.writeFile(fresh, text, { mode: 0o600 })
-    await promises.rename(fresh, file)
+    await retryWhileBusy(() => promises.writeFile(fresh, text, { mode: 0o600 }))
+    await retryWhileBusy(() => promises.rename(fresh, file))
     return true
   } catch {
     await promises.rm(fresh, { force: true }).catch(() => undefined)

@@ -2,12 +2,14 @@
  * Rebuilds dist/ if it is stale: the window, the Node programs, and Electron's main process and preload script. If several
  * processes start at once, one builds and the others wait.
  */
+
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
+import { retryWhileBusy } from '../host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
 
 const root = resolve(import.meta.dirname, '../..')
@@ -178,9 +180,9 @@ while (!isFresh(fingerprint())) {
     await cp(join(resources, 'icons/256x256.png'), join(next, 'icons/icon.png'))
     writeFileSync(join(next, 'stamp'), stamp)
     await rm(`${dist}.old`, { recursive: true, force: true })
-    await rename(dist, `${dist}.old`).catch(() => undefined) // the first build has nothing to set aside
-    await rename(next, dist)
-    await rm(`${dist}.old`, { recursive: true, force: true })
+    await retryWhileBusy(() => rename(dist, `${dist}.old`)).catch(() => undefined) // the first build has nothing to set aside
+    await retryWhileBusy(() => rename(next, dist))
+    await rm(`${dist}.old`, { recursive: true, force: true }).catch(() => undefined) // the next build removes it
   } finally {
     rmSync(lock, { force: true })
   }

@@ -1,10 +1,12 @@
 /** The `failure` field of an error from a port. Null if it has none, which means a bug. */
-export function failureOf(error: unknown): unknown {
+function failureOf(error: unknown): unknown {
   return typeof error === 'object' && error !== null && 'failure' in error ? error.failure : null
 }
 
-/** A full or read-only disk is a temporary failure. All others are fatal. */
-export function isTransient(error: unknown): boolean {
+/** A full or read-only disk and a busy file are temporary failures. All others are fatal. */
+export type TransientFailure = 'full' | 'read-only' | 'busy'
+
+export function isTransient(error: unknown): error is { readonly failure: TransientFailure } {
   const failure = failureOf(error)
-  return failure === 'full' || failure === 'read-only'
+  return failure === 'full' || failure === 'read-only' || failure === 'busy'
 }

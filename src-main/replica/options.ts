@@ -1,6 +1,7 @@
 import type { ConfState } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import type { RawNode } from '../raft/raw-node.ts'
+import type { TransientFailure } from './failure.ts'
 import type { Journal, Log, Machine, Transport } from './ports.ts'
 import type { SnapshotLimits } from './snapshots.ts'
 
@@ -19,7 +20,7 @@ export interface ReplicaEvents {
   /** Raft has more to do than heartbeats: a proposal, a read, an election. */
   working?(): void
   /** The disk is not writable, so no append is acknowledged. Null: it is writable again. */
-  blocked(why: 'full' | 'read-only' | null): void
+  blocked(why: TransientFailure | null): void
   /** The member has stopped permanently, after a disk failure or a broken invariant. */
   halted(error: Error): void
 }

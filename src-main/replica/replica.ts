@@ -23,7 +23,7 @@ import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
 import { batched, Repetitions } from './batching.ts'
 import { decodedConfChange } from './conf-change.ts'
-import { failureOf } from './failure.ts'
+import { isTransient, type TransientFailure } from './failure.ts'
 import { type Append, hardStateOf, needsSync } from './hard-state.ts'
 import { Node, type NodeRefused } from './node.ts'
 import type { Agreed, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
@@ -67,7 +67,7 @@ export class Replica {
   /** The state machine may be ahead of `#applied`. */
   #isAhead = false
   /** Why writes fail at present, and the ticks until the next retry. */
-  #blocked: 'full' | 'read-only' | null = null
+  #blocked: TransientFailure | null = null
   #retryIn = 0
   /** A write has failed, and no successor was found for this leader yet. */
   #isHandOverDue = false
@@ -443,8 +443,8 @@ export class Replica {
   }
 
   #appendFailed(error: unknown): void {
-    const failure = failureOf(error)
-    if (failure !== 'full' && failure !== 'read-only') return this.#halt(error)
+    if (!isTransient(error)) return this.#halt(error)
+    const { failure } = error
     // The batch stays queued and unacknowledged, so raft sees only a slow disk. A leader transfers leadership.
     this.#retryIn = fullDiskRetryTicks
     if (this.#blocked !== failure) this.#events.blocked(failure)

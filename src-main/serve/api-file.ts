@@ -2,6 +2,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toUtf8 } from '../../src-shared/base/utf8.ts'
 import { placeFile } from '../disk/durable.ts'
+import { retryWhileBusy } from '../host/busy-retry.ts'
 import { withDisk } from '../host/node-disk.ts'
 
 /** DIR/api.json: how a script on this machine finds the API of a running device. */
@@ -32,5 +33,6 @@ export async function readApiFile(dataDir: string): Promise<ApiFile | null> {
 }
 
 export async function removeApiFile(dataDir: string): Promise<void> {
-  await rm(join(dataDir, name), { force: true })
+  // If it stays, the next start replaces it.
+  await retryWhileBusy(() => rm(join(dataDir, name), { force: true })).catch(() => undefined)
 }

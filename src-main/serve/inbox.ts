@@ -9,6 +9,7 @@ import { bodyBytesMax } from '../../src-shared/ipc/shapes.ts'
 import type { Device } from '../app/device.ts'
 import { inboxDir } from '../app/directory/layout.ts'
 import { makeDurableDir, replaceFile } from '../disk/durable.ts'
+import { retryWhileBusy } from '../host/busy-retry.ts'
 import { withDisk } from '../host/node-disk.ts'
 import { systemRandom } from '../host/system-random.ts'
 import { reach } from './api-call.ts'
@@ -79,7 +80,7 @@ export async function takeInbox(
     const text = await readFile(join(dir, name), 'utf8').catch(() => null)
     if (text === null) continue // a concurrent call took the file, or it is unreadable now
     const taken = await notes.takeText(name.slice(0, -3), text)
-    if (taken.ok) await rm(join(dir, name), { force: true })
+    if (taken.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
   }
   return left.length > 0
 }

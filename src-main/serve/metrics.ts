@@ -94,7 +94,7 @@ function fileMetrics({ log, snapshot, store, disk }: Status['diagnostics']): Met
     gauge(
       'quire_disk',
       'How the disk is: 1 for one of the states.',
-      (['fine', 'full', 'read-only', 'failed'] as const).map((state) => {
+      (['fine', 'full', 'read-only', 'busy', 'failed'] as const).map((state) => {
         return { labels: { state }, value: Number(state === disk) }
       }),
     ),

@@ -1,4 +1,5 @@
 /** Writes attachments and exports to files outside the app. */
+
 import { createWriteStream, rmSync } from 'node:fs'
 import { chmod, mkdtemp, rename, rm } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -11,6 +12,7 @@ import { mayBeOpened } from '../../src-shared/files/media.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { outsideFileShape } from '../../src-shared/ipc/shapes.ts'
 import type { FileApi, OpenedFile } from '../app/attachments/file-api.ts'
+import { retryWhileBusy } from '../host/busy-retry.ts'
 
 export async function saveFile(
   files: FileApi,
@@ -58,10 +60,10 @@ export async function writeWhole(
   const part = `${path}.part`
   try {
     await pipeline(Readable.from(bytes), createWriteStream(part))
-    await rename(part, path)
+    await retryWhileBusy(() => rename(part, path))
     return ok(basename(path))
   } catch (error) {
-    await rm(part, { force: true })
+    await rm(part, { force: true }).catch(() => undefined)
     const why = error instanceof Error ? error.message : String(error)
     return fail({ kind: 'not-written', message: `The file could not be written: ${why}` })
   }

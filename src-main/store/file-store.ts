@@ -18,7 +18,7 @@ import { settleMs, type WaitingNote, WaitingNotes } from './waiting-notes.ts'
 
 /** Notes of one round: one fsync of the directory. */
 export const roundNotesMax = 256
-/** Retry delay after a full or read-only disk, in ms. */
+/** Retry delay after a transient failure, in ms. */
 export const retryMs = 5_000
 
 /** Longest postponement of writes while notes keep changing, in ms. It speeds up imports, and the log has the notes. */
@@ -61,6 +61,9 @@ export class NoteFileStore {
   #running: Promise<DiskFailed | null> | null = null
   #failure: DiskFailed | null = null
   #durableAtFailure = 0
+  /** Of the last run, whether final or transient. */
+  #lastFailure: DiskFailed | null = null
+  #failureChanged: () => void = () => undefined
   #isClosed = false
   /** The deadline of `close` has passed. */
   #isHurried = false
@@ -118,6 +121,14 @@ export class NoteFileStore {
     return this.#waiting.size + this.#underWay.size
   }
 
+  lastFailure(): DiskFailed | null {
+    return this.#lastFailure
+  }
+
+  onFailureChange(listener: () => void): void {
+    this.#failureChanged = listener
+  }
+
   async flush(): Promise<void> {
     await this.#running
     const failure = this.#isIdle() ? this.#failure : await this.#start(true)
@@ -168,7 +179,10 @@ export class NoteFileStore {
   }
 
   #scanned(): Promise<StoreDirectory> {
-    this.#scanning ??= this.#scan()
+    this.#scanning ??= this.#scan().catch((cause: unknown) => {
+      if (isTransient(cause)) this.#scanning = null
+      throw cause
+    })
     return this.#scanning
   }
 
@@ -231,6 +245,9 @@ export class NoteFileStore {
     this.#running = null
     this.#notBefore = failure === null ? 0 : this.#clock.now() + retryMs
     this.#armForRest()
+    const isChange = failure?.failure !== this.#lastFailure?.failure
+    this.#lastFailure = failure
+    if (isChange) this.#failureChanged()
     return failure
   }
 

@@ -1,6 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { HeldNote } from '../../src-shared/notes/resting.ts'
+import type { DiskFailed } from '../disk/disk.ts'
 import type { StoredNote } from './note-file.ts'
 
 /**
@@ -25,6 +26,10 @@ export interface NoteStore {
   durableIndex(): number
   /** Notes that wait to be written. */
   waiting(): number
+  /** Why the last attempt to write failed; null: it succeeded. */
+  lastFailure(): DiskFailed | null
+  /** Calls `listener` whenever writing starts or stops failing. */
+  onFailureChange(listener: () => void): void
   /** Resolves when everything reflected before is durable; rejects with `DiskFailed` when the disk refuses it. */
   flush(): Promise<void>
   /** Flushes and stops; after `withinMs` only the current round is finished. The next start rebuilds unwritten notes. */

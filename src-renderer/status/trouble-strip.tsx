@@ -25,7 +25,10 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const loss = status?.loss
   const words = isLost
     ? lostWords(waiting)
-    : (status?.trouble ?? loss ?? (stranger === null ? null : strangerWords(stranger)))
+    : (status?.trouble ??
+      loss ??
+      status?.diagnostics.store.failure ??
+      (stranger === null ? null : strangerWords(stranger)))
   const upgrade = words === null ? (status?.upgrade ?? null) : null
   const caution = words === null && upgrade === null ? (status?.caution ?? null) : null
   return (

@@ -334,8 +334,8 @@ export interface SteadyStatus {
 
 /** The state of this device's storage. Counts are log entries, commands and notes; indexes are log indexes. */
 export interface Diagnostics {
-  /** `failed`: this device has stopped and does not retry. */
-  readonly disk: 'fine' | 'full' | 'read-only' | 'failed'
+  /** Of the log, the outbox or the note files. `busy`: another program holds a file. `failed`: no retry before a restart. */
+  readonly disk: 'fine' | 'full' | 'read-only' | 'busy' | 'failed'
   readonly log: { readonly first: number; readonly last: number; readonly entries: number }
   /** The next snapshot is due when `entriesSince` reaches `entriesMax`; sooner for long entries, later during an import. */
   readonly snapshot: {
@@ -344,7 +344,13 @@ export interface Diagnostics {
     readonly entriesMax: number
   }
   /** The note files are written in the background and are complete up to `index`. */
-  readonly store: { readonly index: number; readonly behind: number; readonly waiting: number }
+  readonly store: {
+    readonly index: number
+    readonly behind: number
+    readonly waiting: number
+    /** Why they cannot be written now, for the user. Edits are saved all the same. */
+    readonly failure?: string
+  }
   readonly outbox: { readonly commands: number; readonly oldest: string | null }
   readonly stateHash: {
     readonly index: number

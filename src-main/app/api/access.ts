@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { withFormerName } from '../links/text-edits.ts'
 import type { Member } from '../member/member.ts'
+import { rejectionOf } from '../member/trouble.ts'
 import { Writes, woken } from '../writing/writes.ts'
 import type { Refused } from './device-api.ts'
 
@@ -34,7 +35,7 @@ export function refusalOf(member: Member): Refused | null {
   const { trouble } = member
   // An outdated app still accepts edits: they wait in the outbox.
   if (trouble === null || trouble.kind === 'outdated') return null
-  return { kind: 'stopped', message: trouble.message }
+  return { kind: 'stopped', message: rejectionOf(trouble) }
 }
 
 /** `by`: the requesting window, which may undo the writes. */

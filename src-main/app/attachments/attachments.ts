@@ -389,6 +389,8 @@ function diskWords(
   if (failure === 'full') {
     return `There is no space on the disk for “${name}”. Nothing of it was kept; your notes are not affected.`
   }
+  if (failure === 'busy')
+    return `Another program held “${name}” open, so it was not added. Try again.`
   if (failure === 'read-only') return `The disk is read-only, so “${name}” could not be kept.`
   return `The disk failed while “${name}” was written. Nothing of it was kept; start Quire again before you add files.`
 }

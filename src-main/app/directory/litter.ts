@@ -1,5 +1,5 @@
-import { type Disk, DiskFailed } from '../../disk/disk.ts'
-import { syncFound } from '../../disk/durable.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { isTransient, removeIfThere, syncFound } from '../../disk/durable.ts'
 
 /** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
 const patterns = [
@@ -14,12 +14,11 @@ export async function litterIn(disk: Disk): Promise<readonly string[]> {
   return names.filter((name) => patterns.some((pattern) => pattern.test(name)))
 }
 
-/** Best effort: a full or read-only disk is not an error. */
+/** Best effort: a full or read-only disk or a busy file is not an error. */
 export async function clearLitter(disk: Disk): Promise<void> {
   for (const name of await litterIn(disk)) {
-    await disk.remove(name).catch((cause: unknown) => {
-      const mayStay = ['missing', 'full', 'read-only']
-      if (!(cause instanceof DiskFailed) || !mayStay.includes(cause.failure)) throw cause
+    await removeIfThere(disk, name).catch((cause: unknown) => {
+      if (!isTransient(cause)) throw cause
     })
   }
   // The names are used again, and a crash must not put an old content in the place of the new.

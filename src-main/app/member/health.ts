@@ -1,8 +1,9 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { TransientFailure } from '../../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import { differenceTrouble, diskTroubles, outdated, type Trouble, updateFirst } from './trouble.ts'
 
-type DiskRefusal = 'full' | 'read-only' | null
+type DiskRefusal = TransientFailure | null
 
 /** A membership's troubles. Each is kept by itself, so that none hides or ends another. */
 export class Health {

@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { TransientFailure } from '../../disk/disk.ts'
 import type { Bye } from '../../net/hello.ts'
 import type { ConfState } from '../../raft/entry.ts'
 import type { ReplicaEvents } from '../../replica/options.ts'
@@ -27,7 +28,7 @@ export interface Inside {
   /** Whether pending edits may be proposed. */
   mayPropose(): boolean
   /** Reports why the disk refuses writes to the log or the outbox; null: writes work again. */
-  blocked(writer: 'log' | 'outbox', why: 'full' | 'read-only' | null): void
+  blocked(writer: 'log' | 'outbox', why: TransientFailure | null): void
   compared(verdict: HashesVerdict): void
   handOver(): Promise<void>
   /** This member's removal, once it is applied and no joint configuration needs the member's vote. */

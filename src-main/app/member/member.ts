@@ -237,6 +237,7 @@ export class Member {
       replayMs,
     )
     this.documents.resume(this.#files.pending)
+    this.#files.store.onFailureChange(() => this.#options.events.status())
     this.#files.store.reconcile(awakeNotes(this.machine), this.machine.index)
     this.#isStoreBased = true
     this.texts.start()
@@ -314,6 +315,7 @@ export class Member {
       last: storage.lastIndex(),
       snapshot: storage.snapshotMetadata().index,
       store: { index: store.durableIndex(), waiting: store.waiting() },
+      storeFailure: store.lastFailure(),
     }
   }
 

@@ -1,19 +1,18 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { DiskFailed } from '../../disk/disk.ts'
+import { DiskFailed, type TransientFailure } from '../../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 
 /** Why this device has stopped or refuses writes; `message` is for the user. */
 export interface Trouble {
   /**
-   * halted: a fatal error. outdated: the app needs an update. full, read-only: the disk refuses writes. clone: the data is an
+   * halted: a fatal error. outdated: the app needs an update. full, read-only, busy: the disk refuses writes. clone: the data is an
    * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
    * disputed: the states differ, and none has a majority.
    */
   readonly kind:
     | 'halted'
     | 'outdated'
-    | 'full'
-    | 'read-only'
+    | TransientFailure
     | 'clone'
     | 'forgetful'
     | 'differs'
@@ -24,13 +23,17 @@ export interface Trouble {
 }
 
 export function haltedBy(error: unknown): Trouble {
-  const why = error instanceof Error ? error.message : String(error)
-  const cause = error instanceof DiskFailed ? 'The disk failed' : 'Quire met a fault of its own'
   return {
     kind: 'halted',
-    message: `${cause}, so this device takes nothing in any more (${why}). What was saved is kept; start Quire again to have it checked.`,
+    message: `${haltReason(error)}. What was saved is kept; start Quire again to have it checked.`,
     cause: error,
   }
+}
+
+function haltReason(error: unknown): string {
+  const why = error instanceof Error ? error.message : String(error)
+  const cause = error instanceof DiskFailed ? 'The disk failed' : 'Quire met a fault of its own'
+  return `${cause}, so this device takes nothing in any more (${why})`
 }
 
 export const outdated: Trouble = {
@@ -52,7 +55,7 @@ export const forgetful: Trouble = {
   message: `This device has lost a part of what it had told your other devices that it holds, so they do not count on it any more. ${waysBack}`,
 }
 
-export const diskTroubles: Readonly<Record<'full' | 'read-only', Trouble>> = {
+export const diskTroubles: Readonly<Record<TransientFailure, Trouble>> = {
   full: {
     kind: 'full',
     message:
@@ -63,6 +66,29 @@ export const diskTroubles: Readonly<Record<'full' | 'read-only', Trouble>> = {
     message:
       'The disk of this device cannot be written to. Nothing is saved until it can; what is on the screen is kept in memory.',
   },
+  busy: {
+    kind: 'busy',
+    message:
+      'Another program is holding one of Quire’s files open. Nothing is saved until it lets go; what is on the screen is kept in memory.',
+  },
+}
+
+const rejections: Readonly<Partial<Record<Trouble['kind'], string>>> = {
+  full: 'The disk of this device is full. Free some space and try again.',
+  'read-only': 'The disk of this device cannot be written to. Try again when it can.',
+  busy: 'Another program is holding one of Quire’s files open. Try again in a moment.',
+}
+
+/** The response to a write during a trouble. The status speaks of what is kept; a rejected write is not. */
+export function rejectionOf({ kind, message, cause }: Trouble): string {
+  const reason = kind === 'halted' ? `${haltReason(cause)}. Start Quire again.` : rejections[kind]
+  return `This change was not saved. ${reason ?? message}`
+}
+
+/** The note files are a copy of what the log holds, so writing goes on without them. */
+export function storeFailureMessage({ failure, message }: DiskFailed): string {
+  const next = failure === 'broken' ? 'Start Quire again to rebuild them.' : 'Quire keeps trying.'
+  return `The note files on this device can’t be updated (${message}), but your edits are still saved. ${next}`
 }
 
 /** A difference on a device that is outdated as well: it cannot be repaired with a state that the app cannot read. */

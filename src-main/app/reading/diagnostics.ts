@@ -2,12 +2,13 @@ import type { Diagnostics } from '../../../src-shared/ipc/contract.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { snapshotEntries } from '../../replica/snapshots.ts'
 import type { Member } from '../member/member.ts'
+import { storeFailureMessage } from '../member/trouble.ts'
 
 /** The first facts needed for troubleshooting. */
 export function diagnosticsOf(member: Member): Diagnostics {
   const { machine, comparison, courier, filesExtent } = member
   const { index } = machine
-  const { first, last, snapshot, store } = filesExtent
+  const { first, last, snapshot, store, storeFailure } = filesExtent
   return {
     disk: diskOf(member),
     log: { first, last, entries: Math.max(0, last - first + 1) },
@@ -16,18 +17,26 @@ export function diagnosticsOf(member: Member): Diagnostics {
       entriesSince: Math.max(0, index - snapshot),
       entriesMax: snapshotEntries,
     },
-    store: { ...store, behind: Math.max(0, index - store.index) },
+    store: {
+      ...store,
+      behind: Math.max(0, index - store.index),
+      ...(storeFailure === null ? {} : { failure: storeFailureMessage(storeFailure) }),
+    },
     outbox: courier.sizes,
     stateHash: { index, hash: digestHex(machine.state.digest), compared: comparison.last },
   }
 }
 
-function diskOf({ trouble }: Member): Diagnostics['disk'] {
-  switch (trouble?.kind) {
+function diskOf({ trouble, filesExtent }: Member): Diagnostics['disk'] {
+  const kind = trouble?.kind ?? filesExtent.storeFailure?.failure
+  switch (kind) {
     case 'full':
     case 'read-only':
-      return trouble.kind
+    case 'busy':
+      return kind
     case 'halted':
+    case 'broken':
+    case 'missing':
       return 'failed'
     default:
       return 'fine'

@@ -6,7 +6,7 @@ import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { DiskFailed } from '../../disk/disk.ts'
+import type { TransientFailure } from '../../disk/disk.ts'
 import { isTransient } from '../../disk/durable.ts'
 import type { Outbox } from '../../outbox/outbox.ts'
 import { commandUnits } from '../../outbox/update.ts'
@@ -20,7 +20,7 @@ export interface CourierPorts {
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
   /** Reports why the disk refuses edits; null: it accepts them again. */
-  blocked(why: 'full' | 'read-only' | null): void
+  blocked(why: TransientFailure | null): void
   /** The disk failed for good. */
   failed(error: unknown): void
   /** Nothing keeps the note open any more. */
@@ -195,10 +195,9 @@ export class Courier {
   }
 
   #refusedByDisk(open: OpenNote, error: unknown): void {
-    const failure = error instanceof DiskFailed ? error.failure : 'broken'
-    if (failure !== 'full' && failure !== 'read-only') return this.#ports.failed(error)
+    if (!isTransient(error)) return this.#ports.failed(error)
     open.handed = open.durable ?? { ...open.handed, commands: [] }
-    this.#diskRetry.refused(failure)
+    this.#diskRetry.refused(error.failure)
   }
 
   #unblock(): void {

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { TransientFailure } from '../../disk/disk.ts'
 
 /** How often a full disk is tried again. */
 export const diskRetryMs = 1_000
@@ -6,13 +7,13 @@ export const diskRetryMs = 1_000
 /** Tracks a period in which the disk refuses writes. */
 export class DiskRetry {
   readonly #clock: Clock
-  readonly #told: (why: 'full' | 'read-only' | null) => void
+  readonly #told: (why: TransientFailure | null) => void
   /** Time of the last attempt; null: the disk accepts writes. */
   #triedAt: number | null = null
   readonly #waiting = new Set<() => void>()
 
   /** `told` is called when the blockage begins and ends. */
-  constructor(clock: Clock, told: (why: 'full' | 'read-only' | null) => void) {
+  constructor(clock: Clock, told: (why: TransientFailure | null) => void) {
     this.#clock = clock
     this.#told = told
   }
@@ -21,7 +22,7 @@ export class DiskRetry {
     return this.#triedAt !== null
   }
 
-  refused(why: 'full' | 'read-only'): void {
+  refused(why: TransientFailure): void {
     const isNew = !this.isOn
     this.#triedAt = this.#clock.now()
     if (isNew) this.#told(why)

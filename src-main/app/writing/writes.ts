@@ -260,7 +260,7 @@ function answerTo(document: Document, fate: Fate | null): Result {
 const notSaved: Refused = {
   kind: 'stopped',
   message:
-    'It could not be saved, because the disk takes nothing now. It is kept in memory, and saved when the disk has space again.',
+    'This change was not saved, because the disk refused it. It may still arrive if the disk recovers, so read the note before you repeat it.',
 }
 
 const unreadable: Refused = {

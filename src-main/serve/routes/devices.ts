@@ -170,7 +170,7 @@ export function statusOf(status: Status) {
     outbox,
     sentence,
     version,
-    trouble,
+    trouble: trouble ?? diagnostics.store.failure ?? null,
     loss,
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
     diagnostics,
