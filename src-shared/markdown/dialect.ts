@@ -1,4 +1,4 @@
-import { Autolink, type MarkdownExtension, Strikethrough, Table } from '@lezer/markdown'
+import { Autolink, type MarkdownExtension, Strikethrough } from '@lezer/markdown'
 import { blockIds } from './syntax/block-ids.ts'
 import { callouts } from './syntax/callouts.ts'
 import { comments } from './syntax/comments.ts'
@@ -8,12 +8,13 @@ import { hashtags } from './syntax/hashtags.ts'
 import { highlights } from './syntax/highlights.ts'
 import { maths } from './syntax/maths.ts'
 import { nestedBrackets } from './syntax/nested-brackets.ts'
+import { tables } from './syntax/tables.ts'
 import { tasks } from './syntax/tasks.ts'
 import { wikiLinks } from './syntax/wiki-links.ts'
 
 /** What Quire adds to a CommonMark parser: GitHub's extensions and Obsidian's. The README lists the nodes. */
 export const dialect: MarkdownExtension = [
-  Table,
+  tables,
   Strikethrough,
   Autolink,
   frontMatter,

@@ -11,6 +11,7 @@ import {
 } from '@lezer/markdown'
 import { dialect } from './dialect.ts'
 import { matchAt } from './syntax/matching.ts'
+import { isGrowingTable } from './syntax/tables.ts'
 
 /** Maximum depth of quotes and lists. Deeper marks are text. */
 export const containerDepthMax = 64
@@ -113,7 +114,8 @@ const bounded: MarkdownConfig = {
         context.addElement(context.elt('Paragraph', from, from + text.length, children))
         return true
       },
-      endLeaf: (_context, _line, leaf) => leaf.content.length > leafUnitsMax,
+      endLeaf: (_context, _line, leaf) =>
+        leaf.content.length > leafUnitsMax && !isGrowingTable(leaf),
     },
   ],
   parseInline: [

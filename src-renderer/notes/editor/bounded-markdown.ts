@@ -18,6 +18,7 @@ import { styleTags, tags } from '@lezer/highlight'
 import type { BlockContext, Line, MarkdownExtension, MarkdownParser } from '@lezer/markdown'
 import { dialect } from '../../../src-shared/markdown/dialect.ts'
 import { withoutOpeningLines } from '../../../src-shared/markdown/fragments.ts'
+import { isGrowingTable } from '../../../src-shared/markdown/syntax/tables.ts'
 import { colourCode } from './code-colours.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
@@ -255,7 +256,9 @@ const boundedBlocks: MarkdownExtension = {
         context.addElement(context.elt('Paragraph', from, end))
         return true
       },
-      endLeaf: (_context, line, leaf) => leaf.content.length + line.text.length > paragraphUnitsMax,
+      endLeaf: (_context, line, leaf) =>
+        leaf.content.length + line.text.length > paragraphUnitsMax &&
+        (line.text.length > lineUnitsMax || !isGrowingTable(leaf)),
     },
   ],
 }

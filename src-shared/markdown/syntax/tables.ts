@@ -1,0 +1,55 @@
+/** GitHub's tables. @lezer/markdown 1.8 refuses a line of dashes that has white space, or a CR, behind its last pipe. */
+import {
+  type BlockParser,
+  type LeafBlock,
+  type LeafBlockParser,
+  type MarkdownConfig,
+  Table,
+} from '@lezer/markdown'
+
+/** In UTF-16 units. Further rows are a paragraph: a key in a table parses all of it again. */
+export const tableUnitsMax = 60_000
+
+const original = Table.parseBlock?.[0] as BlockParser
+
+/** Null until the second line has been read; then false, or the rows so far. */
+function rowsOf(parser: LeafBlockParser): unknown {
+  return (parser as { rows?: unknown }).rows
+}
+
+/** Whether the block is a table that may take another row, however long a paragraph may be. */
+export function isGrowingTable({ parsers, content }: LeafBlock): boolean {
+  return content.length <= tableUnitsMax && parsers.some((parser) => Array.isArray(rowsOf(parser)))
+}
+
+function withField<T extends object>(object: T, fields: Partial<T>): T {
+  return Object.assign(Object.create(object), fields)
+}
+
+export const tables: MarkdownConfig = {
+  ...Table,
+  parseBlock: [
+    {
+      ...original,
+      leaf: (context, leaf) => {
+        const parser = original.leaf?.(context, leaf) ?? null
+        if (parser === null) return null
+        const nextLine = parser.nextLine.bind(parser)
+        parser.nextLine = (each, line, block) => {
+          const isSecond = rowsOf(parser) === null
+          return nextLine(
+            each,
+            isSecond ? withField(line, { text: line.text.trimEnd() }) : line,
+            block,
+          )
+        }
+        return parser
+      },
+      endLeaf: (context, line, leaf) => {
+        if (!line.text.includes('|')) return false
+        const peekLine = () => context.peekLine().trimEnd()
+        return original.endLeaf?.(withField(context, { peekLine }), line, leaf) === true
+      },
+    },
+  ],
+}
