@@ -95,6 +95,17 @@ export async function removeIfThere(disk: Disk, name: string): Promise<void> {
   await ifThere(disk.remove(name))
 }
 
+/** For a clean-up that can wait: false if another program holds the file. */
+export async function unlessBusy(cleanUp: Promise<void>): Promise<boolean> {
+  try {
+    await cleanUp
+    return true
+  } catch (cause) {
+    if (isTransient(cause) && cause.failure === 'busy') return false
+    throw cause
+  }
+}
+
 /** Ignores a `missing` failure of the operation. */
 export async function ifThere(verb: Promise<void>): Promise<void> {
   try {

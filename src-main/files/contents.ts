@@ -12,6 +12,7 @@ import {
   syncDirOrFail,
   syncFound,
   syncOrFail,
+  unlessBusy,
   writeAll,
 } from '../disk/durable.ts'
 import { Arriving } from './arriving.ts'
@@ -80,7 +81,7 @@ export class Contents {
     for (const name of await this.#disk.names(newDir)) {
       if (isHash(name)) continue // a partial fetch from a peer, which will resume
       names.push(nameIn(name))
-      await removeIfThere(this.#disk, `${newDir}/${name}`)
+      await unlessBusy(removeIfThere(this.#disk, `${newDir}/${name}`))
     }
     if (names.length > 0) await syncDirOrFail(this.#disk, newDir)
     await syncFound(this.#disk, contentsDir)

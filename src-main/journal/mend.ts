@@ -6,6 +6,7 @@ import {
   rewrite,
   syncDirOrFail,
   syncOrFail,
+  unlessBusy,
 } from '../disk/durable.ts'
 import { setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
@@ -109,7 +110,7 @@ export async function mendReserve(disk: Disk): Promise<void> {
 
 /** Durably: a temporary file's name is used again, and a crash must not put the old content in the place of the new. */
 export async function clean(disk: Disk, files: readonly string[]): Promise<void> {
-  for (const file of files) await removeForGood(disk, file)
+  for (const file of files) await unlessBusy(removeForGood(disk, file))
 }
 
 /** Copies the torn tail to set-aside/, and truncates the log after its last intact record. On a full disk the copy comes second. */

@@ -6,6 +6,7 @@ import {
   removeIfThere,
   syncDirOrFail,
   syncOrFail,
+  unlessBusy,
   writeAll,
 } from '../disk/durable.ts'
 import { type Before, encodeFrame, encodeHeader, headerBytes } from './frame.ts'
@@ -32,7 +33,7 @@ export interface FoundLogs {
  * Appends frames to the log file and replaces the file with a new one. The file found at startup is never appended to: the first
  * write of a run creates a new file. So opening changes nothing and needs no disk space.
  *
- * Rejects with `DiskFailed`; `full` and `read-only` may be retried.
+ * Rejects with `DiskFailed`; a transient failure may be retried.
  */
 export class OutboxWriter {
   readonly #disk: Disk
@@ -106,7 +107,7 @@ export class OutboxWriter {
     const before = this.#current
     this.#current = { name, state: 'sound' }
     this.#generation = generation
-    this.#leftovers = before === null ? [] : [before]
+    if (before !== null) this.#leftovers = [...this.#leftovers, before]
     this.#isAppendable = true
     this.#size = size
     this.#sizeAtSwitch = size
@@ -165,12 +166,13 @@ export class OutboxWriter {
   /** Takes replaced files out of the way: sound ones go, others are set aside. */
   async #tidy(): Promise<void> {
     if (this.#leftovers.length === 0) return
+    const held: Leftover[] = []
     for (const { name, state } of this.#leftovers) {
-      if (state === 'sound') await removeIfThere(this.#disk, name)
-      else await ifThere(this.#disk.rename(name, `${name}.${state}`))
+      if (state !== 'sound') await ifThere(this.#disk.rename(name, `${name}.${state}`))
+      else if (!(await unlessBusy(removeIfThere(this.#disk, name)))) held.push({ name, state })
     }
     await syncDirOrFail(this.#disk, this.#dir)
-    this.#leftovers = []
+    this.#leftovers = held
   }
 
   async #makeDir(): Promise<void> {
