@@ -8,6 +8,8 @@ import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import { inWords, type WindowBridge } from '../bridge.ts'
 import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
 import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
+import { followAtCursor } from '../notes/editor/preview/following.ts'
+import { toggleReading, toggleSource } from '../notes/editor/preview/mode-switch.ts'
 import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
@@ -123,6 +125,9 @@ export function createActs(parts: WindowParts): Acts {
     'line.up': editor(inOneGo(moveLineUp)),
     'line.down': editor(inOneGo(moveLineDown)),
     'format.task': editor(inOneGo(toggleTask)),
+    'link.follow': editor((view) => followAtCursor(view, new KeyboardEvent('keydown'))),
+    'view.reading': editor(toggleReading),
+    'view.source': editor(toggleSource),
     'view.sidebar': () => layout.toggleSidebar(),
     'view.list': () => layout.toggleList(),
     'view.editor': () => {

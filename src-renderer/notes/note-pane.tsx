@@ -7,6 +7,7 @@ import { plainly } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { exactTime, relativeTimeInWords, useNow } from '../ui/time.ts'
 import { NotSavedBadge, useNotSaved } from './badge.tsx'
+import { ModeButton } from './editor/mode-button.tsx'
 import { NoteEditor } from './editor/note-editor.tsx'
 import { HistoryDialog } from './history/history-dialog.tsx'
 import { ReviewStrip } from './history/review-strip.tsx'
@@ -157,6 +158,7 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
   return (
     <div className="note-actions">
       <SavedButton key={note.id} note={note} keys={keysOf('note.saved')} />
+      <ModeButton keys={keysOf('view.reading')} />
       <IconButton
         label="History"
         keys={keysOf('note.history')}

@@ -98,9 +98,12 @@ export const commands = [
   ofNote('format', 'format.italic', 'Italic', 'CmdOrCtrl+I', { keys: 'editor' }),
   ofNote('format', 'format.link', 'Link', 'CmdOrCtrl+Shift+K', { keys: 'editor' }),
   ofNote('format', 'format.task', 'Tick or untick', 'CmdOrCtrl+Enter', { keys: 'editor' }),
+  ofNote('format', 'link.follow', 'Open the link at the cursor', 'Alt+Enter', { keys: 'editor' }),
   ofNote('format', 'line.up', 'Move line up', 'Alt+Up', { keys: 'editor' }),
   ofNote('format', 'line.down', 'Move line down', 'Alt+Down', { keys: 'editor' }),
 
+  ofNote('view', 'view.reading', 'Toggle reading view', 'CmdOrCtrl+E'),
+  ofNote('view', 'view.source', 'Toggle source mode', 'CmdOrCtrl+Shift+E'),
   entry('view', 'view.sidebar', 'Show or hide the sidebar', 'CmdOrCtrl+1'),
   entry('view', 'view.list', 'Show or hide the list', 'CmdOrCtrl+2'),
   entry('view', 'view.editor', 'Just the note', 'CmdOrCtrl+3'),

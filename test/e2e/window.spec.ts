@@ -285,14 +285,17 @@ test('a line that is written from right to left hangs, and has its bar, on the r
 }) => {
   main.notes.add({ body: '- \u05e9\u05dc\u05d5\u05dd\n> \u05e9\u05dc\u05d5\u05dd\n- left' })
   await page.goto(main.open)
-  const mark = (at: number) => page.locator('.cm-line .md-hang').nth(at)
+  const mark = (at: number) => page.locator('.cm-line .md-marker').nth(at)
   const middle = (await text(page).boundingBox()) ?? { x: 0, width: 0 }
   const right = middle.x + middle.width
   const hebrew = (await mark(0).boundingBox()) ?? { x: 0, width: 0 }
   expect(hebrew.x).toBeGreaterThan(middle.x + middle.width / 2)
   expect(hebrew.x + hebrew.width).toBeLessThanOrEqual(right)
   expect((await mark(1).boundingBox())?.x).toBeLessThan(middle.x + middle.width / 2)
-  await expect(page.locator('.cm-line').nth(1)).toHaveCSS('border-right-width', '3px')
+  await expect(page.locator('.cm-line').nth(1)).toHaveCSS(
+    'background-image',
+    /^linear-gradient\(to left/,
+  )
 })
 
 test('the mark of a nested item stands under the words of the item above, also behind a Tab', async ({
@@ -317,7 +320,7 @@ test('the mark of a nested item stands under the words of the item above, also b
   const above = await startOf(0, 'o')
   const mark = await startOf(1, '-')
   expect(mark).toBeGreaterThanOrEqual(above)
-  expect(mark).toBeLessThan(above + 8)
+  expect(mark).toBeLessThan(await startOf(0, 'e'))
   expect(await startOf(2, '-')).toBeGreaterThan(mark)
 })
 

@@ -48,13 +48,13 @@ export function actHistory(): Extension {
 }
 
 /** Makes the changes one act, with its own undo step. */
-export function actOf(state: EditorState, changes: ChangeSpec): Transaction {
+export function actOf(state: EditorState, changes: ChangeSpec, scrollIntoView = true): Transaction {
   const set = state.changes(changes)
   return state.update({
     changes: set,
     effects: act.of({ before: state.doc, after: set.apply(state.doc) }),
     annotations: isolateHistory.of('full'),
-    scrollIntoView: true,
+    scrollIntoView,
   })
 }
 

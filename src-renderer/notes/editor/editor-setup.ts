@@ -16,14 +16,13 @@ import { findPanel } from './find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
 import { lineDirections } from './line-direction.ts'
 import { lineEnds } from './line-ends.ts'
-import { addressAt } from './links.ts'
 import { countedLists, indentAsWritten } from './list-keys.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
-import { markdownLook } from './markdown-look.ts'
 import { othersLayer } from './other-cursors.ts'
 import { linkPorts } from './preview/link-ports.ts'
 import { livePreview } from './preview/live-preview.ts'
+import { isLocked, locked } from './preview/mode.ts'
 import { shortenedLines } from './shortened-lines.ts'
 
 /** A note is read-only while it is in the trash, and on a removed device. */
@@ -51,7 +50,6 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     highlightSpecialChars({ specialChars: specialCharacters }),
     boundedMarkdown(),
     pasteURLAsLink,
-    markdownLook(),
     livePreview(),
     linkPorts.of({ openAddress: openLink }),
     longLines,
@@ -74,7 +72,6 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
       autocorrect: 'on',
       autocapitalize: 'sentences',
     }),
-    linkClicks(openLink),
     // Normalises pasted CR LF, so that a text with LF line ends keeps them.
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
     keymap.of([...markdownKeys, ...markdownKeymap, ...editorKeys]),
@@ -99,24 +96,15 @@ const editorKeys = [
 ]
 
 export function setWritable(view: EditorView, isWritable: boolean): void {
-  if (view.state.readOnly !== isWritable) return
-  const closed = [EditorState.readOnly.of(true), EditorView.editable.of(false), readable]
+  if (isLocked(view.state) !== isWritable) return
+  const closed = [
+    locked.of(true),
+    EditorState.readOnly.of(true),
+    EditorView.editable.of(false),
+    readable,
+  ]
   view.dispatch({ effects: writable.reconfigure(isWritable ? [] : closed) })
 }
 
 /** A text that cannot be edited can still be reached and read by keyboard. */
 const readable = EditorView.contentAttributes.of({ 'aria-readonly': 'true' })
-
-function linkClicks(openLink: (address: string) => void): Extension {
-  return EditorView.domEventHandlers({
-    click: (event, view) => {
-      if (!(event.ctrlKey || event.metaKey)) return false
-      const at = view.posAtCoords({ x: event.clientX, y: event.clientY })
-      const address = at === null ? null : addressAt(view.state, at)
-      if (address === null) return false
-      event.preventDefault()
-      openLink(address)
-      return true
-    },
-  })
-}

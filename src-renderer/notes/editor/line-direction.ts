@@ -16,8 +16,12 @@ const rightToLeft =
   /^[^\p{L}]*[\p{sc=Hebr}\p{sc=Arab}\p{sc=Syrc}\p{sc=Thaa}\p{sc=Nkoo}\p{sc=Adlm}]/u
 const line = Decoration.line({ attributes: { dir: 'rtl' } })
 
+/** Marks that hold Latin letters: a ticked box, a callout's type, a footnote's label, a tag of HTML. */
+const lettersInMarks = /^[^\p{L}[<]*(?:\[(?:[a-z]|[!^][\w|-]+)\](?!\()|<[a-z][^<>]*>)/iu
+
+/** The words after the marks decide. */
 export function isRightToLeft(text: string): boolean {
-  return rightToLeft.test(text)
+  return rightToLeft.test(text.replace(lettersInMarks, ''))
 }
 
 const directions = ViewPlugin.fromClass(

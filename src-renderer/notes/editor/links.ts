@@ -1,5 +1,3 @@
-import { syntaxTree } from '@codemirror/language'
-import type { EditorState } from '@codemirror/state'
 import { withoutAttachments } from '../../../src-shared/base/mail-address.ts'
 
 const schemes = new Set(['https:', 'http:', 'mailto:'])
@@ -26,14 +24,4 @@ function decoded(text: string): string {
   } catch {
     return text // a stray percent sign: shown as it is
   }
-}
-
-/** The target of the link or bare URL at this position. */
-export function addressAt(state: EditorState, at: number): string | null {
-  let node = syntaxTree(state).resolveInner(at, 1)
-  while (node.parent !== null && !['Link', 'Image', 'URL', 'Autolink'].includes(node.name)) {
-    node = node.parent
-  }
-  const url = node.name === 'URL' ? node : node.getChild('URL')
-  return url === null ? null : state.sliceDoc(url.from, url.to)
 }

@@ -64,7 +64,7 @@ function leaving(state: EditorState, at: number, mark: string) {
   }
 }
 
-const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[ xX]\]\s+)?)?/
+const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[^[\]]\]\s+)?)?/
 
 /** The spans to mark: one per line, without list, quote or heading prefixes and without outer spaces. */
 function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
@@ -182,7 +182,10 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   const boxes = new Map<number, string>()
   for (const { from, to } of state.selection.ranges) {
     for (let line = state.doc.lineAt(from); ; line = state.doc.line(line.number + 1)) {
-      const task = /^(\s*(?:>\s*)*(?:[-*+]|\d+[.)])\s+\[)([ xX])\]/.exec(line.text)
+      const task =
+        /^(\s*(?:>\s*)*(?:[-*+]|\d+[.)])\s+\[)([^[\]\p{Surrogate}\u{10000}-\u{10ffff}])\](?=\s|$)/u.exec(
+          line.text,
+        )
       if (task !== null) boxes.set(line.from + (task[1] ?? '').length, task[2] ?? ' ')
       if (line.to >= to) break
     }

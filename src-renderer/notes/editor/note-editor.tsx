@@ -7,7 +7,10 @@ import { showEditor } from './editor-view.ts'
 import { markFound } from './found-marks.ts'
 import './editor.css'
 import '../files/files.css'
-import './markdown.css'
+import './preview/blocks.css'
+import './preview/callouts.css'
+import './preview/lines.css'
+import './preview/spans.css'
 import './other-cursors.css'
 
 interface NoteEditorProps {

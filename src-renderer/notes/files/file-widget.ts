@@ -3,9 +3,14 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
-import { type FoundLink, linksShownIn, sizedTo } from './file-links.ts'
+import { decodePercents } from '../../../src-shared/markdown/destination.ts'
+import { icon } from '../editor/preview/icons.ts'
+import { mediaSourceAt } from '../editor/preview/inline-builder.ts'
+import { element, enterOnClick, enterSource, iconButton } from '../editor/preview/widgets.ts'
+import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
 import { nameOf } from './file-store.ts'
+import { pictureEdge } from './picture-edge.ts'
 
 export interface FilePorts {
   readonly store: FilesView
@@ -14,28 +19,31 @@ export interface FilePorts {
   open(file: FileFacts): void
 }
 
-/** Minimum width of a resized picture, in CSS pixels. */
-const widthMin = 40
-const widthStep = 20
+/** Natural sizes by hash. A picture that was seen before has its room before it loads, so the text does not jump. */
+const sizes = new Map<string, { readonly width: number; readonly height: number }>()
+const sizesMax = 5_000
 
 export class FileWidget extends WidgetType {
   readonly #found: FoundLink
-  readonly #file: FileFacts | null
+  /** Undefined while the lookup is pending. */
+  readonly #file: FileFacts | null | undefined
   readonly #ports: FilePorts
   readonly #url: string | null
 
-  constructor(found: FoundLink, file: FileFacts | null, ports: FilePorts) {
+  constructor(found: FoundLink, file: FileFacts | null | undefined, ports: FilePorts) {
     super()
     this.#found = found
     this.#file = file
     this.#ports = ports
-    this.#url = file === null ? null : ports.store.url(file)
+    this.#url = file ? ports.store.url(file) : null
   }
 
   override eq(other: FileWidget): boolean {
     const [mine, theirs] = [this.#file, other.#file]
     return (
+      (mine === undefined) === (theirs === undefined) &&
       this.#url === other.#url &&
+      this.#found.isShown === other.#found.isShown &&
       this.#found.alt === other.#found.alt &&
       this.#found.width === other.#found.width &&
       this.#found.link === other.#found.link &&
@@ -47,8 +55,31 @@ export class FileWidget extends WidgetType {
     )
   }
 
+  override get estimatedHeight(): number {
+    const size = sizes.get(this.#file?.hash ?? '')
+    if (size === undefined || !this.#found.isShown) return -1
+    return (size.height * (this.#found.width ?? size.width)) / size.width
+  }
+
   override toDOM(view: EditorView): HTMLElement {
+    const box = this.#content(view)
+    if (this.#found.isShown) enterOnClick(view, box, () => 2)
+    return box
+  }
+
+  /** A new width keeps the picture, and the focus on its handle. */
+  override updateDOM(box: HTMLElement, _view: EditorView, old: FileWidget): boolean {
+    const picture = box.querySelector('img')
+    const { width, alt, link } = this.#found
+    const isSame = old.#url === this.#url && old.#found.alt === alt && old.#found.link === link
+    if (picture === null || width === null || !isSame || this.#file?.isTrashed) return false
+    picture.width = width
+    return true
+  }
+
+  #content(view: EditorView): HTMLElement {
     const file = this.#file
+    if (file === undefined) return element('span', 'file-pending')
     if (file === null)
       return card(nameIn(this.#found.link), 'This file is on none of your devices.')
     if (file.isTrashed) return card(nameOf(file), 'It is deleted. You can restore it under Files.')
@@ -69,89 +100,50 @@ export class FileWidget extends WidgetType {
   }
 
   #picture(file: FileFacts, url: string, view: EditorView): HTMLElement {
-    const { alt, width } = this.#found
-    const box = document.createElement('button')
-    box.type = 'button'
-    box.className = 'shown-picture'
-    box.title = 'Enlarge'
+    const { alt, width, from, to } = this.#found
     const picture = document.createElement('img')
-    picture.src = url
     picture.alt = alt === '' ? nameOf(file) : alt
-    if (width !== null) picture.width = width
-    // The picture's height is known only after loading.
-    picture.addEventListener('load', () => view.requestMeasure())
+    picture.decoding = 'async'
+    const size = sizes.get(file.hash)
+    if (size !== undefined) picture.style.aspectRatio = `${size.width} / ${size.height}`
+    if (width !== null || size !== undefined) picture.width = width ?? size?.width ?? 0
+    picture.addEventListener('load', () => {
+      if (sizes.size >= sizesMax) sizes.clear()
+      const { naturalWidth: width, naturalHeight: height } = picture
+      if (width > 0 && file.type !== 'image/svg+xml') sizes.set(file.hash, { width, height })
+      view.requestMeasure()
+    })
     picture.addEventListener('error', () => this.#ports.store.failed(file))
-    box.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
-    box.append(picture)
-    const whole = line()
-    whole.append(box)
-    if (!view.state.readOnly) whole.append(edge(view, whole, picture))
-    return whole
+    picture.src = url
+    const enlarge = element('button', 'shown-picture', picture)
+    enlarge.type = 'button'
+    enlarge.title = 'Enlarge'
+    enlarge.addEventListener('mousedown', (event) => event.preventDefault())
+    enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
+    const frame = element('span', 'picture-frame', enlarge)
+    // A picture inside other content has no link of its own to rewrite.
+    if (from === to) return frame
+    const source = iconButton('pencil', 'picture-source', 'Edit link')
+    source.tabIndex = -1
+    source.addEventListener('click', () => enterSource(view, frame, 2))
+    frame.append(
+      source,
+      pictureEdge(view, picture, () => mediaSourceAt(view, view.posAtDOM(frame))),
+    )
+    return frame
   }
 
   #attachment(file: FileFacts): HTMLElement {
     const name = nameOf(file)
-    const box = card(this.#found.isShown ? name : '', sizeWords(file.size))
+    const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
+    const facts = (page === undefined ? '' : `Page ${page} · `) + sizeWords(file.size)
+    const box = card(this.#found.isShown ? name : '', facts)
     if (this.#ports.store.opens(file)) {
       box.append(button('Open', () => this.#ports.open(file), `Open ${name}`))
     }
     box.append(button('Save', () => this.#ports.save(file), `Save ${name}`))
     return box
   }
-}
-
-/** The resize handle of a picture. Dragging it or pressing the arrow keys rewrites the width in the link. */
-function edge(view: EditorView, box: HTMLElement, picture: HTMLImageElement): HTMLElement {
-  const handle = document.createElement('span')
-  handle.className = 'picture-edge'
-  handle.tabIndex = 0
-  handle.setAttribute('role', 'slider')
-  handle.setAttribute('aria-label', 'Width of the picture')
-  const tell = () => handle.setAttribute('aria-valuenow', String(Math.round(picture.width)))
-  picture.addEventListener('load', tell)
-  const widen = (width: number): void => {
-    picture.width = Math.max(widthMin, Math.min(Math.round(width), view.contentDOM.clientWidth))
-    tell()
-  }
-  const write = (): void => {
-    const at = view.posAtDOM(box)
-    const { from, to } = view.state.doc.lineAt(at)
-    const found = linksShownIn(view.state, from, to).find((each) => each.from === at)
-    if (found === undefined) return
-    const insert = sizedTo(view.state.sliceDoc(found.from, found.to), picture.width)
-    view.dispatch({ changes: { from: found.from, to: found.to, insert }, userEvent: 'input.size' })
-  }
-  handle.addEventListener('pointerdown', (event) => {
-    event.preventDefault()
-    handle.setPointerCapture(event.pointerId)
-    const [start, width] = [event.clientX, picture.width]
-    const move = ({ clientX }: PointerEvent) => widen(width + clientX - start)
-    handle.addEventListener('pointermove', move)
-    const end = (): void => {
-      handle.removeEventListener('pointermove', move)
-      if (picture.width !== width) write()
-    }
-    handle.addEventListener('lostpointercapture', end, { once: true })
-  })
-  handle.addEventListener('keydown', (event) => {
-    const steps = { ArrowLeft: -1, ArrowRight: 1 }[event.key]
-    if (steps === undefined) return
-    event.preventDefault()
-    event.stopPropagation()
-    widen(picture.width + steps * widthStep)
-  })
-  // Write on keyup: otherwise each key repeat would be a separate undo step.
-  handle.addEventListener('keyup', ({ key }) => {
-    if (key === 'ArrowLeft' || key === 'ArrowRight') write()
-  })
-  return handle
-}
-
-/** A container that fills a whole line. */
-export function line(): HTMLElement {
-  const box = document.createElement('span')
-  box.className = 'shown-line'
-  return box
 }
 
 export function button(words: string, act: () => void, label = words): HTMLElement {
@@ -169,7 +161,7 @@ export function card(name: string, words: string): HTMLElement {
   if (name !== '') {
     const title = document.createElement('b')
     title.textContent = name
-    box.append(title)
+    box.append(icon('file'), title)
   }
   const rest = document.createElement('span')
   rest.textContent = words
@@ -184,7 +176,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
   media.src = url
   media.className = 'shown-media'
   media.setAttribute('aria-label', nameOf(file))
-  return media
+  return element('span', '', media)
 }
 
 function whereWords({ on, addedOn }: FileFacts): string {
@@ -193,11 +185,7 @@ function whereWords({ on, addedOn }: FileFacts): string {
 }
 
 function nameIn(link: string): string {
-  try {
-    return nameOf({ path: decodeURIComponent(link) })
-  } catch {
-    return nameOf({ path: link })
-  }
+  return nameOf({ path: decodePercents(link.replace(/#.*/, '')) })
 }
 
 export function sizeWords(bytes: number): string {

@@ -62,7 +62,9 @@ export function createNoteFiles(
     const linking = adding(note).then((added) => {
       if (typeof added === 'string') return notices.say(added)
       session.change((state) => {
-        const changes = relinking(state, (link) => (isMeant(note, link) ? added.link : null))
+        const changes = relinking(state.doc.toString(), (link) =>
+          isMeant(note, link) ? added.link : null,
+        )
         return state.update({ changes, userEvent: 'input.paste' })
       })
     })

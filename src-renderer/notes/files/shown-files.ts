@@ -1,18 +1,12 @@
-/**
- * Shows pictures, audio and video inline at their links; other files get a card with their size and a Save button. The text is
- * unchanged: with the cursor in a link, the user sees and edits its source.
- */
-import { syntaxTree } from '@codemirror/language'
-import { type EditorState, type Extension, type Range, StateEffect } from '@codemirror/state'
-import {
-  Decoration,
-  type DecorationSet,
-  type EditorView,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view'
+/** Gives the editor the files that its links name, and their widgets. */
+import { type EditorState, type Extension, Facet } from '@codemirror/state'
+import { type EditorView, ViewPlugin, type WidgetType } from '@codemirror/view'
+import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
+import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { requestRedraw } from '../editor/preview/revealing.ts'
 import { noteOf } from '../session/note-of.ts'
-import { type FoundLink, linksShownIn } from './file-links.ts'
+import type { FoundLink } from './file-links.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
@@ -21,70 +15,70 @@ export interface ShownFilesPorts extends FilePorts {
   keep(address: string): void
 }
 
-const looked = StateEffect.define<null>()
+const filePorts = Facet.define<ShownFilesPorts, ShownFilesPorts | undefined>({
+  combine: ([ports]) => ports,
+})
 
 export function shownFiles(ports: ShownFilesPorts): Extension {
-  return ViewPlugin.fromClass(
-    class {
-      decorations: DecorationSet
-      readonly #unhear: () => void
-
-      constructor(view: EditorView) {
-        this.decorations = decorate(view, ports)
-        // Deferred: the store may notify during an editor update, when dispatch is not allowed.
-        this.#unhear = ports.store.subscribe(() =>
-          queueMicrotask(() => {
-            if (view.dom.isConnected) view.dispatch({ effects: looked.of(null) })
-          }),
-        )
-      }
-
-      update(update: ViewUpdate): void {
-        const isNews = update.transactions.some(({ effects }) => effects.some((e) => e.is(looked)))
-        const isParsed = syntaxTree(update.startState) !== syntaxTree(update.state)
-        const { docChanged, viewportChanged, selectionSet } = update
-        if (docChanged || viewportChanged || selectionSet || isNews || isParsed) {
-          this.decorations = decorate(update.view, ports)
-        }
-      }
-
-      destroy(): void {
-        this.#unhear()
-      }
-    },
-    { decorations: (plugin) => plugin.decorations },
-  )
+  const redrawing = ViewPlugin.define((view) => ({
+    destroy: ports.store.subscribe(() => requestRedraw(view)),
+  }))
+  return [filePorts.of(ports), redrawing]
 }
 
-function decorate(view: EditorView, ports: ShownFilesPorts): DecorationSet {
-  const note = noteOf(view.state)
-  if (note === null) return Decoration.none
-  const { state } = view
-  const ranges: Range<Decoration>[] = []
-  for (const { from, to } of view.visibleRanges) {
-    for (const found of linksShownIn(state, from, to)) {
-      const isWeb = found.isShown && isOnWeb(found.link)
-      const file = isWeb ? null : ports.store.facts(note, found.link)
-      if (file === undefined || (file === null && !isWeb && !isMissing(found))) continue
-      const widget = isWeb ? new WebPictureWidget(found, ports) : new FileWidget(found, file, ports)
-      const isEdited = state.selection.ranges.some((r) => r.to >= found.from && r.from <= found.to)
-      const isWhole =
-        found.isShown && (file !== null || isWeb) && !isEdited && !hasBreak(state, found)
-      ranges.push(
-        isWhole
-          ? Decoration.replace({ widget }).range(found.from, found.to)
-          : Decoration.widget({ widget, side: 1 }).range(found.to),
-      )
-    }
+const fileEnding =
+  /\.(?:png|jpe?g|gif|webp|avif|bmp|svg|heic|tiff?|mp3|m4a|ogg|wav|flac|3gp|mp4|m4v|mov|webm|mkv|ogv|pdf|base|canvas|docx?|xlsx?|pptx?|od[tsp]|epub|csv|zip)$/i
+
+/** Whether the name is surely that of an attachment. `Node.js` may be a note. */
+export function hasFileEnding(path: string): boolean {
+  return fileEnding.test(path)
+}
+
+function lookUp(state: EditorState, link: string): FileFacts | null | undefined {
+  const note = noteOf(state)
+  return note === null ? null : (state.facet(filePorts)?.store.facts ?? (() => null))(note, link)
+}
+
+/** Null: there is no such file. Undefined: the lookup is pending. */
+export function fileOf(state: EditorState, link: MarkdownLink): FileFacts | null | undefined {
+  const isPlainName = link.kind === 'wiki' && !link.isEmbed && !link.path.includes('.')
+  if (isPlainName || link.isExternal || /^$|\.md$/i.test(link.path)) return null
+  return lookUp(state, link.destination)
+}
+
+/** In another program if that is safe; otherwise a copy is saved. */
+export function openFile(state: EditorState, file: FileFacts): void {
+  const ports = state.facet(filePorts)
+  if (ports === undefined || !file.isHere || file.isTrashed) return
+  if (ports.store.opens(file)) ports.open(file)
+  else ports.save(file)
+}
+
+/** Null for an address that cannot be shown. */
+export function widgetFor(state: EditorState, found: FoundLink): WidgetType | null {
+  const ports = state.facet(filePorts)
+  if (ports === undefined) return null
+  if (isOnWeb(found.link)) return new WebPictureWidget(found, ports)
+  if (isExternalAddress(found.link)) return null
+  return new FileWidget(found, lookUp(state, found.link), ports)
+}
+
+/** For a picture inside other content, which is drawn once: waits for the lookup. */
+export async function fileWidget(
+  { state }: EditorView,
+  picture: Pick<FoundLink, 'link' | 'alt' | 'width'>,
+): Promise<WidgetType | null> {
+  const store = state.facet(filePorts)?.store
+  const isPending = () =>
+    !isExternalAddress(picture.link) && lookUp(state, picture.link) === undefined
+  if (store !== undefined && isPending()) {
+    await new Promise<void>((resolve) => {
+      const unsubscribe = store.subscribe(() => {
+        if (isPending()) return
+        unsubscribe()
+        resolve()
+      })
+    })
   }
-  return Decoration.set(ranges, true)
-}
-
-/** Whether an unresolved link counts as a missing file: only embeds with a local path do. */
-function isMissing({ isShown, link }: FoundLink): boolean {
-  return isShown && !/^(?:[a-z][a-z0-9+.-]+:|\/\/|#)/i.test(link)
-}
-
-function hasBreak(state: EditorState, { from, to }: FoundLink): boolean {
-  return state.doc.lineAt(from).to < to
+  return widgetFor(state, { ...picture, from: 0, to: 0, isShown: true })
 }

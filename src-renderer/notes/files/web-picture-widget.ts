@@ -1,8 +1,9 @@
 /** A web picture is fetched only when the user asks, because the request tells the site who reads the note and when. */
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { element, enterOnClick } from '../editor/preview/widgets.ts'
 import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
-import { button, card, line } from './file-widget.ts'
+import { button, card } from './file-widget.ts'
 
 export interface WebPicturePorts {
   readonly store: Pick<FilesView, 'webUrl' | 'wanted'>
@@ -29,7 +30,8 @@ export class WebPictureWidget extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const box = line()
+    const box = element('span', 'web-frame')
+    enterOnClick(view, box, () => 2)
     if (this.#ports.store.wanted.has(this.#found.link)) this.#show(box, view)
     else this.#offer(box, view, `It is on ${this.#host}, which learns that you look.`)
     return box

@@ -35,6 +35,8 @@ export interface InlineDraw extends Draw {
   hide(from: number, to: number): void
   /** Like `hide`, with a widget in its place. */
   replace(from: number, to: number, widget: WidgetType): void
+  /** A picture or a player: instead of its link, or behind it while the link is edited. */
+  media(from: number, to: number, widget: WidgetType, isEdited: boolean): void
   /** Adds a widget behind a cursor at this position. Source mode has no widgets. */
   widget(at: number, widget: WidgetType): void
   /** Adds classes to the visible lines of the range. */

@@ -12,7 +12,7 @@ import { __iconData as info } from 'lucide-react/icons/info'
 import { __iconData as list } from 'lucide-react/icons/list'
 import { __iconData as pencil } from 'lucide-react/icons/pencil'
 import { __iconData as quote } from 'lucide-react/icons/quote'
-import { __iconData as warning } from 'lucide-react/icons/triangle-alert'
+import { __iconData as warning } from 'lucide-react/icons/triangle-exclamation-point'
 import { __iconData as cross } from 'lucide-react/icons/x'
 import { __iconData as zap } from 'lucide-react/icons/zap'
 

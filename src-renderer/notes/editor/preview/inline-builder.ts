@@ -9,6 +9,7 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
+import { plainly } from '../../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
 import { modeOf } from './mode.ts'
@@ -61,7 +62,7 @@ class Drawing implements InlineDraw {
       role: 'link',
       // While editing, Tab indents and the cursor reaches links.
       ...(this.mode === 'reading' ? { tabindex: '0' } : {}),
-      ...(title === undefined ? {} : { title }),
+      ...(title === undefined ? {} : { title: plainly(title) }),
     }
     this.add(Decoration.mark({ class: `${classes} md-clickable`, attributes }), from, to)
   }
@@ -72,6 +73,11 @@ class Drawing implements InlineDraw {
 
   replace(from: number, to: number, widget: WidgetType): void {
     this.#replace(from, to, Decoration.replace({ widget }))
+  }
+
+  media(from: number, to: number, widget: WidgetType, isEdited: boolean): void {
+    if (isEdited) this.add(Decoration.widget({ widget, side: 1, linkLength: to - from }), to)
+    else this.#replace(from, to, Decoration.replace({ widget, linkLength: to - from }))
   }
 
   /** A view plugin may not replace line breaks, so such text stays as it is. */
@@ -149,6 +155,16 @@ const plugin = ViewPlugin.fromClass(
     }
   },
 )
+
+/** The link of the picture or player whose widget is at this position, or whose link ends there. */
+export function mediaSourceAt(view: EditorView, at: number, side: 'start' | 'end' = 'start') {
+  let found = null as { readonly from: number; readonly to: number } | null
+  view.plugin(plugin)?.drawn.decorations.between(at, at, (from, to, { spec }) => {
+    if (spec.linkLength === undefined || (side === 'start' ? from : to) !== at) return
+    found = { from: to - spec.linkLength, to }
+  })
+  return found
+}
 
 export function inlineBuilder(): Extension {
   return [

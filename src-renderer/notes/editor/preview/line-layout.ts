@@ -9,11 +9,13 @@ import { Decoration } from '@codemirror/view'
 export interface LineLayout {
   readonly line: Line
   readonly classes: Set<string>
+  readonly attributes: Record<string, string>
   /** CSS declarations. */
   readonly styles: string[]
   /** Quote bars and callout tints. A stripe without an end reaches the end of the line. */
   readonly stripes: { readonly color: string; readonly from: number; readonly to?: number }[]
   indent: number
+  listDepth: number
   /** The end of the last quote mark. */
   marksTo: number
   /** Where the text begins, if white space after the marks belongs to it. */
@@ -23,8 +25,8 @@ export interface LineLayout {
 }
 
 export function emptyLayout(line: Line): LineLayout {
-  const nothing = { styles: [], stripes: [], indent: 0, textFrom: null, marker: null }
-  return { line, classes: new Set(), marksTo: line.from, ...nothing }
+  const nothing = { styles: [], stripes: [], indent: 0, listDepth: 0, textFrom: null, marker: null }
+  return { line, classes: new Set(), attributes: {}, marksTo: line.from, ...nothing }
 }
 
 /** Deeper content is not indented further: it would leave no room for the text. */
@@ -38,7 +40,7 @@ const leadSlot = Decoration.mark({ class: 'md-lead' })
 const markerSlot = Decoration.mark({ class: 'md-marker' })
 
 export function addLayout(layout: LineLayout, ranges: Range<Decoration>[]): void {
-  const { line, classes, styles, stripes, indent } = layout
+  const { line, classes, attributes, styles, stripes, indent } = layout
   if (indent > 0) addSlots(layout, ranges)
   if (stripes.length > 0) {
     const layers = stripes.map(({ color, from, to }) => {
@@ -48,8 +50,8 @@ export function addLayout(layout: LineLayout, ranges: Range<Decoration>[]): void
     styles.push(`background-image: ${layers.reverse().join(', ')}`)
   }
   if (classes.size === 0 && styles.length === 0) return
-  const attributes = styles.length === 0 ? {} : { attributes: { style: styles.join('; ') } }
-  ranges.push(Decoration.line({ class: [...classes].join(' '), ...attributes }).range(line.from))
+  if (styles.length > 0) attributes.style = styles.join('; ')
+  ranges.push(Decoration.line({ class: [...classes].join(' '), attributes }).range(line.from))
 }
 
 function addSlots(layout: LineLayout, ranges: Range<Decoration>[]): void {
@@ -61,10 +63,8 @@ function addSlots(layout: LineLayout, ranges: Range<Decoration>[]): void {
   // The last space stays outside the slots, so that an input method composes in ordinary text.
   const isSpaced = textFrom === null && space.endsWith(' ')
   const end = Math.max(marksEnd, textFrom ?? marksEnd + space.length - (isSpaced ? 1 : 0))
-  if (end === line.from && !isSpaced) return
-  classes.add('md-hanging')
-  if (isSpaced) classes.add('md-spaced')
-  if (end === line.from) classes.delete('md-hanging')
+  if (end === line.from) return
+  classes.add(isSpaced ? 'md-hanging md-spaced' : 'md-hanging')
   const leadTo = marker?.from ?? end
   if (leadTo > line.from) ranges.push(leadSlot.range(line.from, leadTo))
   if (marker === null) return

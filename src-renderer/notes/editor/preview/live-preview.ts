@@ -1,10 +1,30 @@
-import type { Extension } from '@codemirror/state'
+import { type Extension, Prec } from '@codemirror/state'
 import { blockBuilder } from './block-builder.ts'
+import { blockEntry } from './block-entry.ts'
+import { calloutFolds } from './callouts.ts'
+import { construct } from './construct.ts'
+import { constructs } from './constructs.ts'
+import { following } from './following.ts'
+import { footnoteHover } from './footnotes.ts'
 import { inlineBuilder } from './inline-builder.ts'
+import { mediaKeys } from './media.ts'
 import { modes } from './mode.ts'
+import { modeSwitch } from './mode-switch.ts'
 import { revealing } from './revealing.ts'
+import { tokenClasses } from './token-classes.ts'
 
 /** Draws Markdown as a page. It only decorates: showing a note never changes its text. */
 export function livePreview(): Extension {
-  return [modes(), revealing(), blockBuilder, inlineBuilder()]
+  return [
+    modes(),
+    revealing(),
+    constructs.map((each) => construct.of(each)),
+    calloutFolds,
+    blockBuilder,
+    inlineBuilder(),
+    tokenClasses,
+    footnoteHover,
+    Prec.high([modeSwitch(), following(), mediaKeys()]),
+    blockEntry(),
+  ]
 }

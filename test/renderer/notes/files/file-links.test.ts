@@ -1,12 +1,12 @@
-import { markdown } from '@codemirror/lang-markdown'
-import { EditorState } from '@codemirror/state'
+import { ChangeSet, Text } from '@codemirror/state'
 import { expect, test } from 'vitest'
 import {
-  definedUnitsMax,
-  linksShownIn,
+  foundLink,
+  picturesIn,
   relinking,
   sizedTo,
 } from '../../../../src-renderer/notes/files/file-links.ts'
+import { linksOf } from '../../../../src-shared/markdown/links.ts'
 
 test('a width is written as each kind of link has it', () => {
   expect(sizedTo('![](a.png)', 300)).toBe('![|300](a.png)')
@@ -20,29 +20,45 @@ test('a width is written as each kind of link has it', () => {
   expect(sizedTo('<img src="a.png" width=120>', 300)).toBe('<img src="a.png" width="300">')
 })
 
+test('a width in a table keeps its bar escaped', () => {
+  expect(sizedTo('![[a.png\\|120]]', 300, '\\|')).toBe('![[a.png\\|300]]')
+})
+
 test('another file takes the place of one wherever the text shows it, and nowhere in code', () => {
-  const doc = '![a.png](a.png) and ![[a.png|300]]\n`![](a.png)` [other](b.png)\n'
-  const state = EditorState.create({ doc, extensions: [markdown()] })
-  const changes = relinking(state, (link) => (link === 'a.png' ? 'new.png' : null))
-  expect(state.update({ changes: [...changes] }).newDoc.toString()).toBe(
-    '![a.png](new.png) and ![[new.png|300]]\n`![](a.png)` [other](b.png)\n',
+  const doc =
+    '![a.png](a.png) and ![[a.png|300]]\n`![](a.png)` [other](b.png) ![][1] ![][1]\n\n[1]: a.png'
+  const changes = relinking(doc, (link) => (link === 'a.png' ? 'new%20one.png' : null))
+  expect(
+    ChangeSet.of([...changes], doc.length)
+      .apply(Text.of(doc.split('\n')))
+      .toString(),
+  ).toBe(
+    '![a.png](new%20one.png) and ![[new one.png|300]]\n`![](a.png)` [other](b.png) ![][1] ![][1]\n\n[1]: new%20one.png',
   )
 })
 
 test('a picture may name its file at another place of the text', () => {
-  const doc = '![Red][1] ![Door][] ![none] [1]\n\n[1]: <my photo.png>\n[door]: d.png "Door"\n'
-  const state = EditorState.create({ doc, extensions: [markdown()] })
-  const found = linksShownIn(state, 0, doc.length)
-  expect(found.map(({ link, alt }) => [link, alt])).toEqual([
+  const doc = '![Red][1] ![Door][] ![none]\n\n[1]: <my photo.png>\n[door]: d.png "Door"\n'
+  expect(
+    linksOf(doc)
+      .map(foundLink)
+      .map(({ link, alt }) => [link, alt]),
+  ).toEqual([
     ['my photo.png', 'Red'],
     ['d.png', 'Door'],
   ])
 })
 
-test('a picture by reference is shown in a note of up to `definedUnitsMax` units', () => {
-  const shownIn = (units: number) => {
-    const doc = '![cat]\n\n[cat]: cat.png\n'.padEnd(units, '\n')
-    return linksShownIn(EditorState.create({ doc }), 0, 6).length
-  }
-  expect([shownIn(definedUnitsMax), shownIn(definedUnitsMax + 1)]).toEqual([1, 0])
+test('a width is read from each kind of link', () => {
+  const doc = '![[a.png|300]] ![[a.png|door|120x80]] ![door|90](a.png) ![2024](a.png)'
+  const html = '<img alt="door" src=a.png width="70"><img src="a.png" width="50%">'
+  const found = [...linksOf(doc).map(foundLink), ...picturesIn(html, 0)]
+  expect(found.map(({ alt, width }) => [alt, width])).toEqual([
+    ['', 300],
+    ['door', 120],
+    ['door', 90],
+    ['2024', null],
+    ['door', 70],
+    ['', null],
+  ])
 })

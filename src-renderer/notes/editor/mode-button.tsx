@@ -1,0 +1,32 @@
+import { BookOpen } from 'lucide-react'
+import { useCallback, useSyncExternalStore } from 'react'
+import { IconButton } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { useNotes } from '../notes.ts'
+import { modeOf } from './preview/mode.ts'
+import { modeChangeEvent, toggleReading } from './preview/mode-switch.ts'
+
+export function ModeButton({ keys }: { readonly keys: string | null }) {
+  const view = useStore(useNotes().editor)
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      view?.dom.addEventListener(modeChangeEvent, listener)
+      return () => view?.dom.removeEventListener(modeChangeEvent, listener)
+    },
+    [view],
+  )
+  const isReading = useSyncExternalStore(
+    subscribe,
+    () => view !== null && modeOf(view.state) === 'reading',
+  )
+  const toggle = (): void => {
+    if (view === null) return
+    view.focus()
+    toggleReading(view)
+  }
+  return (
+    <IconButton label="Reading view" keys={keys} pressed={isReading} onClick={toggle}>
+      <BookOpen size={17} aria-hidden />
+    </IconButton>
+  )
+}

@@ -1,0 +1,84 @@
+import { syntaxTree } from '@codemirror/language'
+import type { EditorState } from '@codemirror/state'
+import { type EditorView, WidgetType } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import type { Construct, InlineDraw } from './construct.ts'
+import { icon } from './icons.ts'
+import { ems } from './line-layout.ts'
+import { iconButton } from './widgets.ts'
+
+const nodes = ['FencedCode', 'CodeBlock', 'LongCode']
+
+/** The fences keep their lines, as the box's padding, so that nothing moves when they show. */
+export const code: Construct = {
+  nodes,
+  inline: (node, draw) => {
+    drawCodeBox(node, draw)
+    draw.widget(draw.state.doc.lineAt(node.from).to, copyButton)
+    const isRevealed = draw.isRevealed(node.from, node.to)
+    for (const { from, to } of node.name === 'FencedCode' ? node.getChildren('CodeMark') : []) {
+      draw.lines(from, to, 'md-fence')
+      if (!isRevealed) draw.hide(from, to)
+    }
+  },
+}
+
+/** Monospace lines in a box. */
+export function drawCodeBox(node: SyntaxNode, draw: InlineDraw): void {
+  draw.eachLine(node.from, node.to, (layout, line) => {
+    layout.classes.add('md-code-line')
+    if (line.from <= node.from) layout.classes.add('md-code-first')
+    if (line.to >= node.to) layout.classes.add('md-code-last')
+    layout.attributes.spellcheck = 'false'
+    layout.styles.push(`--outside: ${ems(layout.indent)}`)
+    if (layout.indent === 0) return
+    // White space beyond that of the enclosing list belongs to the code.
+    let text = node.childAfter(line.from)
+    while (text?.name === 'QuoteMark' && text.to < line.to) text = text.nextSibling
+    const isHere = text !== null && text.from <= line.to && text.name !== 'QuoteMark'
+    layout.textFrom = isHere ? Math.max(line.from, text?.from ?? 0) : line.to
+  })
+}
+
+/** The code without its fences and without the marks of enclosing quotes. */
+export function codeOf(state: EditorState, node: SyntaxNode): string {
+  const text =
+    node.name === 'LongCode'
+      ? state.sliceDoc(node.from, node.to).replace(/^.*\r?\n|\r?\n {0,3}(?:`{3,}|~{3,})\s*$/g, '')
+      : node
+          .getChildren('CodeText')
+          .map(({ from, to }) => state.sliceDoc(from, to))
+          .join('')
+  return text.replace(/\r$/gm, '')
+}
+
+/** How long the button shows that it has copied. */
+const copiedMs = 1_500
+
+class CopyButton extends WidgetType {
+  override toDOM(view: EditorView): HTMLElement {
+    const button = iconButton('copy', 'md-copy', 'Copy code')
+    const show = (name: 'copy' | 'check' | 'cross', label: string): void => {
+      button.replaceChildren(icon(name))
+      button.title = label
+      button.setAttribute('aria-label', label)
+    }
+    button.addEventListener('click', async () => {
+      let node: SyntaxNode | null = syntaxTree(view.state).resolve(view.posAtDOM(button), -1)
+      while (node !== null && !nodes.includes(node.name)) node = node.parent
+      if (node === null) return
+      try {
+        await navigator.clipboard.writeText(codeOf(view.state, node))
+        show('check', 'Copied')
+      } catch {
+        show('cross', 'The browser did not allow copying')
+      }
+      setTimeout(() => show('copy', 'Copy code'), copiedMs)
+    })
+    const box = document.createElement('span')
+    box.append(button)
+    return box
+  }
+}
+
+const copyButton = new CopyButton()

@@ -1,0 +1,53 @@
+import { addresses } from './addresses.ts'
+import { callouts } from './callouts.ts'
+import { code } from './code.ts'
+import { comments } from './comments.ts'
+import type { Construct } from './construct.ts'
+import { diagrams } from './diagrams.ts'
+import { emphasis } from './emphasis.ts'
+import { escapes } from './escapes.ts'
+import { footnotes } from './footnotes.ts'
+import { headings } from './headings.ts'
+import { highlights } from './highlights.ts'
+import { htmlBlocks } from './html-blocks.ts'
+import { inlineHtml } from './inline-html.ts'
+import { links } from './links.ts'
+import { lists } from './lists.ts'
+import { maths } from './maths.ts'
+import { quotes, rules } from './quotes.ts'
+import { blockIds, tags } from './tags.ts'
+import { tasks } from './tasks.ts'
+
+/** Tables and properties have their own folders. This is how they look where those show the source. */
+const plainBlocks: Construct = {
+  nodes: ['Table', 'FrontMatter'],
+  inline: ({ name, from, to }, draw) => {
+    if (name === 'FrontMatter') draw.lines(from, to, 'md-line-front')
+    else if (draw.mode === 'source') draw.lines(from, to, 'md-source-line')
+  },
+}
+
+/** A new construct is one file and one row. */
+export const constructs: readonly Construct[] = [
+  headings,
+  emphasis,
+  highlights,
+  escapes,
+  code,
+  lists,
+  tasks,
+  quotes,
+  rules,
+  callouts,
+  links,
+  addresses,
+  tags,
+  blockIds,
+  maths,
+  diagrams,
+  footnotes,
+  comments,
+  inlineHtml,
+  htmlBlocks,
+  plainBlocks,
+]

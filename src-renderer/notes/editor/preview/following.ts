@@ -1,0 +1,67 @@
+/** Follows links, tags and footnotes: by a click while they are drawn, with Mod while they show their source, and by keyboard. */
+import { syntaxTree } from '@codemirror/language'
+import type { Extension } from '@codemirror/state'
+import { EditorView } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { construct } from './construct.ts'
+
+type Gesture = MouseEvent | KeyboardEvent
+
+function followAt(view: EditorView, at: number, side: 1 | -1, event: Gesture): boolean {
+  const constructs = view.state.facet(construct)
+  let node: SyntaxNode | null = syntaxTree(view.state).resolveInner(at, side)
+  for (; node !== null; node = node.parent) {
+    for (const each of constructs.get(node.name) ?? []) {
+      if (each.follow?.(node, view, event)) return true
+    }
+  }
+  return false
+}
+
+export function followAtCursor(view: EditorView, event: Gesture): boolean {
+  const { head } = view.state.selection.main
+  return followAt(view, head, 1, event) || followAt(view, head, -1, event)
+}
+
+function clickableAt({ target }: Event): Element | null {
+  return target instanceof Element ? target.closest('.md-clickable') : null
+}
+
+function followElement(view: EditorView, element: Element, event: Gesture): boolean {
+  return followAt(view, view.posAtDOM(element), 1, event)
+}
+
+/** With Shift or Alt alone, a click on a link selects or places the cursor. */
+function isFollowing({ button, shiftKey, altKey, ctrlKey, metaKey }: MouseEvent): boolean {
+  return button < 2 && (ctrlKey || metaKey || !(shiftKey || altKey))
+}
+
+function isOnSource(event: MouseEvent): boolean {
+  const source = (event.target as Element).closest('.md-link, .md-tag, .md-block-id')
+  return source !== null && (event.ctrlKey || event.metaKey)
+}
+
+function click(event: MouseEvent, view: EditorView): boolean {
+  if (!isFollowing(event)) return false
+  const drawn = clickableAt(event)
+  if (drawn === null && !isOnSource(event)) return false
+  view.focus()
+  if (drawn !== null) return followElement(view, drawn, event)
+  const { pos, assoc } = view.posAndSideAtCoords({ x: event.clientX, y: event.clientY }, false)
+  return followAt(view, pos, assoc, event)
+}
+
+export function following(): Extension {
+  return EditorView.domEventHandlers({
+    // The cursor stays where it is, and so the link stays drawn.
+    mousedown: (event) => isFollowing(event) && (clickableAt(event) !== null || isOnSource(event)),
+    click,
+    auxclick: click,
+    keydown: (event, view) => {
+      if (event.key !== 'Enter') return false
+      const focused = clickableAt(event)
+      if (focused !== null) return followElement(view, focused, event)
+      return event.altKey && followAtCursor(view, event)
+    },
+  })
+}

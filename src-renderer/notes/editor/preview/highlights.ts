@@ -1,0 +1,89 @@
+import { syntaxTree } from '@codemirror/language'
+import { type EditorView, WidgetType } from '@codemirror/view'
+import type { Construct } from './construct.ts'
+import { hideEnclosingMarks } from './emphasis.ts'
+import { element } from './widgets.ts'
+
+/** An emoji after the opening mark chooses the colour. Without one it is yellow. */
+const colors = [
+  { name: 'yellow', emoji: '🟡' },
+  { name: 'orange', emoji: '🟠' },
+  { name: 'red', emoji: '🔴' },
+  { name: 'purple', emoji: '🟣' },
+  { name: 'blue', emoji: '🔵' },
+  { name: 'green', emoji: '🟢' },
+] as const
+
+const markLength = 2
+const emojiLength = 2
+
+function colorOf(text: string) {
+  return colors.find(({ emoji }) => text.startsWith(emoji))
+}
+
+export const highlights: Construct = {
+  nodes: ['Highlight'],
+  inline: (node, draw) => {
+    const start = node.from + markLength
+    const color = colorOf(draw.text(start, start + emojiLength))
+    const name = color?.name ?? 'yellow'
+    draw.mark(node.from, node.to, `md-highlight md-highlight-${name}`)
+    hideEnclosingMarks(node, draw)
+    if (draw.isRevealed(node.from, node.to)) {
+      if (!draw.state.readOnly) draw.widget(node.to, new Swatch(name))
+    } else if (color !== undefined) draw.hide(start, start + emojiLength)
+  },
+}
+
+/** A dot behind the highlight that opens the choice of colours. */
+class Swatch extends WidgetType {
+  readonly #color: string
+
+  constructor(color: string) {
+    super()
+    this.#color = color
+  }
+
+  override eq(other: Swatch): boolean {
+    return this.#color === other.#color
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const swatch = dot(this.#color, 'Highlight colour')
+    const choices = element('span', 'md-swatch-choices')
+    const box = element('span', 'md-swatch', swatch, choices)
+    const show = (isOpen: boolean): void => {
+      choices.hidden = !isOpen
+      swatch.setAttribute('aria-expanded', String(isOpen))
+    }
+    show(false)
+    swatch.addEventListener('click', () => show(choices.hidden !== false))
+    for (const { name, emoji } of colors) {
+      const choice = dot(name, name.charAt(0).toUpperCase() + name.slice(1))
+      choice.addEventListener('click', () => {
+        show(false)
+        recolor(view, view.posAtDOM(box), name === 'yellow' ? '' : emoji)
+      })
+      choices.append(choice)
+    }
+    box.addEventListener('mousedown', (event) => event.preventDefault())
+    return box
+  }
+}
+
+function dot(color: string, label: string): HTMLButtonElement {
+  const button = element('button', `md-swatch-dot md-highlight-${color}`)
+  button.type = 'button'
+  button.title = label
+  button.setAttribute('aria-label', label)
+  return button
+}
+
+function recolor(view: EditorView, end: number, insert: string): void {
+  const { parent } = syntaxTree(view.state).resolveInner(end, -1)
+  if (parent?.name !== 'Highlight' || view.state.readOnly) return
+  const from = parent.from + markLength
+  const isColored = colorOf(view.state.sliceDoc(from, from + emojiLength)) !== undefined
+  const to = isColored ? from + emojiLength : from
+  view.dispatch({ changes: { from, to, insert }, userEvent: 'input.format' })
+}

@@ -1,0 +1,94 @@
+import type { EditorState } from '@codemirror/state'
+import type { SyntaxNode } from '@lezer/common'
+import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { fileOf, hasFileEnding, openFile } from '../../files/shown-files.ts'
+import type { Construct, InlineDraw } from './construct.ts'
+import { linkPorts } from './link-ports.ts'
+import { asNoteLink, linkOf } from './link-targets.ts'
+import { drawAttachment, drawMedia } from './media.ts'
+import { TextWidget } from './widgets.ts'
+
+/** Wiki links, Markdown links, and embeds of notes and files. */
+export const links: Construct = {
+  nodes: ['WikiLink', 'WikiEmbed', 'Link', 'Image'],
+  inline: (node, draw) => {
+    const link = linkOf(draw.state, node)
+    if (link === null) return true
+    if (link.isEmbed && (drawMedia(link, draw) || drawNoteEmbed(link, draw))) return false
+    const isFile = drawAttachment(link, draw)
+    if (link.isLoose && !isFile) return true
+    drawLabel(node, link, isFile, draw)
+    return true
+  },
+  follow: (node, view, event) => {
+    const { state } = view
+    const link = linkOf(state, node)
+    if (link === null) return false
+    const ports = state.facet(linkPorts)
+    const file = link.isExternal ? null : fileOf(state, link)
+    if (link.isExternal) ports.openAddress(link.path)
+    else if (file) openFile(state, file)
+    else if (isNoteLink(link)) ports.openNote(asNoteLink(link), view, event)
+    return true
+  },
+}
+
+function isNoteLink(link: MarkdownLink): boolean {
+  return !link.isExternal && !link.isLoose && !hasFileEnding(link.path)
+}
+
+function isMissing(state: EditorState, link: MarkdownLink): boolean {
+  if (isNoteLink(link)) return state.facet(linkPorts).isMissing(asNoteLink(link), state)
+  return !link.isExternal && fileOf(state, link) === null
+}
+
+function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {
+  if (!isNoteLink(link) || draw.mode === 'source') return false
+  const widget = draw.state.facet(linkPorts).embed(asNoteLink(link), draw.state)
+  if (widget === null) return false
+  if (draw.isRevealed(link.from, link.to)) {
+    draw.mark(link.from, link.to, 'md-link is-source')
+    draw.widget(link.to, widget)
+  } else draw.replace(link.from, link.to, widget)
+  return true
+}
+
+const separator = new TextWidget(' › ', 'md-separator')
+
+function drawLabel(node: SyntaxNode, link: MarkdownLink, isFile: boolean, draw: InlineDraw): void {
+  const missing = !isFile && isMissing(draw.state, link) ? ' is-missing' : ''
+  const classes = `md-link${link.isExternal ? ' is-external' : ''}${missing}`
+  const isWiki = link.kind === 'wiki'
+  const label = isWiki ? wikiLabel(node) : markdownLabel(node)
+  if (label.from >= label.to || draw.isRevealed(link.from, link.to)) {
+    return draw.mark(link.from, link.to, `${classes} is-source`)
+  }
+  // A label may name another address than the one that it opens.
+  draw.clickable(link.from, link.to, classes, link.isExternal ? link.path : undefined)
+  draw.hide(link.from, label.from)
+  draw.hide(label.to, link.to)
+  if (!isWiki || label.isAlias) return
+  for (const { index } of draw.text(label.from, label.to).matchAll(/#/g)) {
+    const at = label.from + index
+    if (index === 0) draw.hide(at, at + 1)
+    else draw.replace(at, at + 1, separator)
+  }
+}
+
+interface Label {
+  readonly from: number
+  readonly to: number
+  readonly isAlias: boolean
+}
+
+function wikiLabel(node: SyntaxNode): Label {
+  const alias = node.getChild('WikiLabel')
+  if (alias !== null) return { from: alias.from, to: alias.to, isAlias: true }
+  const [open, next] = node.getChildren('WikiMark')
+  return { from: open?.to ?? 0, to: next?.from ?? 0, isAlias: false }
+}
+
+function markdownLabel(node: SyntaxNode): Label {
+  const [open, close] = node.getChildren('LinkMark')
+  return { from: open?.to ?? 0, to: close?.from ?? 0, isAlias: true }
+}

@@ -1,0 +1,28 @@
+import type { Construct } from './construct.ts'
+import { linkPorts } from './link-ports.ts'
+
+/** The pill stays while a tag is edited, so the line does not move. */
+export const tags: Construct = {
+  nodes: ['Hashtag'],
+  inline: ({ from, to }, draw) => {
+    if (draw.isRevealed(from, to)) draw.mark(from, to, 'md-tag is-source')
+    else draw.clickable(from, to, 'md-tag')
+  },
+  follow: ({ from, to }, view) => {
+    view.state.facet(linkPorts).searchTag(view.state.sliceDoc(from + 1, to), view)
+    return true
+  },
+}
+
+export const blockIds: Construct = {
+  nodes: ['BlockId'],
+  inline: ({ from, to }, draw) => {
+    if (draw.mode === 'reading') draw.hide(from, to)
+    else if (draw.isRevealed(from, to)) draw.mark(from, to, 'md-block-id is-source')
+    else draw.clickable(from, to, 'md-block-id', 'Copy link to this block')
+  },
+  follow: ({ from, to }, view) => {
+    view.state.facet(linkPorts).copyBlockLink(view.state.sliceDoc(from + 1, to), view)
+    return true
+  },
+}

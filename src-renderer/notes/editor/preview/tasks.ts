@@ -1,0 +1,85 @@
+import { syntaxTree } from '@codemirror/language'
+import { type EditorView, WidgetType } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { actOf } from '../acts.ts'
+import type { Construct } from './construct.ts'
+import { isLocked } from './mode.ts'
+import { element } from './widgets.ts'
+
+/** The box's name for a screen reader is the start of the task. UTF-16 units. */
+const labelUnitsMax = 80
+
+export const tasks: Construct = {
+  nodes: ['Task'],
+  inline: (task, draw) => {
+    const box = task.firstChild
+    if (box === null) return
+    const state = draw.text(box.from + 1, box.to - 1)
+    const line = draw.state.doc.lineAt(box.from)
+    const bullet = task.parent?.parent?.name === 'BulletList' ? task.parent.firstChild : null
+    const from = bullet !== null && bullet.from >= line.from ? bullet.from : box.from
+    if (state !== ' ')
+      draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
+    if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
+    const label = draw.text(box.to, Math.min(line.to, box.to + labelUnitsMax)).trim()
+    draw.replace(from, box.to, new Checkbox(state, label || 'Task', from < box.from))
+  },
+}
+
+class Checkbox extends WidgetType {
+  readonly #state: string
+  readonly #label: string
+  readonly #isMarker: boolean
+
+  /** `isMarker`: it stands where the bullet would. */
+  constructor(state: string, label: string, isMarker: boolean) {
+    super()
+    this.#state = state
+    this.#label = label
+    this.#isMarker = isMarker
+  }
+
+  override eq(other: Checkbox): boolean {
+    return (
+      this.#state === other.#state &&
+      this.#label === other.#label &&
+      this.#isMarker === other.#isMarker
+    )
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const input = element('input', 'md-checkbox')
+    input.type = 'checkbox'
+    const target = element('span', 'md-task-box', input)
+    const box = element('span', '', target)
+    target.addEventListener('mousedown', (event) => event.preventDefault())
+    target.addEventListener('click', (event) => {
+      if (!toggle(view, view.posAtDOM(box))) event.preventDefault()
+    })
+    this.updateDOM(box)
+    return box
+  }
+
+  /** The element stays, and with it the keyboard focus. */
+  override updateDOM(box: HTMLElement): boolean {
+    const target = box.firstChild as HTMLElement
+    const input = target.firstChild as HTMLInputElement
+    box.className = this.#isMarker ? 'md-marker' : ''
+    input.checked = this.#state !== ' '
+    input.setAttribute('aria-label', this.#label)
+    if (/[ x]/i.test(this.#state)) delete target.dataset.state
+    else target.dataset.state = this.#state
+    return true
+  }
+}
+
+/** `at` is the start of the box or of its bullet. Works in the reading view too. */
+function toggle(view: EditorView, at: number): boolean {
+  const node: SyntaxNode = syntaxTree(view.state).resolveInner(at, 1)
+  const box = node.name === 'ListMark' ? node.nextSibling?.firstChild : node
+  if (box?.name !== 'TaskMarker' || isLocked(view.state)) return false
+  const [from, to] = [box.from + 1, box.to - 1]
+  const insert = view.state.sliceDoc(from, to) === ' ' ? 'x' : ' '
+  view.dispatch(actOf(view.state, { from, to, insert }, false))
+  return true
+}
