@@ -7,6 +7,7 @@ import { z } from 'zod'
 import { type DeviceId, isDeviceId, isNoteId, type NoteId } from '../base/ids.ts'
 import { fileBytesMax, filePathLengthMax } from '../files/file.ts'
 import { addressLengthMax } from '../members/member.ts'
+import { queryLengthMax } from '../notes/query.ts'
 import {
   bodyBytesMax,
   mergedBodyBytesMax,
@@ -57,7 +58,6 @@ import {
   linksPerAskMax,
   notesPerAskMax,
   placesShape,
-  queryLengthMax,
   reviewShape,
   someFields,
   sourceShape,

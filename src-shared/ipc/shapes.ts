@@ -25,7 +25,6 @@ import {
  */
 
 export const notesPerAskMax = 10_000
-export const queryLengthMax = 1_000
 export const stepsPerPushMax = 1_000
 export const authorLengthMax = 64
 export const importFilesPerAskMax = 50_000

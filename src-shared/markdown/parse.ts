@@ -32,6 +32,15 @@ export function parseMarkdown(text: string): Tree {
   return parser.parse(normalised(text))
 }
 
+/** For several questions about one text. */
+export function parseOnce(): Parse {
+  let tree: Tree | undefined
+  return (text) => {
+    tree ??= parseMarkdown(text)
+    return tree
+  }
+}
+
 /** Keeps every offset. Lezer knows only LF, and backtracks in very long runs of spaces. */
 function normalised(text: string): string {
   const lines = text.includes('\r') ? text.replaceAll('\r\n', ' \n').replaceAll('\r', '\n') : text

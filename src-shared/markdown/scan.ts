@@ -1,6 +1,5 @@
-import type { Tree } from '@lezer/common'
 import { linksOf, type MarkdownLink } from './links.ts'
-import { type Parse, parseMarkdown } from './parse.ts'
+import { type Parse, parseOnce } from './parse.ts'
 import { plainTextOf } from './plain-text.ts'
 import {
   type BlockId,
@@ -30,7 +29,7 @@ export function scanMarkdown(text: string): MarkdownScan {
 class Scan implements MarkdownScan {
   readonly #text: string
   readonly #parts = new Map<unknown, unknown>()
-  #tree: Tree | undefined
+  readonly #parse = parseOnce()
 
   constructor(text: string) {
     this.#text = text
@@ -61,11 +60,7 @@ class Scan implements MarkdownScan {
   }
 
   #part<T>(compute: (text: string, parse: Parse) => T): T {
-    const parse: Parse = (text) => {
-      this.#tree ??= parseMarkdown(text)
-      return this.#tree
-    }
-    if (!this.#parts.has(compute)) this.#parts.set(compute, compute(this.#text, parse))
+    if (!this.#parts.has(compute)) this.#parts.set(compute, compute(this.#text, this.#parse))
     return this.#parts.get(compute) as T
   }
 }

@@ -1,64 +1,117 @@
-/** Parses search queries, for both matching and highlighting. */
+/** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
+import { frontMatterOf, listUnder } from './front-matter.ts'
+import { patternOf } from './letter-patterns.ts'
+import { TextMemo, Words } from './text-memo.ts'
+
+/** In UTF-16 units. Every term of a query counts, so this also bounds the work for one note. */
+export const queryLengthMax = 1_000
 
 /** The parts of a note that a query can match. */
 export interface Searchable {
   readonly title: string
   readonly text: string
+  /** Its own and the inline ones. */
   readonly tags: readonly string[]
   readonly notebook: string | null
   readonly pinned: boolean
   /** Number of unreviewed merges. */
   readonly reviews: number
+  /** Saves parsing the text again at the next search. */
+  readonly memo?: TextMemo
 }
 
 export type Condition = { readonly isWanted: boolean } & (
-  | { readonly kind: 'words'; readonly words: string; readonly pattern: RegExp }
+  | { readonly kind: 'words'; readonly words: Words }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
+  /** Without a value, any note that has the property. */
+  | { readonly kind: 'property'; readonly key: string; readonly value: RegExp | null }
+  /** All conditions of one of the options hold. */
+  | { readonly kind: 'any'; readonly options: readonly (readonly Condition[])[] }
 )
 
-export const conditionsMax = 16
-
-const openTask = /^[ \t>]*(?:[-*+]|\d{1,9}[.)])[ \t]+\[ \](?:[ \t]|$)/m
-
 const states = {
-  'open-task': ({ text }: Searchable) => openTask.test(text),
+  'open-task': ({ text, memo = new TextMemo() }: Searchable) => memo.hasOpenTask(text),
   unreviewed: ({ reviews }: Searchable) => reviews > 0,
   pinned: ({ pinned }: Searchable) => pinned,
 }
 
-const parts = /(-?)(?:([a-z]+):)?(?:"([^"]*)(?:"|$)|(\S+))/giu
+/** Parentheses group only around an `OR`, so that `(draft)` is still found as it is written. */
+const inGroup = '(?:"[^"]*"|[^()"])*'
+const terms = new RegExp(
+  [
+    String.raw`(?<sign>-?)(?:\((?=${inGroup}\sOR\s)(?<group>${inGroup})(?:\)(?!\S)|$)`,
+    String.raw`\[(?<property>"[^"]+"|[^\s[\]:"][^[\]:"]*)(?::(?!//)(?<value>(?:\[\[[^[\]]*\]\]|[^[\]])*)(?:\]|$)|\])(?!\S)`,
+    String.raw`(?:(?<key>[a-zA-Z]+):)?(?:"(?<phrase>[^"]*)(?:"|$)|(?<word>\S+)))`,
+  ].join('|'),
+  'gu',
+)
 
-/** `words "a phrase" -not tag:x notebook:"My notes" is:open-task`: all conditions must hold. Incomplete ones are ignored. */
+/** `words "a phrase" -not tag:x [status:done] OR is:open-task`. All conditions must hold. Incomplete ones are ignored. */
 export function readQuery(query: string): readonly Condition[] {
-  const conditions: Condition[] = []
   // Many keyboards produce curly quotes.
   const typed = query.replace(/[“”„]/g, '"')
-  for (const [all, sign = '', key = '', phrase, word = ''] of typed.matchAll(parts)) {
-    if (conditions.length === conditionsMax) break
-    const isWanted = sign === ''
-    const name = (phrase ?? word).trim()
-    const [place, state] = [key.toLowerCase(), name.toLowerCase()]
-    if (name === '' || (phrase === undefined && /^(?:-|(?:tag|notebook|is):)$/i.test(name)))
-      continue
-    if (place === 'tag' || place === 'notebook') {
-      const start = place === 'tag' ? '^' : '(?:^|/)'
-      const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
-      conditions.push({ isWanted, kind: place, name: new RegExp(pattern, 'iu') })
-    } else if (place === 'is' && isState(state)) {
-      conditions.push({ isWanted, kind: 'is', what: state })
-    } else {
-      // With an unknown key, the colon is part of the search word.
-      const words = key === '' ? name : all.slice(sign.length)
-      conditions.push({
-        isWanted,
-        kind: 'words',
-        words,
-        pattern: new RegExp(patternOf(words), 'iu'),
-      })
-    }
+  if (typed.trim() === 'OR') return [wordsCondition('OR', true)]
+  const options = readOptions(typed)
+  return options.length > 1 ? [{ isWanted: true, kind: 'any', options }] : (options[0] ?? [])
+}
+
+/** The conditions between the `OR`s. */
+function readOptions(query: string): Condition[][] {
+  const options: Condition[][] = [[]]
+  for (const term of query.matchAll(terms)) {
+    const condition = term[0] === 'OR' ? null : readTerm(term)
+    if (term[0] === 'OR') options.push([])
+    if (condition !== null) options.at(-1)?.push(condition)
   }
-  return conditions
+  return options.filter((option) => option.length > 0)
+}
+
+function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
+  const { sign = '', group, property, value, key = '', phrase, word = '' } = groups
+  const isWanted = sign === ''
+  const written = all.slice(sign.length)
+  if (group !== undefined) {
+    const options = readOptions(group)
+    return options.length === 0 ? null : { isWanted, kind: 'any', options }
+  }
+  if (property !== undefined) {
+    const options = propertyConditions(property, value ?? '')
+    // `[draft]` may also be meant as it is written.
+    if (value === undefined) options.push(wordsCondition(written, true))
+    return { isWanted, kind: 'any', options: options.map((option) => [option]) }
+  }
+  const name = (phrase ?? word).trim()
+  const [place, state] = [key.toLowerCase(), name.toLowerCase()]
+  if (name === '' || (phrase === undefined && /^(?:-|(?:tag|notebook|is):)$/i.test(name)))
+    return null
+  if (place === 'tag' || place === 'notebook') {
+    const start = place === 'tag' ? '^' : '(?:^|/)'
+    const pattern = `${start}${patternOf(name.replace(/^#/, ''))}(?:/|$)`
+    return { isWanted, kind: place, name: new RegExp(pattern, 'iu') }
+  }
+  if (place === 'is' && isState(state)) return { isWanted, kind: 'is', what: state }
+  // With an unknown key, the colon is part of the search word.
+  return wordsCondition(key === '' ? name : written, isWanted)
+}
+
+function wordsCondition(words: string, isWanted: boolean): Condition {
+  return { isWanted, kind: 'words', words: new Words(words) }
+}
+
+/** The letters and digits of scripts that put spaces between words. */
+const spacedLetter = String.raw`[\d\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}]`
+const wordEdge = `(?:(?<!${spacedLetter})|(?!${spacedLetter}))`
+
+/** One for each alternative in the value. A value matches by whole words, so that `done` does not find `undone`. */
+function propertyConditions(property: string, values: string): Condition[] {
+  const unquoted = (text: string): string => text.replaceAll('"', '').trim()
+  const key = unquoted(property).toLowerCase()
+  return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
+    const words = unquoted(written)
+    const value = words === '' ? null : new RegExp(wordEdge + patternOf(words) + wordEdge, 'iu')
+    return { isWanted: true, kind: 'property', key, value }
+  })
 }
 
 /** False for an empty or incomplete query, such as `tag:` or a lone quotation mark. */
@@ -78,9 +131,10 @@ function holds(note: Searchable, condition: Condition): boolean {
   const { title, tags, notebook } = note
   switch (condition.kind) {
     case 'words': {
-      const { pattern } = condition
-      const isNamed = pattern.test(title) || pattern.test(notebook ?? '')
-      return isNamed || tags.some((tag) => pattern.test(`#${tag}`)) || pattern.test(note.text)
+      const { pattern } = condition.words
+      if (pattern.test(title) || pattern.test(notebook ?? '')) return true
+      if (tags.some((tag) => pattern.test(`#${tag}`))) return true
+      return (note.memo ?? new TextMemo()).contains(note.text, condition.words)
     }
     case 'tag':
       return tags.some((tag) => condition.name.test(tag))
@@ -88,104 +142,33 @@ function holds(note: Searchable, condition: Condition): boolean {
       return condition.name.test(notebook ?? '')
     case 'is':
       return states[condition.what](note)
+    case 'property':
+      return hasProperty(note.text, condition.key, condition.value)
+    case 'any':
+      return condition.options.some((option) => isFound(note, option))
   }
+}
+
+function hasProperty(text: string, key: string, value: RegExp | null): boolean {
+  const matter = frontMatterOf(text)
+  const fields = matter?.fields.filter((field) => field.key === key) ?? []
+  if (matter === null || fields.length === 0 || value === null) return fields.length > 0
+  // Reading YAML is slow, and only an escape can make the value differ from its source.
+  const source = fields.flatMap(({ lines }) => lines).join('\n')
+  return (
+    (value.test(source) || /\\|''/.test(source)) && value.test(listUnder(matter, key).join(', '))
+  )
+}
+
+/** The wanted conditions, with those of all options. */
+function wanted(conditions: readonly Condition[]): readonly Condition[] {
+  return conditions.flatMap((each) => {
+    if (!each.isWanted) return []
+    return each.kind === 'any' ? each.options.flatMap(wanted) : [each]
+  })
 }
 
 /** The patterns to highlight. */
 export function wantedWords(conditions: readonly Condition[]): readonly RegExp[] {
-  return conditions.flatMap((each) =>
-    each.kind === 'words' && each.isWanted ? [each.pattern] : [],
-  )
-}
-
-/** Letters with a stroke, which Unicode does not decompose. */
-const struck = { d: 'đĐð', h: 'ħĦ', i: 'ı', l: 'łŁ', o: 'øØǿǾ', t: 'ŧŦ' }
-
-/** Accented letters, by base letter. */
-const accented = accentedLetters()
-
-/** Two letters that are also written as one. */
-const joined: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ' }
-
-/** Plain letters, each with the struck or joined letters that it finds. */
-const specialLetters = Object.entries({ ...struck, ...joined })
-
-/**
- * Ignores case and Unicode normalisation. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
- * match. All white space is equivalent, and so are straight and curly apostrophes.
- */
-function patternOf(words: string): string {
-  const units = words.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
-  return units.map(patternOfUnit).join('')
-}
-
-/**
- * Strips from a UTF-16 unit every difference that `patternOf` may ignore: case, accents, strokes, and characters other than
- * letters and digits. Iota is removed too, because Unicode folds a combining mark to it.
- */
-export function plainLetters(unit: string): string {
-  const folded = unit.toLowerCase().toUpperCase().toLowerCase().normalize('NFD')
-  return folded
-    .replace(/[^\p{L}\p{N}]|[ʼι]/gu, '')
-    .replace(
-      /./gu,
-      (letter) => specialLetters.find(([, all]) => all.includes(letter))?.[0] ?? letter,
-    )
-}
-
-/** The accents and special letters in a UTF-16 unit. If a search word has one, so has every text that it finds. */
-export function strictLetters(unit: string): string {
-  const isStrict = (part: string) =>
-    /[\u0300-\u033f]/.test(part) || specialLetters.some(([, all]) => all.includes(part))
-  return [...unit.toLowerCase().normalize('NFD')].filter(isStrict).join('')
-}
-
-function patternOfUnit(unit: string): string {
-  const one = joined[unit.toLowerCase()]
-  return one === undefined
-    ? patternOfSign(unit)
-    : `(?:${one}|${[...unit].map(patternOfSign).join('')})`
-}
-
-function patternOfSign(sign: string): string {
-  if (/^\s/u.test(sign)) return '\\s+'
-  if (/^['’ʼ]$/.test(sign)) return "['’ʼ]"
-  const forms = accented.get(sign.toLowerCase())
-  if (forms !== undefined) return `[${sign}${forms}]${accents}*`
-  if (pointed.test(sign)) return `${sign}\\p{M}*`
-  const apart = sign.normalize('NFD')
-  return apart === sign ? escapePattern(sign) : `(?:${sign}|${apart})`
-}
-
-/**
- * The combining marks that Latin, Greek and Cyrillic letters take. With `\p{M}` after each letter, V8 needs ten times as long
- * to compile a word: a millisecond or more.
- */
-const accents =
-  '[\\u0300-\\u036f\\u0483-\\u0489\\u1ab0-\\u1aff\\u1dc0-\\u1dff\\u20d0-\\u20ff' +
-  '\\u2de0-\\u2dff\\ua66f-\\ua67d\\ua69e\\ua69f\\ufe00-\\ufe0f\\ufe20-\\ufe2f]'
-
-/** Scripts whose vowels are points that most people leave out. */
-const pointed = /[\p{sc=Hebr}\p{sc=Arab}]/u
-
-function accentedLetters(): ReadonlyMap<string, string> {
-  const found = new Map<string, string>(Object.entries(struck))
-  for (const [from, to] of [
-    [0x00c0, 0x024f],
-    [0x0370, 0x045f],
-    [0x1e00, 0x1fff],
-  ] as const) {
-    for (let code = from; code <= to; code++) {
-      const letter = String.fromCodePoint(code)
-      const under = letter.normalize('NFD').charAt(0).toLowerCase()
-      // In Cyrillic, only ё is commonly written without its accent.
-      if (letter !== under && /^[a-zα-ωе]$/.test(under))
-        found.set(under, (found.get(under) ?? '') + letter)
-    }
-  }
-  return found
-}
-
-function escapePattern(sign: string): string {
-  return sign === '-' ? '\\x2d' : sign.replace(/[\\^$.*+?()[\]{}|/]/u, '\\$&')
+  return wanted(conditions).flatMap((each) => (each.kind === 'words' ? [each.words.pattern] : []))
 }

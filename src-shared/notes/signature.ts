@@ -5,7 +5,7 @@
  * The filters are bit-sliced (Zobel, Moffat and Ramamohanarao 1998, "Inverted files versus signature files"): 32 of equal size
  * share one array, each using one bit of every word. So one read from memory tests 32 texts.
  */
-import { plainLetters, strictLetters } from './query.ts'
+import { plainLetters, strictLetters } from './letter-patterns.ts'
 
 /** Hashes that a text must have. */
 export type Runs = readonly number[]
@@ -56,13 +56,14 @@ export class Signer {
   /** The blocks that are being filled, by length. */
   readonly #open = new Map<number, Block>()
 
-  sign(texts: readonly string[]): Signature {
+  /** `similar`: texts that have nearly the same runs as `texts`, and so need no more bits. */
+  sign(texts: readonly string[], similar: readonly string[] = []): Signature {
     const units = texts.reduce((sum, { length }) => sum + length, 0)
     const length = 2 ** Math.ceil(Math.log2(128 + units * bitsPerUnit))
     const open = this.#open.get(length)
     const block = open === undefined || open.used === 32 ? new Block(length) : open
     this.#open.set(length, block)
-    return block.add(texts)
+    return block.add([...texts, ...similar])
   }
 }
 

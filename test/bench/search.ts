@@ -1,5 +1,9 @@
-/** A search in ten thousand notes after every letter, asked as a window asks: until the page of hits, and until their count. */
+/**
+ * A search in ten thousand notes after every letter, asked as a window asks: until the page of hits, and until their count.
+ * `firstSearches` is the first pass after the device has been idle, through the window's socket and through the API.
+ */
 import { on, once } from 'node:events'
+import { setTimeout } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import {
   tokenProtocolPrefix,
@@ -9,8 +13,9 @@ import {
 import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
 import type { SearchAnswer } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
-import { figuresOf } from './editing/figures.ts'
+import { figuresOf, rounded } from './editing/figures.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
+import { cpuMsOf } from './speed/usage.ts'
 import { filesWritten, importVault, vaultZip } from './speed/vault.ts'
 
 const queries = [
@@ -23,6 +28,7 @@ const queries = [
   'résumé',
   '日本語',
   'license copyright',
+  'stream OR buffer',
 ]
 
 export async function benchSearch(print: (line: object) => void): Promise<void> {
@@ -33,10 +39,41 @@ export async function benchSearch(print: (line: object) => void): Promise<void> 
       await importVault(device(0), zip)
       await filesWritten(device(0))
     })
+    print({ firstSearches: await forEachOf(groups, ({ device }) => firstSearches(device(0))) })
     print(await inTurns(groups, ({ device }) => typed(device(0))))
   } finally {
     await forEachOf(groups, ({ close }) => close())
   }
+}
+
+async function firstSearches(device: HeadlessDevice) {
+  const idleAfterMs = await untilIdle(device)
+  const window = await typed(device)
+  const times: number[] = []
+  for (const query of queries.flatMap((each) => [each.slice(0, 4), each])) {
+    const begun = performance.now()
+    await device.call('GET', `/v1/notes?limit=${searchHits}&query=${encodeURIComponent(query)}`)
+    times.push(performance.now() - begun)
+  }
+  return { idleAfterMs, window, api: { ...figuresOf(times), p95Ms: p95Of(times) } }
+}
+
+/** Waits for three seconds in which the device hardly uses the processor. Returns how long it worked before. */
+async function untilIdle(device: HeadlessDevice): Promise<number> {
+  const begun = performance.now()
+  for (let used = cpuMsOf([device.pid]); ; ) {
+    const waited = performance.now() - begun
+    await setTimeout(3_000)
+    const before = used
+    used = cpuMsOf([device.pid])
+    if (used - before < 60) return Math.round(waited)
+  }
+}
+
+function p95Of(times: readonly number[]): number {
+  return rounded(
+    times.toSorted((a, b) => a - b)[Math.floor((times.length - 1) * 0.95)] ?? Number.NaN,
+  )
 }
 
 async function typed(device: HeadlessDevice) {
@@ -65,5 +102,10 @@ async function typed(device: HeadlessDevice) {
     }
   }
   socket.close()
-  return { ...figuresOf(pages), ...(counts.length > 0 && { countP99Ms: figuresOf(counts).p99Ms }) }
+  const figures = {
+    firstMs: rounded(pages[0] ?? Number.NaN),
+    ...figuresOf(pages),
+    p95Ms: p95Of(pages),
+  }
+  return { ...figures, ...(counts.length > 0 && { countP99Ms: figuresOf(counts).p99Ms }) }
 }

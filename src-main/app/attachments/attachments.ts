@@ -150,9 +150,7 @@ export class Attachments {
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
     // The usual case needs no parse of the note.
     if (!this.naming.hasPending && this.#holders.isAllHeld) return null
-    const files = this.links.filesOf(note)
-    if (files.length === 0) return null
-    return (member) => files.every((file) => this.#holders.has(member, file))
+    return (member) => this.links.filesOf(note).every((file) => this.#holders.has(member, file))
   }
 
   /** Call after a command has been applied to a note. */

@@ -241,6 +241,7 @@ export class Member {
     this.#files.store.reconcile(awakeNotes(this.machine), this.machine.index)
     this.#isStoreBased = true
     this.texts.start()
+    this.view.searchIndex.start()
     this.#firstRows.start()
     await this.attachments.start()
     if (this.isRemoved) this.courier.stop()
@@ -388,6 +389,7 @@ export class Member {
     this.conditions.close()
     this.presence.close()
     this.links.index.close()
+    this.view.searchIndex.close()
     const stopping = this.replica.stop()
     this.machine.release()
     await stopping

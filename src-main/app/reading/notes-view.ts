@@ -18,7 +18,7 @@ import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { shownFields } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
-import { isFound, readQuery, type Searchable } from '../../../src-shared/notes/query.ts'
+import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
@@ -75,6 +75,7 @@ export class NotesView {
     this.searchIndex = new SearchIndex({
       clock: ports.clock,
       ids: () => this.#ids(),
+      prepare: () => this.lookAhead(),
       summary: (id) => {
         const note = this.summary(id, { members: [], applied: 0 })
         return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
@@ -148,6 +149,9 @@ export class NotesView {
     if (ask.cursor !== null && after === null) {
       return fail({ kind: 'malformed', message: 'cursor: not one of ours' })
     }
+    if ((ask.query ?? '').length > queryLengthMax) {
+      return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
+    }
     const conditions = readQuery(ask.query ?? '')
     const { tag, notebook = null } = ask
     const isWanted = (place: Place) =>
@@ -158,13 +162,13 @@ export class NotesView {
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const group = this.#ports.group()
     const notes: NoteSummary[] = []
-    const { state, documents } = this.#ports
-    const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
-    for (const { id } of this.#byAge.after(after, state(), group.applied, drafts)) {
-      if (![...this.#places([id])].some(isWanted)) continue
+    const places =
+      conditions.length > 0
+        ? this.searchIndex.matches(conditions, after, isWanted)
+        : this.#placesAfter(after, isWanted)
+    for (const { id } of places) {
       const note = this.summary(id, group)
       if (note === null) continue
-      if (conditions.length > 0 && !isFound(this.#searchable(note), conditions)) continue
       if (notes.length === ask.limit) return ok({ notes, cursor: cursorAfter(notes) })
       notes.push(note)
     }
@@ -230,10 +234,13 @@ export class NotesView {
     }
   }
 
-  #searchable(note: NoteSummary): Searchable {
-    const { id, title, notebook, pinned, reviews } = note
-    const text = this.#ports.documents.get(id)?.text ?? this.#textOf(id)
-    return { title, text, tags: tagsOf(note), notebook, pinned, reviews }
+  /** Newest first. */
+  *#placesAfter(after: Age | null, isWanted: (place: Place) => boolean): Iterable<Place> {
+    const { state, documents, group } = this.#ports
+    const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
+      yield* [...this.#places([id])].filter(isWanted)
+    }
   }
 
   #textOf(id: NoteId): string {

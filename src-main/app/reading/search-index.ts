@@ -1,17 +1,27 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { byAge } from '../../../src-shared/notes/list-order.ts'
+import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
+import { type Condition, isFound } from '../../../src-shared/notes/query.ts'
 import { copyString } from '../../../src-shared/notes/resting.ts'
 import { type Signature, Signer } from '../../../src-shared/notes/signature.ts'
-import { Candidates, type SearchCandidate, searchSliceMs } from './search.ts'
+import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
+import { Candidates, passing, type SearchCandidate } from './search.ts'
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedUnitsMax = 256 * 1024
+/** The index is brought up to date when no note has changed for this long, so that it delays neither a start nor typing. In ms. */
+export const indexQuietMs = 1_500
+/** If the changes do not stop, it waits this long at most. */
+export const indexWaitMsMax = 20_000
+/** Short, because a search that arrives meanwhile waits for the slice. */
+const signSliceMs = 4
 
 export interface SearchIndexPorts {
   readonly clock: Clock
   ids(): Iterable<NoteId>
+  /** Makes `summary` quick for all notes, without blocking. */
+  prepare(): Promise<void>
   /** Null: there is no such note any more. */
   summary(id: NoteId): NoteSummary | null
   /** The text with pending edits; null: not in memory. */
@@ -19,13 +29,12 @@ export interface SearchIndexPorts {
 }
 
 /**
- * All notes in list order, each with the signature of its text; built at the first search. A changed note is searched in full
- * until it has a new signature, so results are never stale. The index is not stored: a start loads every text, and computing the
- * signatures takes less time than that.
+ * All notes in list order, each with the signature of its text; built in idle time. A changed note is searched in full
+ * until it has a new signature, so results are never stale. The index is not stored.
  */
 export class SearchIndex {
   readonly #ports: SearchIndexPorts
-  /** Null: nobody has searched yet. */
+  /** Null: not built yet. */
   #rows: readonly Row[] | null = null
   /** Null: the rows or their signatures have changed since. */
   #candidates: Candidates | null = null
@@ -33,13 +42,29 @@ export class SearchIndex {
   #unsigned: Row[] = []
   readonly #signer = new Signer()
   #stopSigning: () => void = () => undefined
+  #isStarted = false
+  #changedAt = 0
+  #stopWaiting: (() => void) | null = null
 
   constructor(ports: SearchIndexPorts) {
     this.#ports = ports
   }
 
+  /** Without this, the index is built at the first search. */
+  start(): void {
+    this.#isStarted = true
+    this.#updateWhenIdle()
+  }
+
+  close(): void {
+    this.#isStarted = false
+    this.#stopWaiting?.()
+    this.#stopSigning()
+  }
+
   changed(id: NoteId): void {
     if (this.#rows !== null) this.#changed.add(id)
+    this.#updateWhenIdle()
   }
 
   /** The whole state was replaced. */
@@ -47,6 +72,7 @@ export class SearchIndex {
     this.#rows = null
     this.#candidates = null
     this.#stopSigning()
+    this.#updateWhenIdle()
   }
 
   /** Every note as it is now, newest first. */
@@ -54,6 +80,37 @@ export class SearchIndex {
     const rows = this.#currentRows()
     this.#candidates ??= new Candidates(rows)
     return this.#candidates
+  }
+
+  /** The wanted notes behind `after` that meet the conditions, newest first. */
+  *matches(
+    conditions: readonly Condition[],
+    after: Age | null,
+    isWanted: (note: SearchCandidate & Age) => boolean,
+  ): Iterable<SearchCandidate> {
+    const rows = this.#currentRows()
+    for (const at of passing(this.candidates().texts, conditions)) {
+      const row = rows[at] as Row
+      if ((after === null || byAge(after, row) < 0) && isWanted(row) && isFound(row, conditions))
+        yield row
+    }
+  }
+
+  #updateWhenIdle(): void {
+    if (!this.#isStarted) return
+    this.#changedAt = this.#ports.clock.now()
+    if (this.#stopWaiting === null) this.#wait(indexQuietMs, this.#changedAt + indexWaitMsMax)
+  }
+
+  #wait(ms: number, deadline: number): void {
+    const { clock, prepare } = this.#ports
+    this.#stopWaiting = clock.after(ms, async () => {
+      const left = Math.min(this.#changedAt + indexQuietMs, deadline) - clock.now()
+      if (left > 0) return this.#wait(left, deadline)
+      this.#stopWaiting = null
+      if (this.#rows === null || this.#changed.size > 1) await prepare()
+      if (this.#isStarted) this.#currentRows()
+    })
   }
 
   #currentRows(): readonly Row[] {
@@ -76,11 +133,12 @@ export class SearchIndex {
     const { clock } = this.#ports
     this.#stopSigning()
     this.#stopSigning = clock.after(0, () => {
-      const end = clock.now() + searchSliceMs
+      const end = clock.now() + signSliceMs
       do this.#unsigned.pop()?.sign(this.#signer)
       while (this.#unsigned.length > 0 && clock.now() < end)
       this.#candidates = null
       if (this.#unsigned.length > 0) this.#signSoon()
+      else if (this.#rows !== null) this.#candidates = new Candidates(this.#rows)
     })
   }
 }
@@ -95,6 +153,7 @@ class Row implements SearchCandidate {
   readonly trashed: boolean
   readonly reviews: number
   readonly updatedAt: string
+  readonly memo = new TextMemo()
   signature: Signature | null = null
   titleSignature: Signature | null = null
   readonly #textOf: SearchIndexPorts['text']
@@ -118,7 +177,8 @@ class Row implements SearchCandidate {
   sign(signer: Signer): void {
     const text = this.#textOf(this.id)
     if (text === null || text.length > signedUnitsMax) return
-    this.signature = signer.sign([text, this.title, this.notebook ?? '', ...this.tags])
+    const fields = [text, this.title, this.notebook ?? '', ...this.tags]
+    this.signature = signer.sign(fields, [this.memo.fill(text)])
     this.titleSignature = signer.sign([this.title])
   }
 }

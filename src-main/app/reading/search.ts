@@ -12,20 +12,14 @@ import {
   type Searchable,
   wantedWords,
 } from '../../../src-shared/notes/query.ts'
-import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import { runsOf, type Signature, SignatureList } from '../../../src-shared/notes/signature.ts'
-import {
-  onOneLine,
-  plainWords,
-  preview,
-  startBehindTitle,
-} from '../../../src-shared/notes/title.ts'
+import { excerptOf } from './search-excerpts.ts'
 
 export interface SearchCandidate extends Searchable {
   readonly id: NoteId
   readonly trashed: boolean
-  /** Covers all searchable fields; null: the note must be searched in full. */
+  /** Covers all searchable fields, and the plain text; null: the note must be searched in full. */
   readonly signature: Signature | null
   /** Covers the title alone. */
   readonly titleSignature: Signature | null
@@ -49,11 +43,6 @@ export const searchSliceMs = 8
 export const searchBudgetMs = 2_000
 /** Notes with a signature are short: reading the clock costs as much as searching one. */
 const notesPerLook = 16
-/** In UTF-16 units. Short, so that the match is visible in a narrow list. */
-const excerptBefore = 20
-const excerptMax = 160
-/** Source text taken on each side of a match: enough for an excerpt after markup and URLs are removed. */
-const nearby = 600
 
 export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
@@ -104,7 +93,7 @@ export async function search(
   }
   const hits: SearchHit[] = []
   for (const note of found.slice(0, limit)) {
-    hits.push(hit(note, words))
+    hits.push({ id: note.id, excerpt: excerptOf(note, words) })
     if (clock.now() - sliceStarted >= searchSliceMs) await pause()
   }
   return { hits, total: found.length, elsewhere, isComplete }
@@ -116,82 +105,45 @@ function* worthReading(
   conditions: readonly Condition[],
   within: Scope,
 ): Iterable<SearchCandidate> {
-  const words = wantedWords(conditions)
-  const runs = runsOf(
-    conditions.flatMap((each) => ('words' in each && each.isWanted ? each.words : [])),
-  )
   const isSearched = ({ trashed }: SearchCandidate) => !trashed || within.kind === 'trash'
   const named = new Set<number>()
-  for (const at of titles.mayHold(runs)) {
+  for (const at of passing(titles, conditions)) {
     const note = notes[at] as SearchCandidate
-    if (!words.every((word) => word.test(note.title))) continue
+    if (!isNamed(note.title, conditions)) continue
     named.add(at)
     if (isSearched(note)) yield note
   }
-  for (const at of texts.mayHold(runs)) {
+  for (const at of passing(texts, conditions)) {
     const note = notes[at] as SearchCandidate
     if (!named.has(at) && isSearched(note)) yield note
   }
 }
 
-/** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
-function hit(note: SearchCandidate, words: readonly RegExp[]): SearchHit {
-  const { id, title, tags, notebook } = note
-  const excerpt = excerptOf(note, words)
-  const unseen = words.filter((word) => !word.test(title) && !word.test(excerpt))
-  const places = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((place) =>
-    unseen.some((word) => word.test(place)),
-  )
-  if (places.length === 0) return { id, excerpt }
-  const shown = [...places, excerpt || preview(note.text, title)]
-  return { id, excerpt: shown.filter((part) => part !== '').join(' · ') }
-}
-
-function excerptOf({ title, text }: SearchCandidate, words: readonly RegExp[]): string {
-  const start = startBehindTitle(text, title)
-  const body = text.slice(start)
-  const at = firstMatch(body, words)
-  if (at !== null) return excerptAround(body, at, words)
-  const isNamed = words.some((word) => word.test(title))
-  const before = isNamed ? null : firstMatch(text.slice(0, start), words)
-  return before === null ? '' : excerptAround(text, before, words)
-}
-
-function firstMatch(text: string, words: readonly RegExp[]): number | null {
-  const found = words.map((word) => text.search(word)).filter((at) => at >= 0)
-  return found.length === 0 ? null : Math.min(...found)
-}
-
-/** Shows plain text, unless the match is in markup or in a link's URL. */
-function excerptAround(text: string, at: number, words: readonly RegExp[]): string {
-  const [start, end] = linesAround(text, at)
-  const near = text.slice(start, end)
-  for (const shown of [plainWords, onOneLine]) {
-    const line = shown(near.replace(/^---$/gm, ''))
-    const match = firstMatch(line, words)
-    if (match === null) continue
-    const from = wordStart(line, Math.max(0, match - excerptBefore), match)
-    return `${start + from > 4 ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
+/** Whether words are wanted, and the title has them all. */
+function isNamed(title: string, conditions: readonly Condition[]): boolean {
+  let hasWords = false
+  for (const each of conditions) {
+    if (!each.isWanted) continue
+    if (each.kind === 'words' && !each.words.pattern.test(title)) return false
+    hasWords ||= each.kind === 'words'
+    hasWords ||= each.kind === 'any' && each.options.some((option) => isNamed(title, option))
   }
-  return ''
+  return hasWords
 }
 
-/** The whole lines that an excerpt may show, as far as they are `nearby`. Markup is recognised by the line. */
-function linesAround(text: string, at: number): readonly [number, number] {
-  const [from, to] = [wordStart(text, Math.max(0, at - nearby), at), whole(text, at + nearby)]
-  const before = text.slice(from, Math.max(from, at - excerptBefore)).lastIndexOf('\n')
-  const after = text.slice(at + excerptMax, to).indexOf('\n')
-  return [from + before + 1, after < 0 ? to : at + excerptMax + after]
-}
-
-/** Start of the first word at or after `from`. Falls back to `from` if none starts before `at`, as in text without spaces. */
-function wordStart(text: string, from: number, at: number): number {
-  if (from === 0) return 0
-  const gap = text.slice(from - 1, at).search(/\s/u)
-  return gap < 0 ? whole(text, from) : from + gap
-}
-
-/** Never between the halves of a surrogate pair. */
-function whole(text: string, at: number): number {
-  return isInsidePair(text, at) ? at - 1 : at
+/** The positions of the notes that the signatures do not rule out, ascending. */
+export function passing(signatures: SignatureList, conditions: readonly Condition[]): Int32Array {
+  const wanted = conditions.filter(({ isWanted }) => isWanted)
+  const words = wanted.flatMap((each) =>
+    each.kind === 'words' ? each.words.text : each.kind === 'property' ? each.key : [],
+  )
+  let positions = signatures.mayHold(runsOf(words))
+  for (const each of wanted) {
+    if (each.kind !== 'any') continue
+    const isPassing = new Uint8Array((positions.at(-1) ?? 0) + 1)
+    for (const option of each.options)
+      for (const at of passing(signatures, option)) isPassing[at] = 1
+    positions = positions.filter((at) => isPassing[at] === 1)
+  }
+  return positions
 }

@@ -6,7 +6,9 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { matchesInMarkdown, matchesOf } from '../../../src-shared/notes/search-matches.ts'
 
 /** Highlights the terms of the list's search in the open note. */
 export function foundMarks(): Extension {
@@ -24,31 +26,13 @@ const patterns = StateField.define<readonly RegExp[]>({
 export function markFound(view: EditorView, query: string, isScrolled: boolean): void {
   const words = wantedWords(readQuery(query))
   if (words.length === 0 && view.state.field(patterns).length === 0) return
-  const found = isScrolled ? matchesOf(words, view.state.doc.toString())[0] : undefined
+  const found = isScrolled ? firstMatch(words, view.state.doc.toString()) : undefined
   const scroll = found === undefined ? [] : [EditorView.scrollIntoView(found.from, { y: 'center' })]
   view.dispatch({ effects: [setPatterns.of(words), ...scroll] })
 }
 
-interface Match {
-  readonly from: number
-  readonly to: number
-}
-
-/** Sorted by position. Of overlapping matches, the first is kept. */
-export function matchesOf(words: readonly RegExp[], text: string): readonly Match[] {
-  const all = words.flatMap((word) =>
-    [...text.matchAll(new RegExp(word, 'giu'))].map(({ index, 0: { length } }) => {
-      return { from: index, to: index + length }
-    }),
-  )
-  let end = 0
-  return all
-    .sort((a, b) => a.from - b.from || b.to - a.to)
-    .filter(({ from, to }) => {
-      const isFree = from >= end && to > from
-      if (isFree) end = to
-      return isFree
-    })
+function firstMatch(words: readonly RegExp[], text: string): Span | undefined {
+  return matchesOf(words, text)[0] ?? matchesInMarkdown(words, text)[0]
 }
 
 const mark = Decoration.mark({ class: 'found-mark' })
@@ -72,7 +56,7 @@ function decorate({ state, visibleRanges }: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>()
   if (words.length === 0) return builder.finish()
   for (const { from, to } of visibleRanges) {
-    for (const match of matchesOf(words, state.sliceDoc(from, to))) {
+    for (const match of matchesInMarkdown(words, state.sliceDoc(from, to))) {
       builder.add(from + match.from, from + match.to, mark)
     }
   }

@@ -1,6 +1,6 @@
 import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
-import { isAsked } from '../../../src-shared/notes/query.ts'
+import { isAsked, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { count, inFigures } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
@@ -82,6 +82,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
         type="search"
         className="search-field"
         placeholder="Search"
+        maxLength={queryLengthMax}
         aria-label={`Search all notes${where}`}
         value={query}
         spellCheck={false}

@@ -1,9 +1,16 @@
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { search } from '../../../src-main/app/reading/search.ts'
-import { SearchIndex, signedUnitsMax } from '../../../src-main/app/reading/search-index.ts'
+import {
+  indexQuietMs,
+  indexWaitMsMax,
+  SearchIndex,
+  signedUnitsMax,
+} from '../../../src-main/app/reading/search-index.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { plainLetters, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { plainLetters } from '../../../src-shared/notes/letter-patterns.ts'
+import { queryLengthMax, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
 import { runsOf, SignatureList, Signer } from '../../../src-shared/notes/signature.ts'
 import { HandClock } from '../../net/hand-clock.ts'
 import { applied, Household, wait } from '../support/devices.ts'
@@ -18,11 +25,12 @@ function indexOf(texts: ReadonlyMap<string, string>) {
   const index = new SearchIndex({
     clock,
     ids: () => texts.keys(),
+    prepare: async () => undefined,
     summary: (id) => (texts.has(id) ? ({ id, ...facts } as unknown as NoteSummary) : null),
     text: (id) => (reads.add(id) && texts.get(id)) ?? null,
   })
   const find = (query: string) => search(index.candidates(), { query, limit: 9 }, clock)
-  return { index, reads, find, sign: () => clock.advance(1) }
+  return { index, clock, reads, find, sign: () => clock.advance(1) }
 }
 
 const unit = fc.constantFrom(
@@ -116,4 +124,114 @@ test('a device finds what was written, and not what was deleted, since its last 
   expect([await found('milk'), await found('bread')]).toEqual([0, 1])
   await notes.trash(id, wait)
   expect(await found('bread')).toBe(0)
+})
+
+const piece = fc.constantFrom(
+  ...['ab', 'cd', 'e', 'fgh', 'ß', '会議', 'é', ' ', ' ', '\n', ', '],
+  ...[
+    '**ab**',
+    '*e*',
+    '_cd_',
+    '`e`',
+    '==🟢cd==',
+    '~~e~~',
+    '$e$',
+    '\\*',
+    '&eacute;',
+    '&amp;',
+    '<u>',
+    '</u>',
+    '<br>',
+  ],
+  ...[
+    '[cd](url)',
+    '[**e**](u "t")',
+    '![e|30](u)',
+    '[[x|ab]]',
+    '[[cd]]',
+    '![[x]]',
+    '[^1]',
+    '%% x %%',
+    '<!-- x -->',
+    '\n> ',
+  ],
+)
+
+test('whatever the reader sees is found, with and without the index', async () => {
+  const body = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''))
+  const property = fc.asyncProperty(body, fc.nat(8), fc.nat(8), async (text, from, length) => {
+    const seen = [...plainTextOf(text)]
+      .slice(from, from + length + 1)
+      .join('')
+      .replaceAll('"', '')
+    fc.pre(seen.trim() !== '' && plainTextOf(text).includes(seen))
+    const { find, sign } = indexOf(new Map([['a', text]]))
+    expect((await find(`"${seen}"`)).total).toBe(1)
+    sign()
+    expect((await find(`"${seen}"`)).total).toBe(1)
+    expect((await find(`nowhere OR "${seen}"`)).total).toBe(1)
+    expect((await find(`-"${seen}"`)).total).toBe(0)
+  })
+  await fc.assert(property, { numRuns: 300 })
+})
+
+test('a phrase is found behind and across more than 65,535 units of words or markup', async () => {
+  const long = 'x'.repeat(140_000)
+  const { find } = indexOf(new Map([['a', `${long} the [big](${long}) barn`]]))
+  expect((await find('"the big barn"')).hits).toEqual([{ id: 'a', excerpt: '…the big barn' }])
+})
+
+test('the index is built when no note has changed for `indexQuietMs`, before any search', async () => {
+  const { index, clock, reads, find } = indexOf(
+    new Map(Object.entries({ has: 'milk', lacks: 'bread' })),
+  )
+  const pass = async (ms: number) => {
+    clock.advance(ms)
+    await new Promise(setImmediate)
+    clock.advance(0)
+  }
+  index.start()
+  await pass(indexQuietMs - 1)
+  index.changed('has')
+  await pass(indexQuietMs - 1)
+  expect(reads.size).toBe(0)
+  await pass(1)
+  expect(reads.size).toBe(2)
+  reads.clear()
+  await find('milk')
+  expect([...reads]).toEqual(['has'])
+
+  reads.clear()
+  for (let ms = 0; ms < indexWaitMsMax; ms += 1_000) {
+    expect(reads.size).toBe(0)
+    index.changed('lacks')
+    await pass(1_000)
+  }
+  expect([...reads], 'changes that never stop delay it by `indexWaitMsMax`').toEqual(['lacks'])
+
+  reads.clear()
+  index.changed('has')
+  index.close()
+  await pass(indexWaitMsMax)
+  expect(reads.size).toBe(0)
+})
+
+test('the list of the API takes the same queries, up to `queryLengthMax`', async () => {
+  const { notes } = await house.start('Desktop')
+  const { id } = applied(
+    await notes.create({ body: '# Farm\nthe **big** red barn #work/farm' }, wait),
+  )
+  const list = (query: string) => notes.list({ query, tag: null, limit: 9, cursor: null })
+  for (const query of [
+    '"big red barn"',
+    'shed OR barn',
+    'tag:work',
+    'barn'.padEnd(queryLengthMax),
+  ]) {
+    expect(await list(query), query).toMatchObject({ value: { notes: [{ id }] } })
+  }
+  expect(await list('barn shed')).toMatchObject({ value: { notes: [] } })
+  expect(await list('barn'.padEnd(queryLengthMax + 1))).toMatchObject({
+    error: { kind: 'malformed' },
+  })
 })

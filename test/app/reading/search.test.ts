@@ -7,10 +7,12 @@ import {
   searchBudgetMs,
   searchSliceMs,
 } from '../../../src-main/app/reading/search.ts'
+import { excerptParseUnitsMax } from '../../../src-main/app/reading/search-excerpts.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
-import { conditionsMax } from '../../../src-shared/notes/query.ts'
+import { readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { matchesInMarkdown } from '../../../src-shared/notes/search-matches.ts'
 
 function clockThatCosts(msPerLook: number): { clock: Clock; turns: () => number } {
   let now = 0
@@ -151,9 +153,10 @@ test('no more than the limit, and nothing for an empty query', async () => {
   expect(await search(notes, { query: '  ', limit: 7 }, free)).toEqual([])
 })
 
-test(`terms beyond ${conditionsMax} are not looked at`, async () => {
-  const query = `${Array.from({ length: conditionsMax }, () => 'same').join(' ')} absent`
-  expect(await search([note('a', '', 'same')], { query, limit: 1 }, free)).toHaveLength(1)
+test('every term counts, however many there are', async () => {
+  const words = Array.from({ length: 150 }, (_, n) => `w${n}x`).join(' ')
+  const notes = [note('a', '', words), note('b', '', `${words} last`)]
+  expect(ids(await search(notes, { query: `${words} last`, limit: 9 }, free))).toEqual(['b'])
 })
 
 test('others get a turn between slices, and the budget ends it with what there is', async () => {
@@ -247,4 +250,81 @@ test('without counting, the page is the same, and no text behind it is read', as
   expect([...read]).toEqual([0, 1, 29])
   const counted = await searchIn(notes, { query: 'same', limit: 3, isCounted: true }, free)
   expect(counted).toEqual({ hits: page.hits, total: 30, elsewhere: 0, isComplete: true })
+})
+
+test.each([
+  ['"big red barn"', ['barn']],
+  ['"**big** red"', ['barn']],
+  ['"see the plan today"', ['plan']],
+  ['"see the plan today" example.org', ['plan']],
+  ['unusual', ['plan']],
+  ['red -"big red"', ['code']],
+  ['is:open-task', ['plan']],
+  ['barn OR fence', ['barn', 'code']],
+  ['red barn OR today', ['barn', 'plan']],
+  ['red (barn OR today)', ['barn']],
+  ['red -(barn OR today)', ['code']],
+  ['("red barn" OR is:open-task) see', ['plan']],
+  ['barn or fence', []],
+  ['barn OR', ['barn']],
+  ['"OR" fence', ['code']],
+  ['(sic)', ['code']],
+  ['[status:done]', ['barn']],
+  ['[STATUS: "in progress"]', ['plan']],
+  ['[status:in progress]', ['plan']],
+  ['[status:done OR undone]', ['barn', 'code']],
+  ['-[status:done] red', ['code']],
+  ['[status:done', ['barn']],
+  ['[read by:kelly]', ['barn']],
+  ['[read by:[[Kevin Kelly]]]', ['barn']],
+  ['[rating:7]', ['plan']],
+  ['[rating]', ['barn', 'plan']],
+  ['[rating:] OR [x]', ['barn', 'plan', 'code']],
+  ['[[Kevin', ['barn']],
+])('%j finds %j among notes with markup and properties', async (query, found) => {
+  const notes = [
+    note(
+      'barn',
+      '',
+      '---\nstatus: done\nrating: 17\nRead by:\n  - "[[Kevin Kelly]]"\n---\nthe **big** red barn',
+    ),
+    note(
+      'plan',
+      '',
+      '---\nstatus: "In progress"\nrating: 7\n---\n- [ ] see [the plan](https://example.org) today, un*usual*',
+    ),
+    note(
+      'code',
+      '',
+      '---\nstatus: undone\n---\nred fence or (sic) [x]\n```\n- [ ] no\nrating: 7\n```',
+    ),
+  ]
+  expect(ids(await search(notes, { query, limit: 9 }, free))).toEqual(found)
+})
+
+test('with OR, a note that has one of the words in its title comes first', async () => {
+  const notes = [note('a', 'Shopping', 'milk'), note('b', 'Bread', '')]
+  expect(ids(await search(notes, { query: 'milk OR bread', limit: 9 }, free))).toEqual(['b', 'a'])
+})
+
+test.each([0, excerptParseUnitsMax])(
+  'the excerpt shows words as they are read, before %i more units',
+  async (units) => {
+    const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(units)}`)]
+    for (const query of ['"big red barn"', 'barn']) {
+      expect(await search(notes, { query, limit: 1 }, free)).toEqual([
+        { id: 'a', excerpt: 'see the big red barn' },
+      ])
+    }
+  },
+)
+
+test('a phrase is marked in the source across its markup', () => {
+  const text = '# the **big** [red](a.md) barn, a big red barn, caf&eacute;'
+  const marks = matchesInMarkdown(wantedWords(readQuery('"big red barn" OR café')), text)
+  expect(marks.map(({ from, to }) => text.slice(from, to))).toEqual([
+    'big** [red](a.md) barn',
+    'big red barn',
+    'caf&eacute;',
+  ])
 })

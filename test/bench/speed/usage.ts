@@ -41,7 +41,7 @@ export function residentMiB(pid: number): number {
 }
 
 /** User and system. */
-function cpuMsOf(pids: readonly number[]): number {
+export function cpuMsOf(pids: readonly number[]): number {
   return overThreads(pids, 'schedstat', /^(\d+)/) / 1e6
 }
 

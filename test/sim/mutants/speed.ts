@@ -92,7 +92,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a signature tells a struck letter from a plain one',
-    file: 'src-shared/notes/query.ts',
+    file: 'src-shared/notes/letter-patterns.ts',
     from: '{ ...struck, ...joined }',
     to: 'joined',
     tests: index,

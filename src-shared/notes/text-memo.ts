@@ -1,0 +1,150 @@
+/** Searches a text both as it is written and as it is read, and parses it as seldom as possible. */
+import { disjointEdits, type Edit } from '../markdown/edits.ts'
+import { type Parse, parseMarkdown, parseOnce } from '../markdown/parse.ts'
+import { markupOf } from '../markdown/plain-text.ts'
+import { tasksOf } from '../markdown/structure.ts'
+import { patternOf } from './letter-patterns.ts'
+
+const letters = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu
+const letter = String.raw`[^\s!-/:-@[-\x60{-~]`
+const sign = String.raw`[*_~=\x60$[\]!%^\\|<>]`
+/** An entity that may stand for a letter. */
+const entity = /&(?!(?:amp|lt|gt|quot|nbsp);)#?\w{1,8};/
+/** Matches wherever hidden markup may join two letters, as in `un**usual**`, `[[a|note]]s` and `[link](b)ed`. */
+const joiningMarks = new RegExp(
+  [
+    // Neither `snake_case` nor `a=b` hides anything.
+    `${sign}(?<=${letter}.)(?!(?<=_)_*${letter}|(?<==)[^=])${sign}{0,40}(?:${letter}|(?<=[[<]|%%|${sign}{41}))`,
+    String.raw`\)${sign}{0,40}(?:${letter}|(?<=[[<%]|${sign}{40}))`,
+  ].join('|'),
+)
+
+/** A search word or phrase. */
+export class Words {
+  readonly text: string
+  readonly pattern: RegExp
+  /** It has only letters and digits. */
+  readonly isOneWord: boolean
+  #runs: readonly LetterRun[] | undefined
+
+  constructor(text: string) {
+    this.text = text
+    this.pattern = new RegExp(patternOf(text), 'iu')
+    this.isOneWord = text.match(letters)?.[0] === text
+  }
+
+  get runs(): readonly LetterRun[] {
+    this.#runs ??= (this.text.normalize().match(letters) ?? []).map(letterRun)
+    return this.#runs
+  }
+}
+
+interface LetterRun {
+  readonly whole: RegExp
+  /** A source in which markup splits the run matches each of these. */
+  readonly ends: readonly RegExp[]
+}
+
+function letterRun(run: string): LetterRun {
+  const whole = new RegExp(patternOf(run), 'iu')
+  const units = [...run]
+  // A mark, or two letters that are also written as one, could be cut in two below.
+  if (/\p{M}|ss|ae|oe|[\u1100-\u11ff\uac00-\ud7af]/iu.test(run)) return { whole, ends: [] }
+  const [a = '', b = '', c = ''] = units.map(patternOf)
+  const [z = '', y = '', x = ''] = units.reverse().map(patternOf)
+  const before = String.raw`(?:${sign}|[)\u{1f534}-\u{1f7e3}])`
+  const ends = [
+    `${a}(?:${sign}|${b}(?:${sign}|${c}))`,
+    `${z}(?<=(?:${before}|(?:${before}|${x})${y})${z})`,
+  ]
+  return { whole, ends: ends.map((end) => new RegExp(end, 'iu')) }
+}
+
+/** What a search has learnt about one version of a text. It does not keep the text. */
+export class TextMemo {
+  #length = -1
+  #markup: string | undefined
+  #joinsLetters: boolean | undefined
+  #hasOpenTask: boolean | undefined
+
+  /** Learns everything from one parse, and returns the plain text. */
+  fill(text: string): string {
+    const parse = parseOnce()
+    this.hasOpenTask(text, parse)
+    this.#mayJoinLetters(text)
+    return this.plainText(text, parse)
+  }
+
+  /** Whether the source or the plain text has the words. */
+  contains(text: string, words: Words): boolean {
+    if (words.pattern.test(text)) return true
+    return this.#mayRead(text, words) && words.pattern.test(this.plainText(text))
+  }
+
+  plainText(text: string, parse: Parse = parseMarkdown): string {
+    this.#use(text)
+    this.#markup ??= packed(disjointEdits(markupOf(text, parse)))
+    return withoutMarkup(text, this.#markup)
+  }
+
+  hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
+    this.#use(text)
+    this.#hasOpenTask ??= /\[\s\]/.test(text) && tasksOf(text, parse).some(({ isDone }) => !isDone)
+    return this.#hasOpenTask
+  }
+
+  /** False if the plain text cannot have words that the source lacks. Until the index is built, this saves most parses. */
+  #mayRead(text: string, words: Words): boolean {
+    this.#use(text)
+    if (this.#markup !== undefined) return !words.isOneWord || this.#mayJoinLetters(text)
+    if (words.isOneWord && !this.#mayJoinLetters(text)) return false
+    if (text.includes('&') && entity.test(text)) return true
+    return words.runs.every(
+      ({ whole, ends }) =>
+        (!words.isOneWord && whole.test(text)) ||
+        (this.#mayJoinLetters(text) && ends.every((end) => end.test(text))),
+    )
+  }
+
+  #mayJoinLetters(text: string): boolean {
+    this.#use(text)
+    this.#joinsLetters ??= joiningMarks.test(text) || (text.includes('&') && entity.test(text))
+    return this.#joinsLetters
+  }
+
+  /** A note may change while a search pauses. Its next search gets a new memo. */
+  #use({ length }: string): void {
+    if (length === this.#length) return
+    this.#length = length
+    this.#markup = this.#joinsLetters = this.#hasOpenTask = undefined
+  }
+}
+
+const unitMax = 0xffff
+
+/** A few bytes for each edit: three units for the lengths that are kept, dropped and inserted, then the insertion. */
+function packed(edits: readonly Edit[]): string {
+  const parts: string[] = []
+  let at = 0
+  for (const { from, to, insert } of edits) {
+    let [kept, dropped] = [from - at, to - from]
+    for (; kept > unitMax; kept -= unitMax) parts.push(String.fromCharCode(unitMax, 0, 0))
+    for (; dropped > unitMax; dropped -= unitMax, kept = 0)
+      parts.push(String.fromCharCode(kept, unitMax, 0))
+    parts.push(String.fromCharCode(kept, dropped, insert.length), insert)
+    at = to
+  }
+  return parts.join('')
+}
+
+function withoutMarkup(text: string, markup: string): string {
+  let [plain, at] = ['', 0]
+  for (let next = 0; next < markup.length; ) {
+    const end = at + markup.charCodeAt(next)
+    const insertEnd = next + 3 + markup.charCodeAt(next + 2)
+    plain += text.slice(at, end) + markup.slice(next + 3, insertEnd)
+    at = end + markup.charCodeAt(next + 1)
+    next = insertEnd
+  }
+  return plain + text.slice(at)
+}
