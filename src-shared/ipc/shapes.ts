@@ -19,6 +19,8 @@ import {
   titleLengthMax,
 } from '../notes/replicated/limits.ts'
 
+export { queryLengthMax } from '../notes/query.ts'
+
 /**
  * Request schemas and limits, for windows and the local API. They check only the structure; the handlers check the meaning (that
  * a note exists, that changes fit).
