@@ -4,7 +4,7 @@ import { isNoteId, type NoteId } from '../base/ids.ts'
 import { pathLengthMax, titleLengthMax } from '../notes/replicated/limits.ts'
 import { call } from './call.ts'
 import type { LinkedNote, LinkGraph, LinkingNotes, NameMatch, Renamed, TagCount } from './links.ts'
-import { linksPerAskMax, notesPerAskMax, queryLengthMax, someFields } from './shapes.ts'
+import { linksPerAskMax, queryLengthMax } from './shapes.ts'
 
 export const graphDepthMax = 3
 export const paragraphLengthMax = 20_000
@@ -67,13 +67,6 @@ export const linkCalls = {
   /** `name` null: back to the name that the note's file or first line gives it. */
   'links/rename': call(
     z.strictObject({ id, name: z.string().max(titleLengthMax).nullable() }),
-  ).tries<Renamed>(),
-  'links/move': call(
-    z.strictObject({
-      moves: z
-        .array(z.strictObject({ id, notebook: someFields.notebook.unwrap() }))
-        .max(notesPerAskMax),
-    }),
   ).tries<Renamed>(),
   /** The cursor has left the line that the note takes its title from. If that was changed, this is a rename. */
   'links/title-left': call(z.strictObject({ id })).tries<Renamed>(),

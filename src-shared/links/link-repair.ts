@@ -52,8 +52,11 @@ interface Site {
 /** On each side of a link, in UTF-16 units. */
 const aroundLength = 24
 
-/** In the order of the text; empty if no link has to change. */
-export function planRepair(text: string, context: RepairContext): readonly LinkRewrite[] {
+/** `plan` is in the order of the text, and empty if no link has to change. `edits` carry it out on this very text. */
+export function planRepair(
+  text: string,
+  context: RepairContext,
+): { readonly plan: readonly LinkRewrite[]; readonly edits: readonly Edit[] } {
   const sites = sitesOf(text)
   const preferred = matched(sites, context.preferred ?? [], 'before')
   const earlier = matched(sites, context.earlier ?? [], 'after')
@@ -70,7 +73,8 @@ export function planRepair(text: string, context: RepairContext): readonly LinkR
     }
   })
   const keys = new Set(all.filter(isChange).flatMap((each) => [each.before, each.after].map(keyOf)))
-  return all.filter(({ before }) => keys.has(keyOf(before)))
+  const plan = all.filter(({ before }) => keys.has(keyOf(before)))
+  return { plan, edits: editsOf(sites, plan) }
 }
 
 /** The edits that carry out a plan; none if the text shows that it was carried out already. */
@@ -85,7 +89,10 @@ export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonl
     const keys = sites.map(({ written }) => keyOf(written)).filter((key) => known.has(key))
     return keys.join('\n') === sources.join('\n')
   }
-  if (!isUntouched && !isAsPlanned()) return []
+  return isUntouched || isAsPlanned() ? editsOf(sites, plan) : []
+}
+
+function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {
   const rewrites = matched(sites, plan, 'before')
   // A link that was copied meanwhile follows the last of its kind.
   const last = new Map(plan.map((each) => [keyOf(each.before), each]))

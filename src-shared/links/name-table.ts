@@ -132,7 +132,12 @@ export class NameTable {
     const spellings = [name, `${name}.md`]
       .map((path) => ({ path, entries: this.#named(lastSegment(path)) }))
       .filter(({ entries }) => entries.length > 0)
-    if (spellings.length === 0) return null
+    const [only] = spellings
+    if (only === undefined) return null
+    // Nearly always a bare name that one note has.
+    const [entry] = only.entries
+    const isAlone = spellings.length === 1 && only.entries.length === 1
+    if (isAlone && entry?.nameLength === only.path.length && !name.includes('/')) return entry
     const folder = foldedFolder(from.folder)
     for (const kind of kinds) {
       for (const isOwn of [true, false]) {

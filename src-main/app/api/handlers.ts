@@ -44,8 +44,7 @@ function answersOf(device: Device): Answers {
       return written.ok ? ok({ id: written.value.id }) : written
     },
     'notes/edit': ({ id, ...edit }) => quietly(device.notes.edit(id, edit, saved)),
-    'notes/edit-all': ({ edits }) =>
-      each(edits, ({ id, ...edit }) => device.notes.edit(id, edit, saved)),
+    'notes/edit-all': ({ edits }) => device.notes.editAll(edits),
     'notes/trash': ({ ids, confirmed }) =>
       isUnasked(ids, confirmed)
         ? Promise.resolve(fail(askFirst(ids.length)))
@@ -74,7 +73,6 @@ function answersOf(device: Device): Answers {
     'links/tags': () => device.links.tags(),
     'links/text': ({ id }) => device.links.text(id),
     'links/rename': ({ id, name }) => device.links.rename(id, name),
-    'links/move': (request) => device.links.move(request),
     'links/title-left': ({ id }) => device.links.titleLeft(id),
     'links/undo': ({ undo }) => device.links.undo(undo),
     'files/import': ({ files, ...run }, window) =>

@@ -99,10 +99,6 @@ export class LinksApi {
     return renames.rename(id, name)
   }
 
-  async move({ moves }: Request<'links/move'>): Renaming {
-    return (await this.#links()).renames.change(moves)
-  }
-
   async titleLeft(id: NoteId): Renaming {
     return (await this.#links()).titles.left(id)
   }

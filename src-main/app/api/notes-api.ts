@@ -5,15 +5,17 @@ import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   FirstRow,
   NewNote,
+  NoteEdit,
   NoteSummary,
   SearchAnswer,
 } from '../../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
-import { keptFields, shownFields } from '../../../src-shared/notes/fields.ts'
+import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { FileApi } from '../attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../links/inline-tags.ts'
+import { movesAmong, withLinksRepaired } from '../links/moving.ts'
 import { tooLarge } from '../writing/based-edit.ts'
 import type { Writes } from '../writing/writes.ts'
 import { type Access, awakened, refusalOf, writesOf } from './access.ts'
@@ -148,6 +150,23 @@ export class NotesApi {
     return this.#moving(id, ask, wait, (writes, ms) => writes.edit(id, ask, ms))
   }
 
+  /** Tries every edit, and returns the first refusal. Resolves when all are saved here. */
+  async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, Refused>> {
+    const member = await this.#ports.member()
+    const writes = writesOf(member, this.#ports.clock)
+    let refused: Refused | undefined
+    const write = async () => {
+      const results = await Promise.all(
+        edits.map(({ id, ...edit }) => writes.edit(id, edit, { ms: 0 })),
+      )
+      refused = results.find((result) => !result.ok)?.error
+      // The notes that did move need their links repaired.
+      return results.find((result) => result.ok) ?? results[0] ?? ok(null)
+    }
+    const written = await withLinksRepaired(member.links, movesAmong(member.links, edits), write)
+    return refused === undefined ? written : fail(refused)
+  }
+
   trash(id: NoteId, wait: Wait): Writing {
     return this.#wish(id, { kind: 'trash' }, wait)
   }
@@ -173,12 +192,9 @@ export class NotesApi {
   ): Writing {
     const member = await this.#ports.member()
     const writes = writesOf(member, this.#ports.clock)
-    const note = notebook === undefined ? null : member.links.notes.note(id)
-    if (notebook === undefined || note === null || shownFields(note.fields).notebook === notebook) {
-      return write(writes, wait)
-    }
-    const options = { write: () => write(writes, { ms: 0 }) }
-    const moved = await member.links.renames.change([{ id, notebook }], options)
+    const moves = movesAmong(member.links, [{ id, notebook }])
+    if (moves.length === 0) return write(writes, wait)
+    const moved = await withLinksRepaired(member.links, moves, () => write(writes, { ms: 0 }))
     return moved.ok ? writes.change(id, ok, wait) : moved
   }
 

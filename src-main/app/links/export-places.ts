@@ -42,7 +42,7 @@ export function exportPlaces(ports: Ports, from: NoteId, text: string): ExportPl
   return {
     note: pathOf,
     file: (link) => {
-      const file = own && attachments.names.find(link.destination, homeOfNote(own.origin))
+      const file = own && attachments.names.resolve(link, homeOfNote(own.origin))
       if (own === undefined || !file) return null
       files ??= filePaths(own)
       return files.get(file) ?? null

@@ -14,6 +14,7 @@ import {
   remembering,
   renamedField,
 } from '../../../src-shared/links/note-names.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { type FieldSetting, withField } from '../../../src-shared/notes/replicated/field-map.ts'
@@ -48,6 +49,8 @@ export interface NameChange {
 export interface Repair {
   readonly id: NoteId
   readonly rewrites: readonly LinkRewrite[]
+  /** Saves a second parse if the text is still this one. */
+  readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
 }
 
 export interface RenamePlan {
@@ -173,14 +176,14 @@ async function repairsOf(
     const [before, after] = [index.names.get(id), names.get(id)]
     if (text === null || before === undefined || after === undefined) continue
     const origin = notes.note(id)?.origin ?? null
-    const rewrites = planRepair(text, {
+    const { plan, edits } = planRepair(text, {
       before: { names: index.names, from: before },
       after: { names, from: after },
       isFile: (link) => isFile(link, origin),
       preferred: preferredIn.get(id) ?? [],
       ...(earlier === undefined ? {} : { earlier: earlierIn.get(id) ?? [] }),
     })
-    if (rewrites.length > 0) repairs.push({ id, rewrites: detached(rewrites) })
+    if (plan.length > 0) repairs.push({ id, rewrites: detached(plan), ready: { text, edits } })
     await slice()
   }
   return repairs

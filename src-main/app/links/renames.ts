@@ -2,6 +2,7 @@
  * Renames and moves notes, and repairs the links to them. All of it is ordinary edits, which merge with what others type and
  * which every release can apply. The note's former names are saved first, so links work at every point in between.
  */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
@@ -20,13 +21,15 @@ import {
   type Precedents,
   planRename,
   type RenamePlan,
+  type Repair,
 } from './rename-plan.ts'
+import { dropDoubledLinks, type ReviewPorts } from './rival-renames.ts'
 import { withFormerName, withTextEdits } from './text-edits.ts'
 
 type Done = Outcome<unknown, Refused>
 type Result = Outcome<Renamed, Refused>
 
-export interface RenamesPorts extends PlanPorts {
+export interface RenamesPorts extends PlanPorts, ReviewPorts {
   readonly journal: RenameJournal
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit): Promise<Done>
@@ -55,6 +58,11 @@ export class Renames {
   readonly #undos = new Map<string, () => Promise<Result>>()
   /** One rename at a time, each planned on the result of the one before. */
   #last: Promise<unknown> = Promise.resolve()
+  /** Moving the notes back undoes the latest move exactly. */
+  #latest: {
+    readonly reverse: readonly NameRequest[]
+    readonly preferred: readonly Repair[]
+  } | null = null
   #isResumed = false
 
   constructor(ports: RenamesPorts) {
@@ -99,7 +107,10 @@ export class Renames {
   change(requests: readonly NameRequest[], options: RenameOptions = {}): Promise<Result> {
     return this.#inTurn(async () => {
       await this.#ports.index.read()
-      return this.#run(requests, options)
+      const last = this.#latest
+      const isReversal = last !== null && movesOf(requests) === movesOf(last.reverse)
+      if (!isReversal || options.preferred !== undefined) return this.#run(requests, options)
+      return this.#run(last.reverse, { ...options, preferred: last.preferred })
     })
   }
 
@@ -126,7 +137,12 @@ export class Renames {
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
     const { journal, refusal } = this.#ports
-    const { undo: reverse, ...plan } = await planRename(this.#ports, requests, options)
+    const { undo: reverse, ...planned } = await planRename(this.#ports, requests, options)
+    // What is kept holds no text.
+    const plan = {
+      ...planned,
+      repairs: planned.repairs.map(({ id, rewrites }) => ({ id, rewrites })),
+    }
     const refused = refusal()
     if (refused !== null) return fail(refused)
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
@@ -134,7 +150,7 @@ export class Renames {
     const own = (await options.write?.()) ?? ok(null)
     const changes = options.write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
     const named = own.ok ? await this.#name(changes) : own
-    const updated = named.ok ? await this.#repair(plan) : named
+    const updated = named.ok ? await this.#repair(planned) : named
     if (!updated.ok) {
       // What the disk did not take is made at the next start.
       if (number !== null && updated.error.kind !== 'stopped')
@@ -143,6 +159,9 @@ export class Renames {
     }
     if (number !== null) await this.#saved({ number, plan, isSaved: false })
     const preferred = plan.repairs.map(({ id, rewrites }) => ({ id, rewrites: inverted(rewrites) }))
+    this.#latest = reverse.every(({ notebook }) => notebook !== undefined)
+      ? { reverse, preferred }
+      : null
     const back = options.undo ?? ((undoing, precedents) => this.change(undoing, precedents))
     return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
   }
@@ -160,9 +179,11 @@ export class Renames {
     const updated: NoteId[] = []
     const slice = this.#ports.slices()
     const writing: Promise<Done>[] = []
-    for (const { id, rewrites } of repairs) {
+    for (const { id, rewrites, ready } of repairs) {
       const edit: Edit = (document, at) => {
-        const after = withTextEdits(document, repairEdits(document.text, rewrites), at)
+        const { text } = document
+        const edits = ready?.text === text ? ready.edits : repairEdits(text, rewrites)
+        const after = withTextEdits(document, edits, at)
         if (!after.ok || after.value === document) return after
         updated.push(id)
         // A link in a first line is part of that note's name.
@@ -193,6 +214,10 @@ export class Renames {
     const finish = async () => {
       if (!(await committed(plan.changes.map(({ id }) => id)))) return
       await this.#inTurn(() => this.#giveWay(plan))
+      for (const { id } of plan.repairs) {
+        if (!(await committed([id]))) return
+        await dropDoubledLinks(this.#ports, id)
+      }
       if (this.#ports.refusal() === null) await this.#inTurn(() => journal.end(number))
     }
     finish().catch(warn)
@@ -234,6 +259,13 @@ export class Renames {
       return null
     })
   }
+}
+
+function movesOf(requests: readonly NameRequest[]): string {
+  return requests
+    .map(({ id, notebook }) => JSON.stringify([id, notebook]))
+    .sort()
+    .join()
 }
 
 function withoutNotebook(change: NameChange): NameChange {

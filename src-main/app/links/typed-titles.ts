@@ -41,6 +41,11 @@ export class TypedTitles {
     this.#renames = renames
   }
 
+  /** Whether the note had no name when the typing in its first line began. */
+  isUnnamed(id: NoteId): boolean {
+    return this.#typing.get(id)?.name === ''
+  }
+
   /** Call after a window's steps were taken. */
   typed(before: Document, after: Document, window: WindowId): void {
     const id = after.noteId

@@ -51,8 +51,20 @@ export function makeLinks(member: Member, inside: Inside): Links {
     indexOf: (id) => member.byIndex.indexOf(id),
     isFile: (link, origin) =>
       splitEnding(link.path).ending === '' &&
-      member.attachments.names.find(link.destination, homeOfNote(origin)) !== null,
+      member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
     write: (id, edit) => writesOf(member, clock).change(id, edit, { ms: 0 }),
+    ownReviews: async (id) => {
+      if (!machine.state.notes.get(id)?.receipts.length) return []
+      const reviews = await member.past.reviews(id)
+      return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
+    },
+    resolve: async (id, review, places) => {
+      const note = await texts.note(id)
+      const past = note && (await member.past.forReview(note))
+      return (
+        past && writesOf(member, clock).resolve(past, { review, as: 'mine', places }, { ms: 0 })
+      )
+    },
     committed: async (ids) => {
       while (!member.isClosed) {
         if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true

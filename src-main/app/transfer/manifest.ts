@@ -3,8 +3,14 @@ import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import { isWallTime, readJson, writeJson } from '../../../src-shared/base/json.ts'
 import { linkLengthMax } from '../../../src-shared/files/links.ts'
 import { tagsShape } from '../../../src-shared/ipc/shapes.ts'
+import { formerNamesMax, nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type FieldValues, shownFields } from '../../../src-shared/notes/fields.ts'
-import { pathLengthMax, titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { type FieldMap, readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
+import {
+  fieldLengthMax,
+  pathLengthMax,
+  titleLengthMax,
+} from '../../../src-shared/notes/replicated/limits.ts'
 
 /**
  * `quire.json` holds an export's metadata, so that the Markdown files stay unchanged. The file is optional: without it, the
@@ -24,6 +30,8 @@ const entryShape = z.object({
   links: z.array(z.tuple([z.string(), z.string().max(linkLengthMax)])).optional(),
   /** Null: derived from the text. */
   title: z.string().min(1).max(titleLengthMax).nullable(),
+  /** The fields that renames have left: former names, and whether the title has replaced the file's name. */
+  names: z.unknown().transform(readNames).optional(),
   tags: tagsShape,
   createdAt: time,
   updatedAt: time,
@@ -32,6 +40,13 @@ const entryShape = z.object({
     .object({ source: z.string().max(pathLengthMax), path: z.string().min(1).max(pathLengthMax) })
     .nullable(),
 })
+
+function readNames(value: unknown): FieldMap {
+  const names = Object.entries(nameFieldsIn(readFieldMap(value) ?? {}))
+  const fitting = names.filter(([, each]) => String(each).length <= fieldLengthMax)
+  return Object.fromEntries(fitting.slice(0, 2 * formerNamesMax))
+}
+
 const fileShape = z.object({
   path: z.string().max(pathLengthMax),
   source: z.string().max(pathLengthMax),

@@ -87,7 +87,15 @@ function entryOf(path: string, note: ExportedNote): ManifestEntry {
   const facts = { title, tags: [...tags], ...fieldsIn(note), createdAt, updatedAt }
   const origin =
     note.origin === null ? null : { source: note.origin.taken.source, path: note.origin.path }
-  return { path, id, rev, text: textHash(body), ...facts, origin }
+  return {
+    path,
+    id,
+    rev,
+    text: textHash(body),
+    ...facts,
+    origin,
+    ...(note.names && { names: note.names }),
+  }
 }
 
 function timeOf(at: string): Date {

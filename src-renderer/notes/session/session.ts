@@ -8,6 +8,7 @@
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { OpenedNote, Refusal, StepBatch } from '../../../src-shared/ipc/contract.ts'
+import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
@@ -229,25 +230,25 @@ export class NoteSession {
   }
 
   /**
-   * Sets the title; '' makes it follow the first line again. Without a connection, the title is sent on reconnect. Returns the
+   * Renames the note; '' makes the title follow the first line again. Without a connection, the title is sent on reconnect. Returns the
    * refusal, if any. Rejects with NotCreated.
    */
-  async retitle(title: string): Promise<Refusal | null> {
+  async retitle(title: string, done?: (renamed: Renamed) => void): Promise<Refusal | null> {
     this.#keepTitle(title)
-    const refused = await this.#sendTitle()
+    const refused = await this.#sendTitle(done)
     if (refused !== null) this.#keepTitle(null)
     return refused
   }
 
-  async #sendTitle(): Promise<Refusal | null> {
+  async #sendTitle(done?: (renamed: Renamed) => void): Promise<Refusal | null> {
     const title = this.title.get()
     if (title === null || this.#isOver) return null
     try {
       const id = await this.ensureNote()
-      const ask = { id, title: title === '' ? null : title }
-      const answer = await this.#ports.call('notes/edit', ask)
+      const answer = await this.#ports.call('links/rename', { id, name: title || null })
       if (!answer.ok) return answer.error
       if (this.title.get() === title) this.#keepTitle(null)
+      done?.(answer.value)
     } catch (error) {
       if (!(error instanceof LostConnection)) throw error // kept; the next connection resumes
     }

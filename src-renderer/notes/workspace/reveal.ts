@@ -1,7 +1,6 @@
 /** Moves an editor's cursor and scroll position to a target, or to where the user was before. */
 import { EditorView } from '@codemirror/view'
-import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
-import { folded } from '../../../src-shared/notes/scope.ts'
+import { findBlock, findSection } from '../../../src-shared/links/anchors.ts'
 import type { KeptPlace } from '../editor/cursor-memory.ts'
 import type { Target } from './open-options.ts'
 
@@ -25,10 +24,8 @@ export function revealTarget(view: EditorView, target: Target): boolean {
 
 /** The cursor goes to the end of a heading, and to the start of a block. */
 function offsetOf(text: string, target: Exclude<Target, { offset: number }>): number | null {
-  const isHeading = 'heading' in target
-  const wanted = folded(isHeading ? target.heading : target.block)
-  if (isHeading) return headingsOf(text).find((each) => folded(each.text) === wanted)?.to ?? null
-  return blockIdsOf(text).find(({ id }) => folded(id) === wanted)?.block.from ?? null
+  if ('heading' in target) return findSection(text, target.heading)?.to ?? null
+  return findBlock(text, target.block)?.from ?? null
 }
 
 export function restorePlace(view: EditorView, { anchor, head, top }: KeptPlace): void {

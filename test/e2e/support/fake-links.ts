@@ -8,18 +8,12 @@ const nothingRepaired = ok({ updated: [], undo: null })
 /** The calls about links, for notes that have none. Links are tested on real devices. */
 export function fakeLinks(notes: FakeNotes) {
   const listed = () => notes.list().filter(({ trashed }) => !trashed)
-  const undos = new Map<string, () => void>()
-  const edited = (edits: readonly Parameters<FakeNotes['edit']>[0][]) => {
-    const before = edits.map(({ id }) => {
-      const { title = null, notebook = null } = notes.all.get(id) ?? {}
-      return { id, title, notebook }
-    })
-    for (const edit of edits) notes.edit(edit)
-    const undo = String(undos.size)
-    undos.set(undo, () => {
-      for (const edit of before) notes.edit(edit)
-    })
-    return ok({ updated: [], undo })
+  const undos: (() => void)[] = []
+  const rename = ({ id, name }: { id: string; name: string | null }) => {
+    const title = notes.all.get(id)?.title ?? null
+    const edited = notes.edit({ id, title: name })
+    undos.push(() => notes.edit({ id, title }))
+    return edited.ok ? ok({ updated: [], undo: String(undos.length - 1) }) : edited
   }
   return {
     'links/resolve': ({ links }) => links.map(() => null),
@@ -44,11 +38,10 @@ export function fakeLinks(notes: FakeNotes) {
     'links/tasks': () => [],
     'links/tags': () => [],
     'links/text': ({ id }) => notes.all.get(id)?.text.toString() ?? null,
-    'links/rename': ({ id, name }) => edited([{ id, title: name }]),
-    'links/move': ({ moves }) => edited(moves),
+    'links/rename': rename,
     'links/title-left': () => nothingRepaired,
     'links/undo': ({ undo }) => {
-      undos.get(undo)?.()
+      undos[Number(undo)]?.()
       return nothingRepaired
     },
   }

@@ -92,10 +92,10 @@ export class Authority {
         return ok(null)
       case 'notes/push':
         return this.take(ask as StepBatch)
-      case 'notes/edit':
+      case 'links/rename':
         if (this.refusal !== null) return fail(this.refusal)
-        this.titles.push((ask as { title: string | null }).title)
-        return ok(null)
+        this.titles.push((ask as { name: string | null }).name)
+        return ok({ updated: [], undo: null })
       default:
         throw new Error(`the test does not answer ${name}`)
     }
