@@ -9,6 +9,8 @@ import {
 
 /** In UTF-16 units. Further rows are a paragraph: a key in a table parses all of it again. */
 export const tableUnitsMax = 60_000
+/** The same, below the header. */
+export const tableRowsMax = 1_000
 
 const original = Table.parseBlock?.[0] as BlockParser
 
@@ -19,7 +21,8 @@ function rowsOf(parser: LeafBlockParser): unknown {
 
 /** Whether the block is a table that may take another row, however long a paragraph may be. */
 export function isGrowingTable({ parsers, content }: LeafBlock): boolean {
-  return content.length <= tableUnitsMax && parsers.some((parser) => Array.isArray(rowsOf(parser)))
+  const rows = parsers.map(rowsOf).find(Array.isArray)
+  return rows !== undefined && rows.length - 2 < tableRowsMax && content.length <= tableUnitsMax
 }
 
 function withField<T extends object>(object: T, fields: Partial<T>): T {

@@ -1,0 +1,163 @@
+/** The frame around the cursor's cell, the buttons at the edges of its table, and the table's menu. They float above the text. */
+import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { isApple, shownKeys } from '../../../ui/keys.ts'
+import { showMenu } from '../../../ui/show-menu.tsx'
+import { cellElement } from './cell-geometry.ts'
+import { activeCell } from './find-table.ts'
+import { keyOn, type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
+import { addColumn, addRowBelow } from './table-edits.ts'
+import { pointAtCell } from './table-pointer.ts'
+
+type Point = { readonly x: number; readonly y: number }
+
+function keysOf({ key }: TableCommand): string | null {
+  if (key === null) return null
+  const parts = keyOn(key, isApple()).replace('Arrow', '').split('-')
+  return shownKeys(parts.map((part) => (part.length === 1 ? part.toUpperCase() : part)).join('+'))
+}
+
+function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][]): void {
+  const listed = tableCommands.filter(({ group }) => groups.length === 0 || groups.includes(group))
+  const items = listed.map((command, index) => ({
+    key: command.label,
+    label: command.label,
+    keys: keysOf(command),
+    startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
+  }))
+  showMenu(view.dom, at, items, (label) => {
+    view.focus()
+    listed.find((command) => command.label === label)?.run(view)
+  })
+}
+
+const appendRow = tableCommand((table) =>
+  addRowBelow(table, { row: table.rowCount - 1, column: 0 }),
+)
+const appendColumn = tableCommand((table) =>
+  addColumn('after')(table, { row: 0, column: table.alignments.length - 1 }),
+)
+
+interface Box {
+  readonly left: number
+  readonly top: number
+  readonly width: number
+  readonly height: number
+}
+
+/** The thickness of a button, in CSS pixels. */
+const size = 24
+
+class Handles {
+  readonly #view: EditorView
+  readonly #layer = document.createElement('div')
+  readonly #parts: readonly HTMLElement[]
+  #followsCursor = false
+
+  constructor(view: EditorView) {
+    this.#view = view
+    const frame = document.createElement('div')
+    frame.className = 'grid-frame'
+    this.#parts = [
+      frame,
+      button('grid-handle is-row', 'Row options', (at) => openMenu(view, at, 'row', 'table')),
+      button('grid-handle is-column', 'Column options', (at) =>
+        openMenu(view, at, 'column', 'alignment'),
+      ),
+      button('grid-add is-row', 'Add row', () => appendRow(view)),
+      button('grid-add is-column', 'Add column', () => appendColumn(view)),
+    ]
+    this.#layer.className = 'grid-handles'
+    this.#layer.hidden = true
+    this.#layer.append(...this.#parts)
+    view.scrollDOM.append(this.#layer)
+    view.contentDOM.addEventListener('scroll', this.#place, { capture: true, passive: true })
+  }
+
+  update({ transactions, geometryChanged, focusChanged, state }: ViewUpdate): void {
+    if (transactions.length === 0 && !geometryChanged && !focusChanged) return
+    if (this.#layer.hidden && activeCell(state) === null) return
+    this.#followsCursor ||= transactions.some((each) => each.scrollIntoView)
+    this.#place()
+  }
+
+  destroy(): void {
+    this.#view.contentDOM.removeEventListener('scroll', this.#place, { capture: true })
+    this.#layer.remove()
+  }
+
+  readonly #place = (): void => {
+    this.#view.requestMeasure({
+      key: this,
+      read: () => this.#measure(),
+      write: (boxes) => {
+        this.#layer.hidden = boxes === null
+        for (const [index, box] of (boxes ?? []).entries()) {
+          const { style } = this.#parts[index] as HTMLElement
+          style.display = box.width > 0 ? '' : 'none'
+          for (const [side, pixels] of Object.entries(box)) style.setProperty(side, `${pixels}px`)
+        }
+      },
+    })
+  }
+
+  /** One box for each part. */
+  #measure(): readonly Box[] | null {
+    const view = this.#view
+    const active = view.state.readOnly ? null : activeCell(view.state)
+    const element = active && cellElement(view, active.table, active.address)
+    const [grid, scroller] = [element?.closest('.grid'), element?.closest('.grid-scroller')]
+    if (!element || !grid || !scroller) return null
+    const clip = scroller.getBoundingClientRect()
+    if (this.#followsCursor) {
+      const { left, right } = element.getBoundingClientRect()
+      scroller.scrollLeft += left < clip.left ? left - clip.left : Math.max(0, right - clip.right)
+      this.#followsCursor = false
+    }
+    const origin = view.scrollDOM.getBoundingClientRect()
+    const [x, y] = [view.scrollDOM.scrollLeft - origin.left, view.scrollDOM.scrollTop - origin.top]
+    const clipped = (of: Element): Box => {
+      const { left, right, top, height } = of.getBoundingClientRect()
+      const from = Math.max(left, clip.left)
+      return { left: from + x, top: top + y, width: Math.min(right, clip.right) - from, height }
+    }
+    const [cell, table] = [clipped(element), clipped(grid)]
+    return [
+      cell,
+      { ...cell, left: table.left - size, width: size },
+      { ...cell, top: table.top - size, height: size },
+      { ...table, top: clip.bottom + y - size / 4, height: size },
+      { ...table, left: table.left + table.width, width: size },
+    ]
+  }
+}
+
+function button(className: string, label: string, run: (at: Point) => void): HTMLElement {
+  const element = document.createElement('button')
+  element.type = 'button'
+  element.className = className
+  element.title = label
+  element.tabIndex = -1
+  element.setAttribute('aria-label', label)
+  element.addEventListener('mousedown', (event) => event.preventDefault())
+  element.addEventListener('click', () => {
+    const { left, top, width, height } = element.getBoundingClientRect()
+    run({ x: left + width / 2 - size / 2, y: top + height / 2 + size / 2 })
+  })
+  return element
+}
+
+export const tableHandles = [
+  ViewPlugin.fromClass(Handles),
+  EditorView.domEventHandlers({
+    // Selected words keep the system's menu, which copies and corrects spelling.
+    contextmenu: (event, view) => {
+      if (view.state.readOnly) return false
+      const isByKey = event.button !== 2 && !event.ctrlKey
+      if (!isByKey && (!view.state.selection.main.empty || !pointAtCell(view, event))) return false
+      if (activeCell(view.state) === null) return false
+      const cursor = isByKey ? view.coordsAtPos(view.state.selection.main.head) : null
+      openMenu(view, { x: cursor?.left ?? event.clientX, y: cursor?.bottom ?? event.clientY })
+      return true
+    },
+  }),
+]
