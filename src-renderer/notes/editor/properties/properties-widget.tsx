@@ -1,0 +1,49 @@
+import { type EditorView, WidgetType } from '@codemirror/view'
+import { flushSync } from 'react-dom'
+import { createRoot, type Root } from 'react-dom/client'
+import { PropertiesPanel } from './properties-panel.tsx'
+import type { PropertiesState } from './properties-state.ts'
+
+/** In CSS pixels, as in properties.css. */
+const rowHeight = 32
+
+const mounted = new WeakMap<HTMLElement, { root: Root; resizes: ResizeObserver }>()
+
+/** The panel in the place of the front matter. Its DOM is kept across edits, and with it the focus. */
+export class PropertiesWidget extends WidgetType {
+  readonly #shown: PropertiesState
+
+  constructor(shown: PropertiesState) {
+    super()
+    this.#shown = shown
+  }
+
+  override get estimatedHeight(): number {
+    const { isFolded, properties } = this.#shown
+    return rowHeight * (isFolded ? 2 : (properties?.list.length ?? 0) + 3)
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const dom = document.createElement('div')
+    dom.className = 'properties-widget'
+    const resizes = new ResizeObserver(() => view.requestMeasure())
+    resizes.observe(dom)
+    mounted.set(dom, { root: createRoot(dom), resizes })
+    this.updateDOM(dom, view)
+    return dom
+  }
+
+  /** Deferred until the editor's update is over, and still before the next key or frame. */
+  override updateDOM(dom: HTMLElement, view: EditorView): boolean {
+    const panel = <PropertiesPanel view={view} shown={this.#shown} />
+    queueMicrotask(() => flushSync(() => mounted.get(dom)?.root.render(panel)))
+    return true
+  }
+
+  override destroy(dom: HTMLElement): void {
+    const parts = mounted.get(dom)
+    mounted.delete(dom)
+    parts?.resizes.disconnect()
+    queueMicrotask(() => parts?.root.unmount())
+  }
+}

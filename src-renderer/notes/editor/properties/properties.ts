@@ -1,0 +1,173 @@
+/** Front matter as a panel of properties, and what keeps the text's cursor and keys out of the YAML behind it. */
+import {
+  EditorSelection,
+  EditorState,
+  type Extension,
+  Prec,
+  StateField,
+  type Transaction,
+} from '@codemirror/state'
+import {
+  type Command,
+  Decoration,
+  type DecorationSet,
+  EditorView,
+  keymap,
+  ViewPlugin,
+} from '@codemirror/view'
+import { modeOf } from '../preview/mode.ts'
+import { redraw } from '../preview/revealing.ts'
+import { fenceEnd, panelEdit, panelOf, propertiesField, setPanel } from './properties-state.ts'
+import { PropertiesWidget } from './properties-widget.tsx'
+import './properties.css'
+
+function decorate(state: EditorState): DecorationSet {
+  const shown = state.field(propertiesField)
+  const { properties } = shown
+  if (properties === null || modeOf(state) === 'source') return Decoration.none
+  if (properties.problem !== null) {
+    const attributes = { 'data-problem': `Shown as text, because ${properties.problem}.` }
+    const line = Decoration.line({ class: 'properties-invalid', attributes })
+    return Decoration.set(line.range(properties.closing))
+  }
+  if (panelOf(state) === null) return Decoration.none
+  // A note that ends with the fence still needs a line for the cursor.
+  const inclusiveEnd = properties.source.endsWith('\n')
+  const panel = Decoration.replace({
+    widget: new PropertiesWidget(shown),
+    block: true,
+    inclusiveEnd,
+  })
+  return Decoration.set(panel.range(0, fenceEnd(properties)))
+}
+
+const decorations = StateField.define<DecorationSet>({
+  create: decorate,
+  update: (before, { state, startState, effects }) => {
+    const isSame =
+      state.field(propertiesField) === startState.field(propertiesField, false) &&
+      modeOf(state) === modeOf(startState) &&
+      state.readOnly === startState.readOnly &&
+      !effects.some((effect) => effect.is(redraw))
+    return isSame ? before : decorate(state)
+  },
+  provide: (field) => EditorView.decorations.from(field),
+})
+
+/** The selection behind the front matter; null if it is there already. Selecting all includes the properties. */
+function behind({ ranges, mainIndex, main }: EditorSelection, body: number, length: number) {
+  const isAll = main.anchor === 0 && main.head === length
+  if (isAll || ranges.every(({ from }) => from >= body)) return null
+  const moved = ranges.map(({ anchor, head }) =>
+    EditorSelection.range(Math.max(anchor, body), Math.max(head, body)),
+  )
+  return EditorSelection.create(moved, mainIndex)
+}
+
+const guard = EditorState.transactionFilter.of((transaction) => {
+  const { startState, selection, effects } = transaction
+  const panel = panelOf(startState)
+  if (panel === null || selection === undefined) return transaction
+  if (transaction.docChanged) return editBehind(transaction, panel.source) ?? transaction
+  const showsSource =
+    transaction.isUserEvent('select.search') || effects.some((e) => e.is(setPanel))
+  const moved = showsSource ? null : behind(selection, panel.source.length, startState.doc.length)
+  return moved === null ? transaction : [transaction, { selection: moved }]
+})
+
+/** An edit at the cursor that reaches into the front matter or its last line end is cut back. */
+function editBehind(transaction: Transaction, source: string) {
+  const userEvent = ['input', 'delete'].find((event) => transaction.isUserEvent(event))
+  const isAimed = [panelEdit, 'input.replace'].some((event) => transaction.isUserEvent(event))
+  const body = source.length
+  if (userEvent === undefined || isAimed || !transaction.changes.touchesRange(0, body)) return null
+  const changes: { from: number; to: number; insert: string }[] = []
+  transaction.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
+    changes.push({ from, to, insert: inserted.toString() })
+  })
+  const [first] = changes
+  if (first === undefined || changes.length > 1 || (first.from === 0 && first.to >= body))
+    return null
+  const needsLine = !source.endsWith('\n') && first.insert !== '' && !first.insert.startsWith('\n')
+  if (first.from >= body && !needsLine) return null
+  const insert = needsLine ? `\n${first.insert}` : first.insert
+  return {
+    changes: { from: body, to: Math.max(body, first.to), insert },
+    selection: { anchor: body + insert.length },
+    scrollIntoView: true,
+    userEvent,
+  }
+}
+
+/** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
+const cursorKeeper = ViewPlugin.define((view) => {
+  let isAlive = true
+  const wanted = () => {
+    const { selection, doc } = view.state
+    const panel = panelOf(view.state)
+    return panel === null ? null : behind(selection, panel.source.length, doc.length)
+  }
+  const move = (): void => {
+    const selection = isAlive ? wanted() : null
+    if (selection !== null) view.dispatch({ selection })
+  }
+  const update = (): void => {
+    if (wanted() !== null) queueMicrotask(move)
+  }
+  update()
+  return {
+    update,
+    destroy: () => {
+      isAlive = false
+    },
+  }
+})
+
+function isOnFirstLine({ state }: EditorView): boolean {
+  const panel = panelOf(state)
+  return panel !== null && state.doc.lineAt(state.selection.main.from).from <= panel.source.length
+}
+
+const enterPanel: Command = (view) => {
+  const { main } = view.state.selection
+  if (!main.empty || !isOnFirstLine(view)) return false
+  const [here, start] = [main.head, view.state.doc.lineAt(main.head).from].map((at) =>
+    view.coordsAtPos(at),
+  )
+  if (here && start && here.top >= start.bottom) return false
+  const last = [...view.contentDOM.querySelectorAll<HTMLElement>('.properties [data-stop]')].at(-1)
+  last?.focus()
+  return last !== undefined
+}
+
+/** Opens the row for a new property. A note without front matter gets some. */
+export const startProperty: Command = (view) => {
+  const { state } = view
+  if (state.readOnly) return false
+  const { properties } = state.field(propertiesField)
+  const end = state.doc.line(1).text.endsWith('\r') ? '\r\n' : '\n'
+  if (modeOf(state) === 'source' || (properties !== null && properties.problem !== null)) {
+    const from = properties?.closing ?? 0
+    const insert = properties === null ? `---${end}${end}---${end}` : end
+    const anchor = properties === null ? 3 + end.length : from
+    view.dispatch({ changes: { from, insert }, selection: { anchor }, scrollIntoView: true })
+    return true
+  }
+  view.dispatch({
+    changes: properties === null ? { from: 0, insert: `---${end}---${end}` } : [],
+    effects: [
+      setPanel.of({ isAdding: true, isFolded: false, isSource: false }),
+      EditorView.scrollIntoView(0),
+    ],
+  })
+  return true
+}
+
+export function properties(): Extension {
+  const keys = keymap.of([
+    { key: 'ArrowUp', run: enterPanel },
+    // The first line of the text has no line above it to change places with.
+    { key: 'Alt-ArrowUp', run: isOnFirstLine },
+  ])
+  return [propertiesField, decorations, Prec.low(guard), cursorKeeper, Prec.high(keys)]
+}

@@ -1,0 +1,46 @@
+import type { EditorView } from '@codemirror/view'
+import type { MouseEvent, ReactNode } from 'react'
+import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.ts'
+import { classes } from '../../../ui/button.tsx'
+import { labelOf } from '../../render/link-label.ts'
+import { linkPorts } from '../preview/link-ports.ts'
+
+const address = /^(?:https?:\/\/|mailto:)\S+$/i
+
+export function isLink(text: string): boolean {
+  return address.test(text) || linkInValue(text) !== null
+}
+
+interface ValueLinkProps {
+  readonly view: EditorView
+  readonly text: string
+  /** The value is a tag, which is searched for. */
+  readonly isTag?: boolean
+}
+
+/** A value that opens if it is a link or a tag; any other is plain text. */
+export function ValueLink({ view, text, isTag = false }: ValueLinkProps): ReactNode {
+  const ports = view.state.facet(linkPorts)
+  const link = linkInValue(text)
+  const button = (label: string, open: (event: MouseEvent) => void, look?: string | false) => (
+    <button
+      type="button"
+      className={classes('property-link', look)}
+      title={link?.destination ?? text}
+      dir="auto"
+      onClick={open}
+    >
+      {label}
+    </button>
+  )
+  if (link !== null && !link.isExternal) {
+    const form = link.kind === 'wiki' ? 'wiki' : 'markdown'
+    const note = { form, name: link.path, heading: link.heading, block: link.block } as const
+    const open = ({ nativeEvent }: MouseEvent) => ports.openNote(note, view, nativeEvent)
+    return button(labelOf(link), open, ports.isMissing(note, view.state) && 'is-missing')
+  }
+  if (link !== null) return button(labelOf(link), () => ports.openAddress(link.path))
+  if (address.test(text)) return button(text, () => ports.openAddress(text))
+  if (isTag) return button(text, () => ports.searchTag(text.replace(/^#/, ''), view), 'is-tag')
+  return <span dir="auto">{text}</span>
+}
