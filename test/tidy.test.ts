@@ -203,6 +203,19 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...windowLayer, 'src-renderer/notes'],
     packages: ['@codemirror/*', '@lezer/*', 'lucide-react', 'katex', 'mermaid', 'dompurify'],
   },
+  'src-renderer/notes/editor/properties': {
+    modules: [...windowLayer, 'src-renderer/notes'],
+    packages: [...windowPackages, '@codemirror/*', 'yaml'],
+  },
+  'src-renderer/notes/editor/vim': {
+    modules: [...windowLayer, 'src-renderer/notes'],
+    packages: ['@codemirror/*', '@replit/codemirror-vim'],
+  },
+  // A saved page carries the window's colours with it.
+  'src-renderer/notes/paper': {
+    modules: [...windowLayer, 'src-renderer/notes', 'src-renderer/styles'],
+    packages: [],
+  },
   'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }

@@ -141,7 +141,12 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
       ) : null}
       {what === 'details' ? <Details onClose={close} /> : null}
       {what === 'appearance' ? (
-        <AppearanceDialog looks={looks} presence={notes.presence} onClose={close} />
+        <AppearanceDialog
+          looks={looks}
+          presence={notes.presence}
+          usesVimKeys={notes.usesVimKeys}
+          onClose={close}
+        />
       ) : null}
       <NoticeBar notices={notes.notices} />
       {kind === 'locked' ? <Locked /> : null}

@@ -1,7 +1,7 @@
 import type { PresenceStore } from '../notes/session/presence-store.ts'
 import { Dialog } from '../ui/dialog.tsx'
 import { first } from '../ui/first-focus.ts'
-import { useStore } from '../ui/store.ts'
+import { type Store, useStore } from '../ui/store.ts'
 import type { Appearance, Looks } from './appearance.ts'
 import './appearance-dialog.css'
 
@@ -30,16 +30,24 @@ const sharing: readonly (readonly ['on' | 'off', string])[] = [
   ['off', 'Not told, not shown'],
 ]
 
+const keyChoices: readonly (readonly ['standard' | 'vim', string])[] = [
+  ['standard', 'Standard'],
+  ['vim', 'Vim'],
+]
+
 export function AppearanceDialog({
   looks,
+  usesVimKeys,
   presence,
   onClose,
 }: {
   readonly looks: Looks
+  readonly usesVimKeys: Store<boolean>
   readonly presence: PresenceStore
   readonly onClose: () => void
 }) {
   const { theme, face, size } = useStore(looks)
+  const isVim = useStore(usesVimKeys)
   const { on } = useStore(presence)
   return (
     <Dialog title="Appearance" onClose={onClose}>
@@ -64,6 +72,13 @@ export function AppearanceDialog({
           choices={sizes}
           chosen={size}
           onChoose={(next) => looks.choose({ size: next })}
+        />
+        <Choices
+          legend="Editing keys"
+          name="keys"
+          choices={keyChoices}
+          chosen={isVim ? 'vim' : 'standard'}
+          onChoose={(next) => usesVimKeys.set(next === 'vim')}
         />
         <Choices
           legend="Open notes and cursors"

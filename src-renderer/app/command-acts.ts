@@ -19,6 +19,7 @@ import type { Store } from '../ui/store.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
 import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
+import { writingActs } from './writing-acts.ts'
 
 /** The overlay that is open above the panes. */
 export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | null
@@ -59,6 +60,7 @@ export function createActs(parts: WindowParts): Acts {
       notes.asked.set(what)
     })
   const acts: Acts = {
+    ...writingActs(bridge, notes),
     ...navigationActs(notes, layout),
     'note.new': () => {
       layout.show('notes')

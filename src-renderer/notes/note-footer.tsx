@@ -1,4 +1,5 @@
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { TextFigures } from './outline/text-figures.tsx'
 import type { NoteSession } from './session/session.ts'
 
 interface NoteFooterProps {
@@ -12,7 +13,9 @@ export function NoteFooter(_props: NoteFooterProps) {
   return (
     <div className="note-footer">
       <div className="note-footer-start" />
-      <div className="note-footer-end">{/* Figures about the text go here. */}</div>
+      <div className="note-footer-end">
+        <TextFigures />
+      </div>
     </div>
   )
 }

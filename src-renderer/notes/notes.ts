@@ -7,8 +7,10 @@ import type { WhyNot, WindowBridge } from '../bridge.ts'
 import type { Notices } from '../ui/announce.ts'
 import { count } from '../ui/number-format.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
+import { createStoredFlag } from '../ui/stored-flag.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { markFound } from './editor/found-marks.ts'
+import { writingTools } from './editor/writing-tools.ts'
 import { createNoteFiles, type NoteFiles } from './files/note-files.ts'
 import { createPast, type PastCalls } from './history/past.ts'
 import { createImports, type Imports } from './import/imports.ts'
@@ -65,6 +67,8 @@ export interface Notes {
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
   readonly notices: Notices
+  readonly usesVimKeys: Store<boolean>
+  readonly showsOutline: Store<boolean>
   readonly workspace: Workspace
   /** The note or draft in the active pane; for a component inside a pane, in that pane. */
   readonly session: Readable<NoteSession | null>
@@ -113,8 +117,10 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     else notes.openAt(note)
   }
   const files = createNoteFiles(bridge, { open: () => session.get(), notices })
+  const usesVimKeys = createStoredFlag('quire.vim')
   const extensions = editorExtensions({ nonce, openLink: openAddress, files: files.inText })
-  const sessions = createSessions(bridge, extensions)
+  const tools = writingTools({ usesVimKeys, attach: (some, at) => void files.attach(some, at) })
+  const sessions = createSessions(bridge, [extensions, tools])
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
   const say = (refused: WhyNot): boolean => {
@@ -182,6 +188,8 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     past: createPast(bridge),
     files,
     nonce,
+    usesVimKeys,
+    showsOutline: createStoredFlag('quire.outline'),
     asked: createStore<NoteDialog>(null),
     organise,
     searches: createSavedSearches(browse, notices),

@@ -1,5 +1,5 @@
 import { defaultKeymap, moveLineDown, moveLineUp } from '@codemirror/commands'
-import { markdownKeymap, pasteURLAsLink } from '@codemirror/lang-markdown'
+import { markdownKeymap } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import {
@@ -49,7 +49,6 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     // Shows control characters, except tabs and carriage returns.
     highlightSpecialChars({ specialChars: specialCharacters }),
     boundedMarkdown(),
-    pasteURLAsLink,
     livePreview(),
     linkPorts.of({ openAddress: openLink }),
     longLines,

@@ -1,0 +1,52 @@
+import { unfoldAll } from '@codemirror/language'
+import type { Command } from '@codemirror/view'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { inWords, type WindowBridge } from '../bridge.ts'
+import { foldAll, toggleFold } from '../notes/editor/folding/fold-ranges.ts'
+import { insertTable, setLineKind } from '../notes/editor/formatting/block-commands.ts'
+import { toggleMark } from '../notes/editor/markdown-keys.ts'
+import { startProperty } from '../notes/editor/properties/properties.ts'
+import type { Notes } from '../notes/notes.ts'
+import type { PaperFormat } from '../notes/paper/paper.ts'
+
+/** The commands that format, fold and print the open note. */
+export function writingActs(bridge: WindowBridge, notes: Notes) {
+  const inEditor = (command: Command) => (): void => {
+    const view = notes.editor.get()
+    view?.focus()
+    if (view !== null) command(view)
+  }
+  const onPaper = (format: PaperFormat) => (): void => {
+    const session = notes.session.get()
+    const note = notes.store.get().byId.get(session?.id ?? '')
+    if (session === null || note === undefined) return
+    const { notices } = notes
+    const source = { id: note.id, text: session.state.doc.toString() }
+    import('../notes/paper/paper.ts')
+      .then(({ putOnPaper }) =>
+        putOnPaper(source, note.title || 'Untitled', format, { bridge, notices }),
+      )
+      .catch((error) => notices.say(inWords(error)))
+  }
+  return {
+    'note.print': onPaper('print'),
+    'note.pdf': onPaper('pdf'),
+    'note.html': onPaper('html'),
+    'note.property': inEditor(startProperty),
+    'format.strikethrough': inEditor(toggleMark('~~')),
+    'format.highlight': inEditor(toggleMark('==')),
+    'format.code': inEditor(toggleMark('`')),
+    'format.h1': inEditor(setLineKind('h1')),
+    'format.h2': inEditor(setLineKind('h2')),
+    'format.h3': inEditor(setLineKind('h3')),
+    'format.bullets': inEditor(setLineKind('bullet')),
+    'format.numbers': inEditor(setLineKind('numbered')),
+    'format.checklist': inEditor(setLineKind('task')),
+    'format.quote': inEditor(setLineKind('quote')),
+    'format.table': inEditor(insertTable),
+    'fold.toggle': inEditor(toggleFold),
+    'fold.all': inEditor(foldAll),
+    'fold.none': inEditor(unfoldAll),
+    'view.outline': () => notes.showsOutline.set(!notes.showsOutline.get()),
+  } satisfies Partial<Record<CommandId, () => void>>
+}

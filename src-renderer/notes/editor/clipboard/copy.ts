@@ -1,0 +1,49 @@
+import { type EditorView, ViewPlugin } from '@codemirror/view'
+import { renderMarkdown } from '../../render/render-markdown.ts'
+import { element } from '../../render/rendering.ts'
+import { isWithin } from '../formatting/context.ts'
+
+/** Marks a copy whose plain text is its Markdown source, so that pasting it does not convert its HTML back. */
+export const markdownType = 'text/markdown'
+
+/** A longer copy is plain text only: rendering cannot be interrupted. UTF-16 units. */
+export const copiedUnitsMax = 262_144
+
+function htmlOf(markdown: string, isCode: boolean): string {
+  if (isCode) return element('pre', '', [element('code', '', [markdown])]).outerHTML
+  const { element: root } = renderMarkdown(markdown, { isImmediate: true })
+  // Other programs know neither these style sheets nor checkboxes.
+  for (const table of root.querySelectorAll('table')) {
+    table.setAttribute('border', '1')
+    table.setAttribute('cellspacing', '0')
+    table.setAttribute('cellpadding', '4')
+  }
+  for (const box of root.querySelectorAll('input')) box.replaceWith(box.checked ? '☑' : '☐')
+  for (const each of root.querySelectorAll('[class]:not(code)')) each.removeAttribute('class')
+  const isPhrase = root.childElementCount === 1 && root.firstElementChild?.tagName === 'P'
+  return (isPhrase ? root.firstElementChild : root)?.innerHTML ?? ''
+}
+
+/** Adds HTML to the Markdown that the editor copies or cuts, for mail and word processors. */
+export const copying = ViewPlugin.define((view: EditorView) => {
+  let isCode = false
+  const before = (): void => {
+    const { from, to } = view.state.selection.main
+    isCode = [from, to].every((at) =>
+      isWithin(view.state, at, /^(?:FencedCode|CodeBlock|LongCode)$/),
+    )
+  }
+  const after = ({ clipboardData, defaultPrevented }: ClipboardEvent): void => {
+    const markdown = defaultPrevented ? (clipboardData?.getData('text/plain') ?? '') : ''
+    if (markdown === '') return
+    clipboardData?.setData(markdownType, markdown)
+    const html = markdown.length > copiedUnitsMax ? '' : htmlOf(markdown, isCode)
+    if (html !== '') clipboardData?.setData('text/html', html)
+  }
+  const listening = new AbortController()
+  for (const name of ['copy', 'cut'] as const) {
+    view.dom.addEventListener(name, before, { capture: true, signal: listening.signal })
+    view.dom.addEventListener(name, after, { signal: listening.signal })
+  }
+  return { destroy: () => listening.abort() }
+})

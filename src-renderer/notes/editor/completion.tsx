@@ -1,0 +1,39 @@
+/** The one completion menu. Sources register themselves through language data. */
+import { acceptCompletion, autocompletion, type Completion } from '@codemirror/autocomplete'
+import { type Extension, Prec } from '@codemirror/state'
+import { keymap } from '@codemirror/view'
+import type { LucideIcon } from 'lucide-react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import './completion.css'
+
+export interface IconCompletion extends Completion {
+  readonly icon?: LucideIcon
+}
+
+const drawn = new Map<LucideIcon, Node>()
+
+function iconOf({ icon: Icon }: IconCompletion): Node | null {
+  if (Icon === undefined) return null
+  if (!drawn.has(Icon)) {
+    const host = document.createElement('span')
+    const root = createRoot(host)
+    flushSync(() => root.render(<Icon size={16} aria-hidden />))
+    drawn.set(Icon, host.firstChild?.cloneNode(true) ?? host)
+    root.unmount()
+  }
+  return drawn.get(Icon)?.cloneNode(true) ?? null
+}
+
+export function completion(): Extension {
+  return [
+    autocompletion({
+      icons: false,
+      activateOnTypingDelay: 30,
+      interactionDelay: 0,
+      maxRenderedOptions: 50,
+      addToOptions: [{ render: iconOf, position: 20 }],
+    }),
+    Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
+  ]
+}

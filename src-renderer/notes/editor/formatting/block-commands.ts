@@ -1,0 +1,96 @@
+/** Commands that make headings, lists, quotes and blocks, for people who do not type the marks. */
+import type { EditorState, Line, StateCommand } from '@codemirror/state'
+import { fitted } from '../clipboard/pasted-text.ts'
+import { tableAt } from '../tables/find-table.ts'
+import { around } from './context.ts'
+
+export type LineKind = 'h1' | 'h2' | 'h3' | 'bullet' | 'numbered' | 'task' | 'quote'
+
+const marks: Readonly<Record<LineKind, string>> = {
+  h1: '# ',
+  h2: '## ',
+  h3: '### ',
+  bullet: '- ',
+  numbered: '1. ',
+  task: '- [ ] ',
+  quote: '> ',
+}
+
+const lineStart = /^((?: {0,3}> ?)*)([ \t]*)(#{1,6} +|(?:[-*+]|\d{1,9}[.)]) +(?:\[.\] +)?)?/
+
+function kindOf(mark: string): LineKind | null {
+  if (mark.startsWith('#')) return `h${mark.trim().length}` as LineKind
+  if (mark.includes('[')) return 'task'
+  return mark === '' ? null : /\d/.test(mark) ? 'numbered' : 'bullet'
+}
+
+/** A selection that ends at the start of a line does not include that line. */
+function selectedLines({ doc, selection: { main } }: EditorState): readonly Line[] {
+  const first = doc.lineAt(main.from).number
+  const last = doc.lineAt(Math.max(main.from, main.to - 1)).number
+  return Array.from({ length: last - first + 1 }, (_, index) => doc.line(first + index))
+}
+
+export function isLineKind({ text }: Line, kind: LineKind): boolean {
+  const [, quote = '', , mark = ''] = lineStart.exec(text) ?? []
+  return kind === 'quote' ? quote !== '' : kindOf(mark) === kind
+}
+
+/** Gives the selected lines this kind. If all have it and `toggles`, they become plain text. */
+export function setLineKind(kind: LineKind, toggles = true): StateCommand {
+  return ({ state, dispatch }) => {
+    if (state.readOnly) return false
+    const all = selectedLines(state)
+    const lines = all.filter(
+      (line) =>
+        kind === 'quote' ||
+        ((all.length === 1 || /[^\s>]/.test(line.text)) && tableAt(state, line.from) === null),
+    )
+    const isRemoved = toggles && lines.every((line) => isLineKind(line, kind))
+    const changes = state.changes(
+      lines.flatMap((line, index) => {
+        const [, quote = '', indent = '', mark = ''] = lineStart.exec(line.text) ?? []
+        if (!isRemoved && kind !== 'numbered' && isLineKind(line, kind)) return []
+        const insert = isRemoved ? '' : kind === 'numbered' ? `${index + 1}. ` : marks[kind]
+        if (kind === 'quote') {
+          return {
+            from: line.from,
+            to: line.from + (/^ {0,3}> ?/.exec(quote)?.[0].length ?? 0),
+            insert,
+          }
+        }
+        const from = line.from + quote.length + indent.length
+        return { from, to: from + mark.length, insert }
+      }),
+    )
+    const selection = state.selection.map(changes, 1)
+    dispatch(state.update({ changes, selection, userEvent: 'input.format', scrollIntoView: true }))
+    return true
+  }
+}
+
+/** Inserts a block after the selection, on lines of its own. In the template, `‸` is the cursor; two enclose a selection. */
+export function insertBlock(template: string): StateCommand {
+  return ({ state, dispatch }) => {
+    if (state.readOnly) return false
+    const { to } = state.selection.main
+    const table = tableAt(state, to)
+    const from = table === null ? to : state.doc.line(table.firstLine + table.rowCount).to
+    const [before = '', ...rest] = fitted(template, around(state, from, from)).split('‸')
+    const anchor = from + before.length
+    const head = rest.length > 1 ? anchor + (rest[0]?.length ?? 0) : anchor
+    const changes = { from, insert: before + rest.join('') }
+    // As a completion, a new table is a grid at once.
+    dispatch(
+      state.update({
+        changes,
+        selection: { anchor, head },
+        userEvent: 'input.complete',
+        scrollIntoView: true,
+      }),
+    )
+    return true
+  }
+}
+
+export const insertTable = insertBlock('| ‸ |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  |  |')

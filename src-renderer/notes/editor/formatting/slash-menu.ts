@@ -1,0 +1,159 @@
+/** The menu that `/` opens. */
+import { type Completion, type CompletionSource, startCompletion } from '@codemirror/autocomplete'
+import { EditorState, type Extension } from '@codemirror/state'
+import type { Command, EditorView } from '@codemirror/view'
+import {
+  Calendar,
+  Code,
+  FileText,
+  Heading1,
+  Heading2,
+  Heading3,
+  Info,
+  Link,
+  List,
+  ListChecks,
+  ListOrdered,
+  type LucideIcon,
+  Minus,
+  Paperclip,
+  Sigma,
+  Table,
+  TableProperties,
+  TextQuote,
+  Workflow,
+} from 'lucide-react'
+import type { IconCompletion } from '../completion.tsx'
+import { makeLink } from '../markdown-keys.ts'
+import { startProperty } from '../properties/properties.ts'
+import { activeCell } from '../tables/find-table.ts'
+import { insertBlock, insertTable, setLineKind } from './block-commands.ts'
+import { isWithin, literalNodes } from './context.ts'
+
+interface Entry {
+  readonly label: string
+  readonly icon: LucideIcon
+  readonly run: Command
+  /** The Markdown that does the same. */
+  readonly marks?: string
+  /** Other words that find it. */
+  readonly also?: string
+  /** It fits into a table cell. */
+  readonly isInline?: boolean
+}
+
+function insertText(view: EditorView, text: string, back = 0): boolean {
+  const { from, to } = view.state.selection.main
+  const selection = { anchor: from + text.length - back }
+  view.dispatch({ changes: { from, to, insert: text }, selection, userEvent: 'input.complete' })
+  return true
+}
+
+function today(): string {
+  const now = new Date()
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
+}
+
+const linkToNote: Command = (view) => insertText(view, '[[]]', 2) && startCompletion(view)
+
+function entries(chooseFiles: () => void): readonly Entry[] {
+  const line = (kind: Parameters<typeof setLineKind>[0]) => setLineKind(kind, false)
+  const attach = (): boolean => {
+    chooseFiles()
+    return true
+  }
+  return [
+    { label: 'Heading 1', icon: Heading1, run: line('h1'), marks: '#', also: 'h1 title' },
+    { label: 'Heading 2', icon: Heading2, run: line('h2'), marks: '##', also: 'h2' },
+    { label: 'Heading 3', icon: Heading3, run: line('h3'), marks: '###', also: 'h3' },
+    { label: 'Bulleted list', icon: List, run: line('bullet'), marks: '-' },
+    {
+      label: 'Numbered list',
+      icon: ListOrdered,
+      run: line('numbered'),
+      marks: '1.',
+      also: 'ordered',
+    },
+    {
+      label: 'Checklist',
+      icon: ListChecks,
+      run: line('task'),
+      marks: '- [ ]',
+      also: 'task todo checkbox',
+    },
+    { label: 'Table', icon: Table, run: insertTable, also: 'grid' },
+    { label: 'Quote', icon: TextQuote, run: line('quote'), marks: '>' },
+    { label: 'Callout', icon: Info, run: insertBlock('> [!note]\n> ‸'), marks: '> [!note]' },
+    { label: 'Code block', icon: Code, run: insertBlock('```\n‸\n```'), marks: '```' },
+    { label: 'Divider', icon: Minus, run: insertBlock('---\n‸'), marks: '---', also: 'rule line' },
+    { label: 'Link to a note', icon: FileText, run: linkToNote, marks: '[[', isInline: true },
+    { label: 'Web link', icon: Link, run: makeLink, also: 'url', isInline: true },
+    {
+      label: 'Picture or file',
+      icon: Paperclip,
+      run: attach,
+      also: 'image photo attach',
+      isInline: true,
+    },
+    {
+      label: 'Formula',
+      icon: Sigma,
+      run: insertBlock('$$\n‸\n$$'),
+      marks: '$$',
+      also: 'maths equation latex',
+    },
+    {
+      label: 'Diagram',
+      icon: Workflow,
+      run: insertBlock('```mermaid\nflowchart LR\n  ‸Start‸ --> End\n```'),
+      also: 'mermaid chart',
+    },
+    {
+      label: 'Today’s date',
+      icon: Calendar,
+      run: (view) => insertText(view, today()),
+      isInline: true,
+    },
+    {
+      label: 'Property',
+      icon: TableProperties,
+      run: startProperty,
+      also: 'properties frontmatter yaml',
+    },
+  ]
+}
+
+function completionOf({ label, icon, run, marks }: Entry): IconCompletion {
+  const apply: Completion['apply'] = (view, _completion, from, to) => {
+    view.dispatch({
+      changes: { from, to },
+      selection: { anchor: from },
+      userEvent: 'input.complete',
+    })
+    run(view)
+  }
+  return { label, icon, apply, detail: marks }
+}
+
+/** Every typed word must begin a word of the entry, so that a path or a fraction opens no menu. */
+function isMeant({ label, also = '' }: Entry, typed: string): boolean {
+  const words = `${label} ${also}`.toLowerCase().split(' ')
+  return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
+}
+
+export function slashMenu(chooseFiles: () => void): Extension {
+  const all = entries(chooseFiles).map((entry) => ({ entry, completion: completionOf(entry) }))
+  const autocomplete: CompletionSource = (context) => {
+    const { state, pos } = context
+    const found = context.matchBefore(/(?<=^|\s)\/(?:[a-z][a-z\d ]{0,20})?/i)
+    if (found === null || isWithin(state, pos, literalNodes)) return null
+    const typed = found.text.slice(1).toLowerCase()
+    const isInCell = activeCell(state) !== null
+    const options = all
+      .filter(({ entry }) => isMeant(entry, typed) && (entry.isInline === true || !isInCell))
+      .map(({ completion }) => completion)
+    return options.length === 0 ? null : { from: found.from, options, filter: false }
+  }
+  const data = [{ autocomplete }]
+  return EditorState.languageData.of(() => data)
+}

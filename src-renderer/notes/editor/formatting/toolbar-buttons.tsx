@@ -1,0 +1,87 @@
+import type { EditorState, StateCommand } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import {
+  Bold,
+  Code,
+  Heading1,
+  Heading2,
+  Highlighter,
+  Italic,
+  Link,
+  List,
+  ListChecks,
+  type LucideIcon,
+  Strikethrough,
+  TextQuote,
+} from 'lucide-react'
+import { IconButton } from '../../../ui/button.tsx'
+import { shownKeys } from '../../../ui/keys.ts'
+import { makeLink, toggleMark } from '../markdown-keys.ts'
+import { tableAt } from '../tables/find-table.ts'
+import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
+import { isWithin } from './context.ts'
+
+interface Tool {
+  readonly label: string
+  readonly Icon: LucideIcon
+  readonly keys?: string
+  readonly run: StateCommand
+  readonly isOn?: (state: EditorState) => boolean
+}
+
+function span(label: string, Icon: LucideIcon, mark: string, node: string, keys?: string): Tool {
+  const name = new RegExp(`^${node}$`)
+  const isOn = (state: EditorState) => {
+    const { from, to } = state.selection.main
+    return isWithin(state, Math.ceil((from + to - 1) / 2), name)
+  }
+  return { label, Icon, keys, run: toggleMark(mark), isOn }
+}
+
+function line(label: string, Icon: LucideIcon, kind: LineKind): Tool {
+  const isOn = ({ doc, selection }: EditorState) =>
+    isLineKind(doc.lineAt(selection.main.from), kind)
+  return { label, Icon, run: setLineKind(kind), isOn }
+}
+
+const spanTools: readonly Tool[] = [
+  span('Bold', Bold, '**', 'StrongEmphasis', 'CmdOrCtrl+B'),
+  span('Italic', Italic, '*', 'Emphasis', 'CmdOrCtrl+I'),
+  span('Strikethrough', Strikethrough, '~~', 'Strikethrough'),
+  span('Highlight', Highlighter, '==', 'Highlight'),
+  span('Code', Code, '`', 'InlineCode'),
+  { label: 'Link', Icon: Link, keys: 'CmdOrCtrl+K', run: makeLink },
+]
+
+const lineTools: readonly Tool[] = [
+  line('Heading 1', Heading1, 'h1'),
+  line('Heading 2', Heading2, 'h2'),
+  line('Bulleted list', List, 'bullet'),
+  line('Checklist', ListChecks, 'task'),
+  line('Quote', TextQuote, 'quote'),
+]
+
+/** Not in the tab order: each button is also a command of the palette and the menu. */
+export function ToolbarButtons({ view }: { readonly view: EditorView }) {
+  const { state } = view
+  const button = ({ label, Icon, keys, run, isOn }: Tool) => (
+    <IconButton
+      key={label}
+      label={label}
+      keys={keys === undefined ? null : shownKeys(keys)}
+      pressed={isOn?.(state)}
+      tabIndex={-1}
+      onClick={() => run(view)}
+    >
+      <Icon size={16} aria-hidden />
+    </IconButton>
+  )
+  const isInTable = tableAt(state, state.selection.main.from) !== null
+  return (
+    <>
+      {spanTools.map(button)}
+      {isInTable ? null : <span className="selection-toolbar-gap" />}
+      {isInTable ? null : lineTools.map(button)}
+    </>
+  )
+}

@@ -1,0 +1,58 @@
+import type { Text } from '@codemirror/state'
+import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+
+export interface Counts {
+  readonly words: number
+  /** Without line breaks. */
+  readonly characters: number
+}
+
+/** A longer text is counted in pieces, so a comment or a code block that spans two may be miscounted. UTF-16 units. */
+export const pieceUnitsMax = 16_384
+const sliceMs = 8
+
+/** Chinese and Japanese are written without spaces, and counted by the character. */
+const unspaced = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}`
+const word = new RegExp(`[${unspaced}]|(?![${unspaced}])[\\p{L}\\p{N}][^\\s—${unspaced}]*`, 'gu')
+
+/** Counts what the reader sees: no marks, addresses, comments or properties. */
+export function countWords(markdown: string): Counts {
+  const text = plainTextOf(markdown)
+  const characters = [...text.replace(/[\r\n]/g, '')].length
+  return { words: text.match(word)?.length ?? 0, characters }
+}
+
+/** An edit leaves most leaves of a document's tree as they are, so only the changed ones are counted again. */
+const counted = new WeakMap<Text, Counts>()
+
+function sum(one: Counts, other: Counts): Counts {
+  return { words: one.words + other.words, characters: one.characters + other.characters }
+}
+
+/** Counts in short turns. Resolves to null once `signal` is aborted. */
+export async function countDocument(doc: Text, signal: AbortSignal): Promise<Counts | null> {
+  let until = performance.now() + sliceMs
+  const count = async (part: Text): Promise<Counts> => {
+    let total = counted.get(part)
+    if (total !== undefined) return total
+    total = { words: 0, characters: 0 }
+    if (part.children !== null && part.length > pieceUnitsMax) {
+      for (const child of part.children) if (!signal.aborted) total = sum(total, await count(child))
+    } else {
+      for (let from = 0; from < part.length && !signal.aborted; ) {
+        const piece = part.sliceString(from, from + pieceUnitsMax)
+        const isLast = from + piece.length === part.length
+        const end = isLast ? piece.length : piece.lastIndexOf(' ') + 1 || piece.length
+        total = sum(total, countWords(piece.slice(0, end)))
+        from += end
+        if (performance.now() < until) continue
+        await new Promise((resume) => setTimeout(resume))
+        until = performance.now() + sliceMs
+      }
+    }
+    if (!signal.aborted) counted.set(part, total)
+    return total
+  }
+  const total = await count(doc)
+  return signal.aborted ? null : total
+}

@@ -1,0 +1,25 @@
+import { TableOfContents } from 'lucide-react'
+import { IconButton } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { useNotes } from '../notes.ts'
+import { WordCount } from './word-count.tsx'
+
+/** The word count and the outline's button, under the editor. */
+export function TextFigures() {
+  const { editor, showsOutline } = useNotes()
+  const view = useStore(editor)
+  const isShown = useStore(showsOutline)
+  return (
+    <>
+      {view === null ? null : <WordCount view={view} />}
+      <IconButton
+        label="Outline"
+        className="outline-toggle"
+        pressed={isShown}
+        onClick={() => showsOutline.set(!isShown)}
+      >
+        <TableOfContents size={15} aria-hidden />
+      </IconButton>
+    </>
+  )
+}

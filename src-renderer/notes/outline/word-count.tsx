@@ -1,0 +1,36 @@
+import type { EditorView, ViewUpdate } from '@codemirror/view'
+import { useEffect, useState } from 'react'
+import { count, inFigures } from '../../ui/number-format.ts'
+import { whenSettled } from '../editor/view-updates.ts'
+import { type Counts, countDocument } from './count-words.ts'
+
+function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdate): boolean {
+  return (
+    docChanged || (selectionSet && !(state.selection.main.empty && startState.selection.main.empty))
+  )
+}
+
+/** The words of the note and of the selection, counted when typing pauses. */
+export function WordCount({ view }: { readonly view: EditorView }) {
+  const [shown, setShown] = useState<{ view: EditorView; all: Counts; selected: Counts | null }>()
+  useEffect(
+    () =>
+      whenSettled(view, changesCount, async (signal) => {
+        const { doc, selection } = view.state
+        const { from, to, empty } = selection.main
+        const all = await countDocument(doc, signal)
+        const selected = empty ? null : await countDocument(doc.slice(from, to), signal)
+        if (all !== null && !signal.aborted) setShown({ view, all, selected })
+      }),
+    [view],
+  )
+  if (shown?.view !== view) return null
+  const part = (what: keyof Counts, noun: string) =>
+    (shown.selected === null ? '' : `${inFigures(shown.selected[what])} of `) +
+    count(shown.all[what], noun)
+  return (
+    <span className="word-count" title={part('characters', 'character')}>
+      {part('words', 'word')}
+    </span>
+  )
+}
