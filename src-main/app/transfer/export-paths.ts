@@ -142,8 +142,8 @@ export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): strin
 }
 
 function sinceOf(note: NamedNote): string {
+  if (note.names === undefined) return note.createdAt
   const { names, notebook, title, body, origin } = note
-  if (names === undefined) return note.createdAt
   const fields = withField(names, { field: 'notebook', value: notebook })
   return namesOf({ ...note, fields, title: title ?? derivedTitle(body, origin?.path) }).since
 }
