@@ -282,7 +282,7 @@ test('every import of a file of ours names its ending and exists', () => {
     for (const specifier of importsOf(file)) {
       if (!specifier.startsWith('.')) continue
       const target = resolve(root, dirname(file), specifier.replace(/\?.*$/, ''))
-      if (!existsSync(target) || !/\.\w+$/.test(specifier)) broken.push(`${file}: ${specifier}`)
+      if (!existsSync(target) || !/\.\w+$/.test(target)) broken.push(`${file}: ${specifier}`)
     }
   }
   expect(broken).toEqual([])
