@@ -155,6 +155,8 @@ async function writeLicences(into: string): Promise<void> {
   }
   const own = readFileSync(join(root, 'LICENSE'), 'utf8').trim()
   const others = [...byText].map(([text, names]) => `${[...names].sort().join('\n')}\n\n${text}`)
+  // Mermaid's prebuilt script contains code of other projects.
+  others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
   const line = `\n\n${'-'.repeat(80)}\n\n`
   writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${own}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))

@@ -10,6 +10,7 @@ import {
   shoppingPast,
   someNotes,
 } from './support/worlds.ts'
+import { writingStates } from './writing-states.ts'
 
 export const states: readonly State[] = [
   { name: 'first-run', group: groups.firstRun, isEmpty: true },
@@ -229,6 +230,7 @@ export const states: readonly State[] = [
     isEmpty: true,
   },
   ...deviceStates,
+  ...writingStates,
   {
     name: 'key-open',
     group: { ...groups.allHere, caution: keyLiesOpen },

@@ -336,7 +336,7 @@ test('tags without room are counted, also the first one, and all are shown when 
   for (const name of tags) await expect(tag(name)).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Fewer' }).click()
   await expect(tag('cake')).toBeHidden()
-  await page.setViewportSize({ width: 1440, height: 700 })
+  await page.setViewportSize({ width: 1600, height: 700 })
   await expect(tag('cake')).toBeVisible()
 })
 

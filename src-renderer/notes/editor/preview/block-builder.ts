@@ -6,6 +6,7 @@ import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Range, StateField, type Transaction } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { pairedBlockUnitsMax } from '../../../../src-shared/markdown/syntax/paired-blocks.ts'
 import { type BlockDraw, construct } from './construct.ts'
 import { modeOf } from './mode.ts'
 import { isRedrawRequested, isRevealed, revealingRanges } from './revealing.ts'
@@ -48,7 +49,7 @@ function drawAll(state: EditorState): Blocks {
   return { decorations: drawBetween(state, Decoration.none, 0, length), drawnTo: length }
 }
 
-/** From the block before the first change to the first block after the last change that the old tree has too. */
+/** From the first block that the changes can affect to the first block after the last change that the old tree has too. */
 function changedBlocks({ changes, startState, state }: Transaction): { from: number; to: number } {
   let [from, to] = [state.doc.length, 0]
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
@@ -64,8 +65,10 @@ function changedBlocks({ changes, startState, state }: Transaction): { from: num
       break
   }
   const { doc } = state
+  // Whether `$$` or `%%` opens a block depends on the text after it.
+  const reach = Math.max(0, from - pairedBlockUnitsMax)
   return {
-    from: Math.min(old.childBefore(from)?.from ?? 0, now.childBefore(from)?.from ?? 0),
+    from: Math.min(old.childBefore(reach)?.from ?? 0, now.childBefore(reach)?.from ?? 0),
     to: Math.max(to, block === null ? now.to : doc.lineAt(block.from).from - 1),
   }
 }

@@ -45,7 +45,7 @@ function footnotesOf(state: EditorState): Footnotes {
   return found
 }
 
-function numberOf(state: EditorState, node: SyntaxNode): string {
+export function numberOf(state: EditorState, node: SyntaxNode): string {
   const isCounted = state.doc.length <= numberedUnitsMax
   const use = isCounted ? footnotesOf(state).uses.get(keyOf(state, node)) : undefined
   return use === undefined ? labelOf(state, node) || '*' : String(use.number)

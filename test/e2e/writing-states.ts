@@ -1,0 +1,32 @@
+import type { Page } from '@playwright/test'
+import { reveal, type State } from './state-acts.ts'
+import type { FakeMain } from './support/fake-main.ts'
+import { everyConstruct, showcase } from './support/sample-notes.ts'
+import { someNotes } from './support/worlds.ts'
+
+/** The usual notes, with this text in the one that opens. */
+const withText = (body: string) => (main: FakeMain) => {
+  const [first, ...others] = someNotes
+  for (const note of [{ ...first, body, tags: ['kitchen'], age: 0 }, ...others])
+    main.notes.add(note)
+}
+
+const afterKey = (key: string) => async (page: Page) => {
+  await reveal(page, 'main')
+  await page.locator('.cm-content').press(key)
+}
+
+/** The editor. `writing-1440-light.png` is the README's picture. */
+export const writingStates: readonly State[] = [
+  {
+    name: 'writing',
+    set: withText(showcase),
+    go: async (page) => {
+      await reveal(page, 'main')
+      await page.locator('.md-diagram img').first().waitFor({ state: 'attached' })
+    },
+  },
+  { name: 'writing-constructs', set: withText(everyConstruct) },
+  { name: 'writing-source', set: withText(everyConstruct), go: afterKey('Control+Shift+E') },
+  { name: 'writing-reading', set: withText(everyConstruct), go: afterKey('Control+e') },
+]
