@@ -271,9 +271,10 @@ export class Install {
     return this.#status()
   }
 
-  dismiss(notice: 'caution' | 'loss' | 'upgrade'): void {
+  dismiss(notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void {
     if (notice === 'caution') this.#keep({ isCautionRead: true })
     else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
+    else if (notice === 'keptNotes') this.#memberships.current.keptNotes.dismiss()
     else this.#dismissedLoss = this.#loss()
     this.#events.status()
   }

@@ -14,7 +14,7 @@ export const refusalMessages: Record<PairingRefusedKind, string> = {
   failed: 'The new device could not join.',
 }
 
-/** Shown on both devices when one of them runs release 7101224. */
+/** Shown on both devices when one of them runs release 7101224, or does not read the group's format. */
 export function updateFirst(name: string): string {
   return `Update Quire on ${name} first: its version is too old to share notes with a newer one. Nothing was changed on either device.`
 }

@@ -28,7 +28,7 @@ export function written(result: Outcome<Written, Refused>, status: 200 | 201): R
   if (!result.ok) return refusal(result.error)
   const { id, rev } = result.value
   if (result.value.state === 'saved') return json({ id, rev, state: 'saved' }, 202)
-  return json({ id, rev, index: result.value.index }, status)
+  return json({ id, rev, index: result.value.index }, result.value.isRepeat ? 200 : status)
 }
 
 /** `?wait=` in ms, `waitMsDefault` when not given; null: not a number from 0 to `waitMsMax`. */

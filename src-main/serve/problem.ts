@@ -37,6 +37,7 @@ const rows: Readonly<Record<RefusalKind | GateKind, Row>> = {
   'wrong-method': { status: 405, title: 'This call does not take that method' },
   'not-now': { status: 409, title: 'Not now' },
   'name-taken': { status: 409, title: 'That name is taken' },
+  'changed-meanwhile': { status: 409, title: 'The note was changed meanwhile' },
   'to-confirm': { status: 409, title: 'This has to be confirmed' },
   'rev-too-old': { status: 409, title: 'That revision is no longer known' },
   'newcomer-has-notes': { status: 409, title: 'The new device has notes of its own' },

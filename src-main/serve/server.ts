@@ -18,6 +18,7 @@ import { deviceRoutes } from './routes/devices.ts'
 import { eventRoutes } from './routes/events.ts'
 import { historyRoutes } from './routes/history.ts'
 import { linkRoutes } from './routes/links.ts'
+import { nameRoutes } from './routes/names.ts'
 import { noteRoutes } from './routes/notes.ts'
 import { transferRoutes } from './routes/transfer.ts'
 import { windowSockets } from './window-socket.ts'
@@ -126,6 +127,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   })
   noteRoutes(app, options.device)
   linkRoutes(app, options.device)
+  nameRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)
   transferRoutes(app, options.device, connections)

@@ -1,5 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
+import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import { inWords, LostConnection, refusalOf, type WhyNot, type WindowBridge } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
@@ -16,6 +17,8 @@ export interface NotesStore extends Readable<NotesShown> {
   create(body: string): Promise<{ readonly id: NoteId } | string>
   edit(edit: NoteEdit): Promise<WhyNot>
   editAll(edits: readonly NoteEdit[]): Promise<WhyNot>
+  /** Renames a notebook or a tag, and those nested in it. */
+  renameAll(change: NameChange): Promise<WhyNot>
   trash(ids: readonly NoteId[]): Promise<WhyNot>
   restore(ids: readonly NoteId[]): Promise<WhyNot>
   purge(ids: readonly NoteId[]): Promise<WhyNot>
@@ -83,6 +86,7 @@ export function createNotesStore(
     },
     edit: (edit) => refusalOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => refusalOf(bridge.call('notes/edit-all', { edits })),
+    renameAll: (change) => refusalOf(bridge.call('names/rename', change)),
     // Callers have already asked the user where needed.
     trash: (ids) => refusalOf(bridge.call('notes/trash', { ids, confirmed: true })),
     restore: (ids) => refusalOf(bridge.call('notes/restore', { ids })),

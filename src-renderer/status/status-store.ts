@@ -13,7 +13,7 @@ export interface StatusModel {
   unlock(pasted: string): string | null
   retryNow(): void
   /** The notice was read, and is not shown again on this device. */
-  dismiss(notice: 'caution' | 'loss' | 'upgrade'): void
+  dismiss(notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void
 }
 
 export function createStatus(bridge: WindowBridge): StatusModel {

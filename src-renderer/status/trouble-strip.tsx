@@ -1,4 +1,5 @@
 import { CircleAlert, Info, KeyRound } from 'lucide-react'
+import { keptNotesMessage } from '../../src-shared/ipc/kept-notes.ts'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
@@ -23,10 +24,12 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const isLost = connection.kind === 'lost'
   const stranger = useStore(strangers)
   const loss = status?.loss
+  const kept = keptNotesMessage(status?.keptNotes ?? [])
   const words = isLost
     ? lostWords(waiting)
     : (status?.trouble ??
       loss ??
+      kept ??
       status?.diagnostics.store.failure ??
       (stranger === null ? null : strangerWords(stranger)))
   const upgrade = words === null ? (status?.upgrade ?? null) : null
@@ -52,8 +55,10 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
           <CircleAlert size={17} aria-hidden />
           <p>{words}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>Try now</Button> : null}
-          {words === loss ? (
-            <Button onClick={() => model.dismiss('loss')}>Understood</Button>
+          {words === loss || words === kept ? (
+            <Button onClick={() => model.dismiss(words === loss ? 'loss' : 'keptNotes')}>
+              Understood
+            </Button>
           ) : null}
         </div>
       )}

@@ -120,8 +120,8 @@ export const calls = {
    * in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
    */
   'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
-  /** The user has read this field of `Status`. It is null from now on, in every window, until there is something new. */
-  'status/dismiss': call(z.enum(['caution', 'loss', 'upgrade'])).answers<null>(),
+  /** The user has read this field of `Status`. It is null or empty from now on, in every window, until there is something new. */
+  'status/dismiss': call(z.enum(['caution', 'loss', 'upgrade', 'keptNotes'])).answers<null>(),
   /**
    * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
    * except `status/alive` and `notes/first-text` wait for the replay.
@@ -174,6 +174,14 @@ export const calls = {
   'notes/trash': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
   'notes/restore': call(noteIds).tries<null>(),
   'notes/purge': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
+  /** Renames a notebook or a tag, and those nested in it, also in notes that arrive later. */
+  'names/rename': call(
+    z.strictObject({
+      what: z.enum(['notebook', 'tag']),
+      from: z.string().max(notebookLengthMax),
+      to: z.string().max(notebookLengthMax),
+    }),
+  ).tries<null>(),
   /** Versions of a note's text, a page at a time; `cursor` from the page before. */
   'notes/history': call(
     z.strictObject({ id: noteId, cursor: z.string().max(20).nullable() }),

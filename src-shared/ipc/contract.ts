@@ -315,6 +315,8 @@ export interface Status {
   readonly loss: string | null
   /** Tells the user that the directory of an earlier release was converted; absent once dismissed, or paired again. */
   readonly upgrade?: string
+  /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */
+  readonly keptNotes?: readonly KeptNote[]
   readonly sentence: string
   readonly steady: SteadyStatus
   readonly version: string
@@ -493,3 +495,10 @@ export const eventNames = {
   files: true,
   links: true,
 } as const satisfies Record<EventName, true>
+
+/** A note that another device had changed when this one deleted it permanently. Title and place are as of then. */
+export interface KeptNote {
+  readonly id: NoteId
+  readonly title: string
+  readonly trashed: boolean
+}

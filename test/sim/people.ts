@@ -15,6 +15,8 @@ const notesMax = 5
 const takenMax = 3
 /** Longer than one entry of the log may be. */
 const pasteLength = 70_000
+/** An edit that waits less is followed by a rename: about one in ten. */
+const renameBelowMs = 100
 
 /** Null when nobody can work at this device just now. */
 function at(world: World, { process, life }: Member): Process | null {
@@ -119,7 +121,7 @@ function checkThere(
   world.accuse('what is applied is there', `the word of ${word.member} at ${word.called}`)
 }
 
-/** Somebody does what is not typing: a title, a tag, a field that the app knows or does not, or away with it and back again. */
+/** Somebody does what is not typing: a title, a tag, a field that the app knows or does not, or away with it and back again; now and then a rename. */
 export function tidyAt(world: World, member: Member): void {
   const process = at(world, member)
   const notes = [...(process?.machine.state.notes.values() ?? [])]
@@ -137,6 +139,11 @@ export function tidyAt(world: World, member: Member): void {
       ? process.writes.wish(note.id, wanted, wait)
       : process.writes.edit(note.id, wanted, wait)
   done.catch((error: unknown) => world.accuse('an edit does not throw', String(error)))
+  if (wait.ms >= renameBelowMs) return
+  const what = 'tags' in ask ? 'tag' : 'notebook'
+  process.renames
+    .rename({ what, from: tag, to: `t${wait.ms % 4}` }, wait)
+    .catch((error: unknown) => world.accuse('a rename does not throw', String(error)))
 }
 
 /** Somebody throws a note away for ever, whatever others are about to write into it. */

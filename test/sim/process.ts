@@ -69,6 +69,7 @@ export interface Process
     | 'attachments'
     | 'ticker'
     | 'contact'
+    | 'renames'
   > {
   readonly links: Links
   readonly writes: Writes
@@ -158,6 +159,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     ...{ storage, store, outbox },
     ticker: app.ticker,
     contact: app.contact,
+    renames: app.renames,
     links,
     writes: new Writes({
       offload: slowOffload(clock),

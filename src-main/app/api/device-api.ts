@@ -114,6 +114,8 @@ export type Written =
       readonly id: NoteId
       readonly rev: number
       readonly index: number
+      /** An earlier call with this id had created the note. */
+      readonly isRepeat?: true
     }
   | { readonly state: 'saved'; readonly id: NoteId; readonly rev: number }
 
@@ -153,6 +155,7 @@ export type RefusalKind =
   | 'unknown-device' //       404 no such member, or nobody nearby under that ref
   | 'not-now' //              409 the reason is in the message; nothing was changed
   | 'name-taken' //           409 another note in that notebook has the name
+  | 'changed-meanwhile' //    409 the note was not deleted: another device had changed it
   | 'to-confirm' //           409 more than one may expect: ask again, and say that it is wanted
   | 'rev-too-old' //          409 the base is no longer known: read again
   | 'newcomer-has-notes' //   409 the code is unspent: ask again with notes

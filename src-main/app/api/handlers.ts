@@ -54,6 +54,10 @@ function answersOf(device: Device): Answers {
       isUnasked(ids, confirmed)
         ? Promise.resolve(fail(askFirst(ids.length)))
         : each(ids, (id) => device.notes.purge(id, saved)),
+    'names/rename': async (change) => {
+      const renamed = await device.notes.renameAll(change, saved)
+      return renamed.ok ? ok(null) : renamed
+    },
     'notes/history': ({ id, cursor }) =>
       device.versions.list(id, { limit: historyPageVersions, cursor }),
     'notes/version': ({ id, rev }) => device.versions.read(id, rev),

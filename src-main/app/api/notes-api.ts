@@ -13,10 +13,12 @@ import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { FileApi } from '../attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../links/moving.ts'
 import { tooLarge } from '../writing/based-edit.ts'
+import type { RenamedNames } from '../writing/renames.ts'
 import type { Writes } from '../writing/writes.ts'
 import { type Access, awakened, refusalOf, writesOf } from './access.ts'
 import {
@@ -177,6 +179,11 @@ export class NotesApi {
 
   purge(id: NoteId, wait: Wait): Writing {
     return this.#wish(id, { kind: 'purge' }, wait)
+  }
+
+  /** Renames a notebook or a tag, and those nested in it. */
+  async renameAll(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, Refused>> {
+    return (await this.#ports.member()).renames.rename(change, wait)
   }
 
   async #wish(id: NoteId, wanted: Wish, wait: Wait): Writing {

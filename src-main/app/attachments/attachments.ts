@@ -14,6 +14,7 @@ import {
 import { folded } from '../../../src-shared/files/fold.ts'
 import { FileNames, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
 import type { AddedFile, FileFacts } from '../../../src-shared/ipc/contract.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import { isAwake } from '../../../src-shared/notes/resting.ts'
@@ -26,8 +27,9 @@ import type { Peers } from '../member/peers.ts'
 import type { FilesOut } from '../transfer/zip-out.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
 import { Holders } from './holders.ts'
-import { Naming, type NamingPorts } from './naming.ts'
+import { Naming, type NamingPorts, proposeAgainMs } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
+import { newlyLinked } from './rescue.ts'
 
 export interface AttachmentsPorts
   extends Pick<NamingPorts, 'isLed' | 'propose' | 'isClosed' | 'savedCommit'> {
@@ -44,7 +46,9 @@ export interface AttachmentsPorts
   readonly conditions: ConditionWaiter
   readonly peers: Peers
   readonly pipes: FetcherPorts['pipes']
-  state(): Pick<NotesState, 'files' | 'members' | 'notes'>
+  state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged'>
+  /** The documents with pending commands. */
+  pending(): Iterable<Document>
   applied(): number
   /** Index of the last entry in this device's log, committed or not. */
   logged(): number
@@ -61,6 +65,11 @@ export class Attachments {
   readonly #holders: Holders
   /** Contents that have lost a name, and are removed unless they have another. */
   readonly #purged = new Set<string>()
+  /** Purged files that get their names back, by `fileKey`, until that is durable. */
+  readonly #rescued = new Map<string, NamedFile>()
+  #rescueAt = 0
+  /** The keys of the files that this device is purging: its own user knows its unsent links. */
+  readonly #purging = new Set<string>()
   #here: ReadonlySet<string> | null = null
   #names: FileNames | null = null
   #ticks = 0
@@ -98,6 +107,7 @@ export class Attachments {
     await this.naming.open()
     this.#here = await this.#ports.contents.hashes()
     this.#ports.contents.onDamage.add(this.#damaged)
+    this.rescueAll()
     this.renamed()
   }
 
@@ -121,6 +131,7 @@ export class Attachments {
 
   /** Call once per tick. */
   tick(): void {
+    void this.#nameRescued()
     this.#freePurged()
     this.naming.tick()
     this.#holders.tick()
@@ -163,6 +174,7 @@ export class Attachments {
   applied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purged.add(hash)
+    this.#rescue(result.changed)
     this.#renamed(result.index)
   }
 
@@ -174,6 +186,51 @@ export class Attachments {
       newest = Math.max(newest, changedAt)
     }
     this.#renamed(newest)
+  }
+
+  /** Call after the whole state was replaced, before the documents catch up with it. */
+  rescueAll(): void {
+    this.#rescue([...this.#ports.state().files.values()])
+  }
+
+  /**
+   * Gives a purged file its name back if this device holds the bytes and has an unsent link to it. Must see the pending edits
+   * before they are confirmed.
+   */
+  #rescue(records: readonly FileRecord[]): void {
+    const { pending, state } = this.#ports
+    const purged = records.filter(
+      (record) =>
+        record.state === 'purged' &&
+        this.#here?.has(record.hash) &&
+        !this.#purging.has(fileKey(record)),
+    )
+    const isNotePurged = (id: NoteId) => state().purged.has(id)
+    for (const record of newlyLinked(purged, {
+      pending,
+      records: () => this.records(),
+      isNotePurged,
+    })) {
+      const { source, path, hash, size, type } = record
+      this.#rescued.set(fileKey(record), { source, path, hash, size, type })
+    }
+    void this.#nameRescued()
+  }
+
+  async #nameRescued(): Promise<void> {
+    const { clock, log } = this.#ports
+    if (this.#rescued.size === 0 || clock.now() < this.#rescueAt) return
+    this.#rescueAt = Number.POSITIVE_INFINITY
+    const files = [...this.#rescued.values()]
+    try {
+      await this.naming.giveAll(files.filter((file) => this.naming.standing(file) !== 'has'))
+      for (const file of files) this.#rescued.delete(fileKey(file))
+      this.#rescueAt = 0
+      await this.#nameRescued() // those found meanwhile
+    } catch (error) {
+      log.warn(`files: a deleted file that a note links to cannot be kept yet: ${String(error)}`)
+      this.#rescueAt = clock.now() + proposeAgainMs
+    }
   }
 
   /** `index`: log index of the latest file change. */
@@ -329,7 +386,10 @@ export class Attachments {
   }
 
   async mark(record: FileRecord, as: FileRecord['state']): Promise<Outcome<null, Refused>> {
-    return (await this.naming.mark(record, as)) ? ok(null) : fail(notAgreed)
+    if (as === 'purged') this.#purging.add(fileKey(record))
+    const isMarked = await this.naming.mark(record, as)
+    this.#purging.delete(fileKey(record))
+    return isMarked ? ok(null) : fail(notAgreed)
   }
 
   /**
@@ -340,6 +400,7 @@ export class Attachments {
   #freePurged(): void {
     const { contents, log, applied, logged, isBeside } = this.#ports
     if (this.#purged.size === 0 || isBeside || this.#here === null || applied() < logged()) return
+    if (this.#rescued.size > 0) return
     for (const { hash } of this.records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
       if (this.naming.needs(hash)) continue

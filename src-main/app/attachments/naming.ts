@@ -41,7 +41,7 @@ export interface NamingPorts {
   changed(): void
 }
 
-/** Holds one numbered file for each uncommitted command. */
+/** Holds one numbered file for each uncommitted command, and the lists of writing/stored-list.ts. */
 export const namesDir = 'names'
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000

@@ -15,7 +15,7 @@ import type { PeerListener } from '../../net/listener.ts'
 import type { Refused } from '../api/device-api.ts'
 import type { Member } from '../member/member.ts'
 import { burnt } from './ending-words.ts'
-import { type InvitingPorts, isLost, leftBehind, letIn } from './inviting.ts'
+import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
 
 export interface HostingPorts {
   readonly clock: Clock
@@ -154,6 +154,11 @@ export class Hosting {
       asked.linked(host)
       void member().reaching.link(present.id, newcomer.addresses)
       return this.#show({ ...closed, state: 'joined', detail: `${newcomer.name} is linked again.` })
+    }
+    const outdated = tooOld(member(), newcomer)
+    if (outdated !== null) {
+      asked.refuse(outdated.message)
+      return this.#show({ ...closed, state: 'failed', detail: outdated.message })
     }
     if (!(await this.#isWelcome(newcomer))) {
       asked.refuse(`${name()} did not let this device in.`)

@@ -14,6 +14,7 @@ import type {
   PairingRefusedKind,
   PresentGroup,
 } from '../../identity/pairing.ts'
+import { updateFirst } from '../../identity/refusal-messages.ts'
 import type { ChannelOf } from '../../net/channel.ts'
 import { firstAnswer, pairingDialler } from '../../net/pairing-link.ts'
 import type { Log } from '../../replica/ports.ts'
@@ -117,7 +118,12 @@ export async function letIn(
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
   const { member } = ports
   const { id, name, addresses, pin } = paired.newcomer
-  const added = await member.group.add({ id, name, addresses: [...addresses], pin })
+  // The group may have switched its format while the user was asked.
+  const outdated = tooOld(member, paired.newcomer)
+  const added =
+    outdated !== null
+      ? fail(outdated)
+      : await member.group.add({ id, name, addresses: [...addresses], pin })
   if (!added.ok) {
     paired.refuse(added.error.message)
     return added
@@ -148,11 +154,18 @@ export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): string | n
   return `${name} runs an older version of Quire, so the version history of its notes is left behind. To keep the history, update Quire on ${name} first.`
 }
 
+/** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
+export function tooOld({ machine }: Member, { name, reads = 1 }: NewcomerFacts): Refused | null {
+  return reads >= machine.state.format ? null : { kind: 'not-now', message: updateFirst(name) }
+}
+
 async function whyNot(
   member: Member,
   { newcomer }: PairedNewcomer,
   bring: boolean,
 ): Promise<Refused | null> {
+  const outdated = tooOld(member, newcomer)
+  if (outdated !== null) return outdated
   if (newcomer.hasNotes && !bring) {
     const kind = 'newcomer-has-notes'
     const message = `${newcomer.name} has notes of its own. Add it with its notes, or not at all; the code is still good.`

@@ -87,6 +87,8 @@ function copyOf(state: NotesState): NotesState {
     series: new Map(state.series),
     members: state.members,
     files: new Map(state.files),
+    format: state.format,
+    renames: state.renames,
     digest: state.digest.slice(),
     words: state.words,
   }

@@ -16,6 +16,7 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
     applied: (applied, at) => tellOf(applied, at, member, inside),
     settled: () => {
       member.documents.settle()
+      member.renames.lateArrivals.tick()
       member.conditions.check()
     },
     members: (change, confState) => {
@@ -28,6 +29,8 @@ export function machineEvents(member: Member, inside: Inside): MachineEvents {
       inside.views().reset()
       member.history.replaced(notes)
       member.fetcher.lookIn(snapshotLookMs)
+      member.attachments.rescueAll()
+      member.renames.lateArrivals.restored()
       member.documents.restored(isDifference(member.trouble))
       inside.repair().restored(metadata.index)
       member.network.membersChanged()
@@ -53,6 +56,7 @@ function tellOf(applied: Applied, at: LogPlace, member: Member, inside: Inside):
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
   const { command, note, change } = applied
   const { noteId } = command
+  member.renames.lateArrivals.applied(command, at.index)
   if (note === null) {
     history.gone(noteId)
     if (inside.isStoreBased()) store.gone(noteId, at.index)

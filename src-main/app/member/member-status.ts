@@ -55,6 +55,7 @@ export function statusOf(about: StatusAbout): Status {
     caution,
     loss,
     ...(about.upgrade ? { upgrade: upgradeMessage(about.upgrade) } : {}),
+    keptNotes: member.keptNotes.all,
     sentence: sentence(groupView(about, commands)),
     steady: steadyOf(about),
     version,
@@ -168,6 +169,7 @@ function detailsOf(
   const details: readonly [string, string][] = [
     ['Version', version],
     ['Formats read', formatsOf(member)],
+    ['Format in use', String(machine.state.format)],
     ['Device id', identity.nodeId],
     ['Group id', identity.clusterId],
     [

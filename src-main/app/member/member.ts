@@ -40,7 +40,9 @@ import type { StateRepair } from '../state/state-repair.ts'
 import type { Courier } from '../writing/courier.ts'
 import type { Documents } from '../writing/documents.ts'
 import { GroupContact } from '../writing/group-contact.ts'
+import type { KeptNotes } from '../writing/kept-notes.ts'
 import type { PresenceExchange } from '../writing/presence.ts'
+import type { Renames } from '../writing/renames.ts'
 import { awakeNotes, derivedViews } from './derived-views.ts'
 import {
   makeChanges,
@@ -80,6 +82,7 @@ import {
 import type { MemberParts } from './open-member.ts'
 import type { Peers } from './peers.ts'
 import { tickMs } from './raft-settings.ts'
+import { makeKeptNotes, makeRenames } from './rename-parts.ts'
 import type { Ticker } from './ticker.ts'
 import { makeTicker } from './ticks.ts'
 import { clone, forgetful, haltedBy, isDifference, isLeftBehind, type Trouble } from './trouble.ts'
@@ -112,6 +115,8 @@ export class Member {
   readonly courier: Courier
   readonly ticker: Ticker
   readonly documents: Documents
+  readonly renames: Renames
+  readonly keptNotes: KeptNotes
   readonly presence: PresenceExchange
   readonly group: Group
   readonly outdatedMembers: OutdatedMembers
@@ -208,6 +213,8 @@ export class Member {
     this.#recount = makeRecount(this, inside)
     this.texts = makeTexts(this, inside)
     this.attachments = makeAttachments(this, inside)
+    this.renames = makeRenames(this, inside)
+    this.keptNotes = makeKeptNotes(this, inside)
     this.past = makePast(this, inside)
     this.steady = makeSteady(this, inside)
     this.view = makeView(this, inside)
@@ -243,7 +250,7 @@ export class Member {
     this.texts.start()
     this.view.searchIndex.start()
     this.#firstRows.start()
-    await this.attachments.start()
+    await Promise.all([this.attachments.start(), this.keptNotes.open(), this.renames.open()])
     if (this.isRemoved) this.courier.stop()
     if (this.#isSilent) return
     const disowned = await readDisowned(this.#options.disk)

@@ -1,6 +1,7 @@
 /** Creates and wires the parts of a membership that deal with notes. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { History } from '../../history/history.ts'
 import { refusalOf } from '../api/access.ts'
 import { Attachments } from '../attachments/attachments.ts'
@@ -20,6 +21,7 @@ import { longMerges } from '../writing/long-merges.ts'
 import { PresenceExchange } from '../writing/presence.ts'
 import type { Inside } from './inside.ts'
 import type { Member } from './member.ts'
+import { makeProposalGate } from './rename-parts.ts'
 
 /** How long a close writes notes to their files; what is left is rebuilt at the next start. */
 export const storeCloseMs = 300
@@ -66,6 +68,7 @@ export function makeCourier(member: Member, inside: Inside): Courier {
     clock: inside.options.clock,
     offload: inside.options.offload,
     propose: (entry) => member.replica.propose(entry),
+    gate: makeProposalGate(member),
     blocked: (why) => {
       inside.blocked('outbox', why)
       inside.options.events.notes(member.courier.noteIds)
@@ -103,6 +106,7 @@ export function makeDocuments(member: Member, inside: Inside): Documents {
       member.presence.moved(id)
     },
     gaveUp: (id: NoteId, reason: string) => log.warn(`app: note ${id}: ${reason}`),
+    notPurged: (note: Note) => member.keptNotes.add(note),
   }
   return new Documents(ports, Math.max(versionFloor, identity.bootCounter * 2 ** 32))
 }
@@ -144,6 +148,7 @@ export function makeAttachments(member: Member, inside: Inside): Attachments {
     refusal: () => refusalOf(member),
     state: () => member.machine.state,
     applied: () => member.machine.index,
+    pending: () => member.documents.withPending(),
     savedCommit: () => member.replica.savedCommit,
     logged: () => inside.files.storage.lastIndex(),
     memberIds: () => member.roster.memberIds(),
@@ -190,6 +195,7 @@ export async function closeFiles(member: Member, inside: Inside): Promise<void> 
   await peerRecords.close()
   await hints.close()
   await hours.close()
+  await Promise.all([member.renames.settled(), member.keptNotes.settled()])
   await Promise.all([
     closed('history', member.history.close(storeCloseMs)),
     closed('outbox', outbox.close()),

@@ -27,6 +27,7 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
     member.courier.tick()
+    member.renames.tick()
     member.attachments.tick()
     formatNotice.tick()
     countHours(member, inside)
@@ -54,9 +55,9 @@ export function makeTicker(member: Member, inside: Inside): Ticker {
   })
 }
 
-function hasNothingWaiting({ leaderId, trouble, courier, attachments }: Member): boolean {
+function hasNothingWaiting({ leaderId, trouble, courier, attachments, renames }: Member): boolean {
   const pending = courier.sizes.commands + attachments.naming.pending.length
-  return leaderId !== null && trouble === null && pending === 0
+  return leaderId !== null && trouble === null && pending === 0 && !renames.isRenaming
 }
 
 /** Ignores offline members: a reconnection wakes the group. */

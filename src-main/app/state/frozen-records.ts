@@ -1,6 +1,7 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
 import {
   encodeFiles,
   encodeHead,
@@ -8,12 +9,7 @@ import {
   encodeSeries,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../../src-shared/notes/replicated/state.ts'
-import {
-  awake,
-  type HeldNote,
-  isAwake,
-  type RestingNote,
-} from '../../../src-shared/notes/resting.ts'
+import { awake, isAwake, type RestingNote } from '../../../src-shared/notes/resting.ts'
 import type { FrozenState as Records, StateRecord } from '../../replica/ports.ts'
 
 export interface Freezing {
@@ -67,11 +63,4 @@ function* goneSince(
   for (const client of seriesSeen) {
     if (!live.has(client)) yield { key: `series/${client}`, bytes: null }
   }
-}
-
-/** Index of the note's last command. A command that changed nothing shows only in `seqs`. */
-export function touchedAt(note: HeldNote): number {
-  let index = note.index
-  for (const last of Object.values(note.seqs)) index = Math.max(index, last.index)
-  return index
 }

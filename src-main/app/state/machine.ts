@@ -1,5 +1,5 @@
-import { assert, unreachable } from '../../../src-shared/base/assert.ts'
-import { type DeviceId, isDeviceId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { assert } from '../../../src-shared/base/assert.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload, turnUnitsMax } from '../../../src-shared/base/offload.ts'
 import { fail } from '../../../src-shared/base/outcome.ts'
 import type { MemberChange } from '../../../src-shared/members/table.ts'
@@ -11,6 +11,7 @@ import {
   assemble,
   assemblyAt,
 } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { MovedNote } from '../../../src-shared/notes/replicated/apply-rename.ts'
 import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -30,7 +31,7 @@ import {
 import type { HeldNote, RestingNote } from '../../../src-shared/notes/resting.ts'
 import type { ConfChangeV2, ConfState, Entry, SnapshotMetadata } from '../../raft/entry.ts'
 import type { FrozenState, Machine, StateRecord } from '../../replica/ports.ts'
-import { contextOf } from './change-context.ts'
+import { contextOf, memberChangeOf } from './change-context.ts'
 import { allAwake, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
 
@@ -121,10 +122,12 @@ export class StateMachine implements Machine {
         // Loading may be slow, so let readers see the full effect of the earlier entries meanwhile.
         this.#events.settled()
         await this.#texts.wake(applied.noteId)
+        for (const id of applied.others ?? []) await this.#texts.wake(id)
         applied = this.#take(entry, assembled)
       }
       if (applied.kind === 'newer') return this.#waitForUpdate(applied.version, entry.index)
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
+      if (applied.kind === 'rename') this.#reportMoves(applied.moved, entry)
       this.#events.applied(applied, entry)
       if (applied.kind === 'note') this.#copiedUnits += applied.note?.body.length ?? 0
       if (this.#copiedUnits <= turnUnitsMax(this.#offload)) continue
@@ -139,7 +142,7 @@ export class StateMachine implements Machine {
     this.#moveTo(entry.index)
     const context = contextOf(change)
     if (context.kind === 'newer') return this.#waitForUpdate(context.version, entry.index)
-    const members = this.#memberChange(change)
+    const members = memberChangeOf(change, this.#state.members)
     applyMembers(this.#state, members, context.value, entry.index)
     this.#events.members(members, confState, entry.index)
   }
@@ -211,6 +214,17 @@ export class StateMachine implements Machine {
     return this.#isWaiting
   }
 
+  /** To listeners, each note that a rename has moved looks like an applied command. */
+  #reportMoves(moved: readonly MovedNote[], at: LogPlace): void {
+    for (const { command, note } of moved) {
+      const result = { kind: 'applied', rev: note.rev, index: at.index } as const
+      this.#events.applied(
+        { kind: 'note', command, result, note, change: null, byRename: true },
+        at,
+      )
+    }
+  }
+
   /** Null unless the entry completes a command that is too long to decode in this thread. */
   #assembling(entry: Entry): Promise<Assembled> | null {
     const assembly = assemblyAt(this.#state, entry.data, entry)
@@ -238,32 +252,6 @@ export class StateMachine implements Machine {
     this.#events.outdated(version, index)
     await this.#whenReleased
     throw new Outdated()
-  }
-
-  #memberChange(change: ConfChangeV2): MemberChange {
-    const added: DeviceId[] = []
-    const removed: DeviceId[] = []
-    const kept: DeviceId[] = []
-    for (const { type, nodeId } of change.changes) {
-      const id = String(nodeId)
-      if (!isDeviceId(id)) continue // a rejected change has no device id
-      switch (type) {
-        case 'ConfChangeAddNode':
-        case 'ConfChangeAddLearnerNode':
-          if (this.#state.members.has(id)) kept.push(id)
-          else added.push(id)
-          break
-        case 'ConfChangeRemoveNode':
-          removed.push(id)
-          break
-        case 'ConfChangeUpdateNode':
-          kept.push(id)
-          break
-        default:
-          unreachable(type)
-      }
-    }
-    return { added, removed, kept }
   }
 }
 

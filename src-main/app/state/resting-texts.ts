@@ -1,6 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../../src-shared/notes/replicated/purging.ts'
 import { noteIn, noteKey } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import {
@@ -13,7 +14,6 @@ import {
 import { DiskFailed } from '../../disk/disk.ts'
 import type { Journal, Log } from '../../replica/ports.ts'
 import type { NoteStore } from '../../store/note-store.ts'
-import { touchedAt } from './frozen-records.ts'
 import type { StateMachine, TextLoader } from './machine.ts'
 
 /** Interval between scans for unused texts. */

@@ -5,13 +5,13 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
 import type { TransientFailure } from '../../disk/disk.ts'
 import { isTransient } from '../../disk/durable.ts'
 import type { Outbox } from '../../outbox/outbox.ts'
-import { commandUnits } from '../../outbox/update.ts'
+import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry } from './disk-retry.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
+import type { ProposalGate } from './proposal-gate.ts'
 
 export interface CourierPorts {
   readonly outbox: Outbox
@@ -19,6 +19,7 @@ export interface CourierPorts {
   readonly offload: Offload
   /** Hands an entry to the leader, or refuses when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
+  readonly gate: Pick<ProposalGate, 'admits' | 'seenOf'>
   /** Reports why the disk refuses edits; null: it accepts them again. */
   blocked(why: TransientFailure | null): void
   /** The disk failed for good. */
@@ -56,8 +57,7 @@ export class Courier {
   #flyingBytes = 0
   /** Notes held back by the in-flight limits, in order. */
   readonly #waiting = new Set<NoteId>()
-  /** The entries of long commands; null while a thread encodes them. */
-  readonly #encoded = new WeakMap<NoteCommand, ReturnType<typeof encodeCommand> | null>()
+  readonly #encoder: CommandEncoder
   #isLed = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
@@ -67,6 +67,7 @@ export class Courier {
 
   constructor(ports: CourierPorts) {
     this.#ports = ports
+    this.#encoder = new CommandEncoder(ports.offload, ports.failed)
     this.#diskRetry = new DiskRetry(ports.clock, (why) => ports.blocked(why))
   }
 
@@ -154,6 +155,11 @@ export class Courier {
     this.#proposeWaiting()
   }
 
+  /** Tries the commands that the gate has held back, without waiting for the next tick. */
+  proposeHeld(): void {
+    for (const open of this.#pending.values()) this.#propose(open)
+  }
+
   /** A message to the leader was lost, perhaps a proposal. */
   lost(): void {
     this.#lostAt = this.#ports.clock.now()
@@ -236,7 +242,14 @@ export class Courier {
       return
     }
     const { document, commands } = proposals(open.document, open.durable)
-    if (commands.length === 0 || !commands.every((each) => this.#isReady(open, each))) return
+    const retry = () => this.#propose(open)
+    if (commands.length === 0) return
+    if (!commands.every((each) => this.#encoder.isReady(each, retry))) return
+    if (!this.#ports.gate.admits(open.document, commands, retry)) {
+      // It keeps its place, so that it need not catch up a second time to get one.
+      this.#flying.set(noteId, this.#flying.get(noteId) ?? 0)
+      return
+    }
     open.document = document
     open.proposedAt = this.#ports.clock.now()
     const bytes = this.#proposeAll(commands)
@@ -248,29 +261,13 @@ export class Courier {
     this.#flyingBytes += bytes
   }
 
-  /** A long command is encoded in a thread first, and its note is proposed again afterwards. */
-  #isReady(open: OpenNote, command: NoteCommand): boolean {
-    const { offload, failed } = this.#ports
-    if (commandUnits(command) < offload.unitsMin) return true
-    if (this.#encoded.has(command)) return this.#encoded.get(command) !== null
-    this.#encoded.set(command, null)
-    offload
-      .run(encodeCommand, command)
-      .then((entries) => {
-        this.#encoded.set(command, entries)
-        this.#propose(open)
-      })
-      .catch(failed)
-    return false
-  }
-
   /** Returns the bytes proposed; null: a proposal was refused. */
   #proposeAll(commands: readonly NoteCommand[]): number | null {
     let bytes = 0
     for (const command of commands) {
-      const entries = this.#encoded.get(command) ?? encodeCommand(command)
-      if (!entries.ok) return null // too long; validation should have refused the command
-      for (const entry of entries.value) {
+      const entries = this.#encoder.entries(command, this.#ports.gate.seenOf(command))
+      if (entries === null) return null
+      for (const entry of entries) {
         if (!this.#ports.propose(entry).ok) return null
         bytes += entry.length
       }

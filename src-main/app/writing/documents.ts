@@ -26,6 +26,11 @@ import {
   openDocument,
 } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import {
+  inOtherLog,
+  withdrawOutdated,
+  withSeen,
+} from '../../../src-shared/notes/editing/preconditions.ts'
 import { answered, bury } from '../../../src-shared/notes/editing/refused-commands.ts'
 import { resend } from '../../../src-shared/notes/editing/sending.ts'
 import {
@@ -37,6 +42,7 @@ import { wish } from '../../../src-shared/notes/editing/wishes.ts'
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { AppliedChange, Note } from '../../../src-shared/notes/replicated/note.ts'
+import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
 import type { Steady } from '../reading/steady.ts'
 import type { Courier } from './courier.ts'
@@ -70,6 +76,8 @@ export interface DocumentsPorts {
   changed(id: NoteId): void
   /** The group refused an edit; its text is kept in a separate note. */
   gaveUp(id: NoteId, reason: string): void
+  /** This device's purge was withdrawn, because another device has changed the note. */
+  notPurged(note: Note): void
 }
 
 /** The first keystroke is sent at once; those that follow within this time become one command. */
@@ -109,11 +117,12 @@ export class Documents {
     for (const each of pending) {
       const note = this.#agreed(each.noteId)
       const { noteId } = each
-      const opening = { noteId, client: this.#ports.client, note, pending: each }
+      // An older app did not record what it had seen, and knew of no rename.
+      const opening = { noteId, client: this.#ports.client, note, pending: withSeen(each, note, 0) }
       const open = this.#add(openDocument({ ...opening, version: ++this.#versionFloor }), each)
       open.made = [{ seq: lastSeqOf(open.document), at: Number.NEGATIVE_INFINITY }]
       if (this.#ports.state().purged.has(noteId)) this.#bury(open)
-      else this.#moved(open, open.document)
+      else this.#moved(open, this.#withoutOutdated(open))
     }
   }
 
@@ -262,7 +271,7 @@ export class Documents {
   async adopt(left: PendingNote, former: Omit<Former, 'now'>): Promise<boolean> {
     const note = this.#agreed(left.noteId)
     if (note === null) return false
-    const pending = inherited(left, note, { ...former, now: this.#ports.client })
+    const pending = inOtherLog(inherited(left, note, { ...former, now: this.#ports.client }), note)
     if (pending.commands.length > 0) await this.enqueue(pending)
     return true
   }
@@ -273,6 +282,7 @@ export class Documents {
     const { noteId } = pending
     const opening = { noteId, client, note: this.#agreed(noteId), version: ++this.#versionFloor }
     const open = this.#add(openDocument({ ...opening, pending }), { ...pending, commands: [] })
+    open.document = this.#withoutOutdated(open)
     open.durable = null
     this.#ports.changed(noteId)
     return courier.save(open)
@@ -371,6 +381,14 @@ export class Documents {
     return notes.has(id) || purged.has(id) || this.#open.has(id)
   }
 
+  /** The note's place in the log once its creation is committed, even if it was purged since. */
+  committed(id: NoteId): { readonly rev: number; readonly index: number } | null {
+    const { notes, purged } = this.#ports.state()
+    const tombstone = purged.get(id)
+    const { rev, index } = notes.get(id) ?? { rev: 0, index: tombstone?.index }
+    return index === undefined ? null : { rev, index }
+  }
+
   /** The note in the applied state. An open note's text is always in memory. */
   #agreed(id: NoteId): Note | null {
     return awakeNote(this.#ports.state(), id) ?? null
@@ -379,7 +397,7 @@ export class Documents {
   /** Replaces the document, and sends the new steps to its windows. */
   #take(open: OpenNote, document: Document): void {
     const before = open.document
-    open.document = document
+    open.document = this.#withSeen(document)
     noteWhenMade(open, this.#ports.clock.now())
     const { noteId, version } = document
     if (version > before.version && open.windows.size > 0) {
@@ -389,13 +407,28 @@ export class Documents {
     if (before !== document) this.#ports.changed(noteId)
   }
 
+  #withSeen(document: Document): Document {
+    const lastRename = this.#ports.state().renames.at(-1)?.index ?? 0
+    const pending = withSeen(document.pending, document.note, lastRename)
+    return pending === document.pending ? document : { ...document, pending }
+  }
+
+  /** The document without the commands whose preconditions no longer hold. The author of a purge is told. */
+  #withoutOutdated(open: OpenNote): Document {
+    const { document, purge } = withdrawOutdated(open.document)
+    if (purge === null || document.note === null) return document
+    settleWaiters(open, { kind: 'refused', reason: changedSinceSeen }, purge.seq)
+    this.#ports.notPurged(document.note)
+    return document
+  }
+
   /** The highest seq of the commands that were made out of contact with the group. */
   #apartUpTo({ made }: OpenNote): number {
     return made.findLast(({ at }) => this.#ports.contact.madeApart(at))?.seq ?? noneApart
   }
 
   #add(document: Document, durable: PendingNote | null): OpenNote {
-    const open = newlyOpen(document, durable)
+    const open = newlyOpen(this.#withSeen(document), durable)
     this.#open.set(document.noteId, open)
     return open
   }
@@ -428,6 +461,7 @@ export class Documents {
     if (open === undefined || command.client !== this.#ports.client) return
     if (result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
     if (result.kind !== 'gap' && result.kind !== 'invalid') return
+    if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see #withoutOutdated
     const answer = answered(open.document, command, result)
     if (answer.rescued !== null) this.#rescue(answer.rescued)
     this.#moved(open, answer.document)
@@ -458,8 +492,9 @@ export class Documents {
 
   #advanced(open: OpenNote, document: Document): void {
     const { pending } = open.document
-    this.#moved(open, document)
+    this.#take(open, document)
     renumberWaiters(open, pending)
+    this.#moved(open, this.#withoutOutdated(open))
   }
 
   /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */

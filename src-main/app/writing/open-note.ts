@@ -114,8 +114,9 @@ export function answerWaiters({ waiters, document }: OpenNote): void {
   }
 }
 
-export function settleWaiters({ waiters }: OpenNote, fate: Fate): void {
-  const all = [...waiters]
-  waiters.clear()
-  for (const waiter of all) waiter.settle(fate)
+/** Settles those that wait for `fromSeq` or a later command. */
+export function settleWaiters({ waiters }: OpenNote, fate: Fate, fromSeq = 0): void {
+  const settled = [...waiters].filter(({ seq }) => seq >= fromSeq)
+  for (const waiter of settled) waiters.delete(waiter)
+  for (const waiter of settled) waiter.settle(fate)
 }

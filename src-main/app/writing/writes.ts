@@ -7,6 +7,7 @@ import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
+import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import {
   type ChangeText,
@@ -65,17 +66,20 @@ export class Writes {
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
   async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
-    return this.#ports.documents.isGiven(id) ? this.#again(id) : this.create(note, wait, id)
+    return this.#ports.documents.isGiven(id) ? this.#again(id, wait) : this.create(note, wait, id)
   }
 
   /** Answers a retry by a caller that missed the first response. */
-  async #again(id: NoteId): Promise<Result> {
+  async #again(id: NoteId, wait: Wait): Promise<Result> {
     const { documents } = this.#ports
-    const rev = documents.get(id)?.note?.rev ?? 0
-    return documents.kept(id).then(
-      () => ok({ state: 'saved', id, rev }),
-      () => fail(notSaved),
-    )
+    const committed = documents.committed(id)
+    if (committed !== null) return ok({ state: 'applied', id, ...committed, isRepeat: true })
+    const open = documents.find(id)
+    if (open === null) return fail(noSuchNote)
+    const written = await this.#submit(open, open.document, wait)
+    return written.ok && written.value.state === 'applied'
+      ? ok({ ...written.value, isRepeat: true })
+      : written
   }
 
   putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
@@ -251,6 +255,7 @@ function answerTo(document: Document, fate: Fate | null): Result {
       })
     case 'refused':
       if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
+      if (fate.reason === changedSinceSeen) return fail(notPurged)
       return fail(doesNotFit(fate.reason))
     case 'removed':
       return fail({ kind: 'removed', message: 'This device was removed from its group.' })
@@ -261,6 +266,11 @@ const notSaved: Refused = {
   kind: 'stopped',
   message:
     'This change was not saved, because the disk refused it. It may still arrive if the disk recovers, so read the note before you repeat it.',
+}
+
+const notPurged: Refused = {
+  kind: 'changed-meanwhile',
+  message: 'The note was not deleted, because it was changed on another device meanwhile.',
 }
 
 const unreadable: Refused = {

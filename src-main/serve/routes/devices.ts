@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { isDeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
+import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
   addressUnitsMax,
   codeUnitsMax,
@@ -37,6 +38,11 @@ const microsecondsPerSecond = 1_000_000
 
 export function deviceRoutes(app: Api, device: Device): void {
   app.get('/v1/status', async () => json(statusOf(await device.status())))
+  app.delete('/v1/status/notice', async () => {
+    await device.whenOpen()
+    device.dismiss('keptNotes')
+    return json(statusOf(await device.status()))
+  })
   app.get('/v1/doctor', async () => json(await device.group.doctor()))
   app.get('/v1/discovery', async () => json({ devices: await device.pairing.nearby() }))
 
@@ -173,6 +179,8 @@ export function statusOf(status: Status) {
     trouble: trouble ?? diagnostics.store.failure ?? null,
     loss,
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
+    notice: keptNotesMessage(status.keptNotes ?? []),
+    keptNotes: status.keptNotes ?? [],
     diagnostics,
   }
 }

@@ -1,6 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
+import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, type Scope } from '../../../src-shared/notes/scope.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { count } from '../../ui/number-format.ts'
@@ -61,6 +62,25 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     })
   }
 
+  const rename = async (change: NameChange): Promise<void> => {
+    const { what, from, to } = change
+    const renamed = (name: string) => renamedName(name, change, isSameName)
+    const [was, names, notes] = [browse.get().filter, empty.get(), every()]
+    const refused = await store.renameAll(change)
+    if (refused !== null) return notices.say(refused)
+    if (what === 'notebook') keep(names.map(renamed))
+    browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
+    const undo = async (): Promise<void> => {
+      keep(names)
+      browse.show(was)
+      const again = isMerge(notes, change)
+        ? await store.editAll(notes.flatMap((note) => unrenaming(note, what, renamed)))
+        : await store.renameAll({ what, from: to, to: from })
+      if (again !== null) notices.say(again)
+    }
+    notices.say(`“${from}” is called “${to}” now.`, { label: 'Undo', run: () => void undo() })
+  }
+
   const moveNotebook = (from: string, to: string | null, done: string): Promise<void> => {
     const inIt = every().filter(({ notebook }) => isInNotebook(notebook, from))
     const moved = (name: string) => `${to ?? ''}${name.slice(from.length)}`.replace(/^\//, '')
@@ -117,25 +137,40 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       keep([...empty.get(), name])
       browse.show({ kind: 'notebook', notebook: name })
     },
-    renameNotebook: (from, to) => moveNotebook(from, to, `“${from}” is called “${to}” now.`),
+    renameNotebook: (from, to) => rename({ what: 'notebook', from, to }),
     removeNotebook: (name) => {
       const above = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : null
       return moveNotebook(name, above, `“${name}” is gone; its notes are where they can be found.`)
     },
-    renameTag: (from, to) =>
-      act(retagged(every(), from, to), `“${from}” is called “${to}” now.`, {
-        kind: 'tag',
-        tag: to,
-      }),
-    removeTag: (tag) =>
-      act(retagged(every(), tag, null), `The tag “${tag}” is gone.`, { kind: 'all' }),
+    renameTag: (from, to) => rename({ what: 'tag', from, to }),
+    removeTag: (tag) => act(untagged(every(), tag), `The tag “${tag}” is gone.`, { kind: 'all' }),
   }
 }
 
-function retagged(notes: readonly NoteSummary[], from: string, to: string | null): NoteEdit[] {
+/** Whether the new name was in use. Renaming it back would then also move notes that were there before. */
+function isMerge(notes: readonly NoteSummary[], { what, from, to }: NameChange): boolean {
+  const isOther = (name: string | null) => isInNotebook(name, to) && !isInNotebook(name, from)
+  return notes.some(({ notebook, tags }) => (what === 'tag' ? tags : [notebook]).some(isOther))
+}
+
+/** The edit, if any, that gives a renamed note the names that `note` shows. */
+function unrenaming(
+  { id, notebook, tags }: NoteSummary,
+  what: NameChange['what'],
+  renamed: (name: string) => string,
+): NoteEdit[] {
+  if (what === 'notebook') {
+    return notebook === null || renamed(notebook) === notebook ? [] : [{ id, notebook }]
+  }
+  const add = tags.filter((tag) => renamed(tag) !== tag)
+  const remove = add.map(renamed).filter((tag) => !tags.includes(tag))
+  return add.length === 0 ? [] : [{ id, tags: { add, remove } }]
+}
+
+function untagged(notes: readonly NoteSummary[], from: string): NoteEdit[] {
   return notes
     .filter(({ tags }) => tags.some((tag) => isSameName(tag, from)))
-    .map(({ id, tags }) => ({ id, tags: retagging(tags, from, to) }))
+    .map(({ id, tags }) => ({ id, tags: retagging(tags, from, null) }))
 }
 
 /** Replaces the tag `from`, ignoring case, with `to`. Null removes the tag. */

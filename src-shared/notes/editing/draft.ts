@@ -5,6 +5,7 @@ import { type FieldMap, withField } from '../replicated/field-map.ts'
 import type { Note, Origin } from '../replicated/note.ts'
 import { splice } from '../replicated/splice.ts'
 import type { PendingNote } from './pending.ts'
+import { isMove, usesNames } from './preconditions.ts'
 
 export interface NoteDraft {
   readonly title: string | null
@@ -84,6 +85,9 @@ function after(
     case 'note.title':
       return { ...draft, title: command.title, updatedAt }
     case 'note.tags':
+      // A rename is no edit of the note, and neither is the no-op that replaces a withdrawn command.
+      if (isMove(command) || !usesNames(command))
+        return { ...draft, tags: editedTags(draft.tags, command) }
       return { ...draft, tags: editedTags(draft.tags, command), updatedAt }
     case 'note.resolve':
     case 'note.forget':

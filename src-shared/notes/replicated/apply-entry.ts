@@ -15,10 +15,12 @@ import {
 } from '../../members/table.ts'
 import { isAwake } from '../resting.ts'
 import { type AppliedNote, applyNote } from './apply.ts'
+import { type AppliedRename, applyRename } from './apply-rename.ts'
 import { type ChainLink, chainAfter, chainStart, type LogPlace, rememberLink } from './chain.ts'
 import type { NoteCommand } from './command.ts'
 import {
   type CommandPart,
+  type Decoded,
   decodeEntry,
   decodeLongForm,
   type EntryRefused,
@@ -26,12 +28,18 @@ import {
 } from './command-codec.ts'
 import { isFileCommand, isNoteCommand } from './command-tuple.ts'
 import type { Series } from './note.ts'
-import { type NotesState, putFile, putMembers, putSeries } from './state.ts'
+import { redirected, unseenRenames } from './renaming.ts'
+import { type NotesState, putFile, putMembers, putSeries, switchToFormat2 } from './state.ts'
 
 export type Applied =
   /** A new leader's entry without data (paper §8). */
   | { readonly kind: 'empty' }
-  | ({ readonly kind: 'note'; readonly command: NoteCommand } & AppliedNote)
+  /** `byRename`: no device sent the command, and it consumed no seq; it stands for the note's share of a rename. */
+  | ({
+      readonly kind: 'note'
+      readonly command: NoteCommand
+      readonly byRename?: true
+    } & AppliedNote)
   | { readonly kind: 'device'; readonly command: DeviceCommand; readonly result: DeviceResult }
   | { readonly kind: 'files'; readonly command: FileCommand; readonly result: FileResult }
   /** A part was stored or ignored; no command is complete yet. */
@@ -43,8 +51,8 @@ export type Applied =
       readonly noteId: NoteId
       readonly seq: number
     }
-  /** Nothing changed: the note's text is not in memory. Load it and apply the entry again. */
-  | { readonly kind: 'resting'; readonly noteId: NoteId }
+  /** Also `resting`: nothing changed, because a note's text is not in memory. Load it and apply the entry again. */
+  | AppliedRename
   /** Nothing changed. Every member skips a `malformed` entry; a `newer` entry must stop this member from applying. */
   | EntryRefused
 
@@ -58,10 +66,22 @@ export function applyEntry(
   if (data === null || data.length === 0) return { kind: 'empty' }
   const decoded = decodeEntry(data)
   if (!decoded.ok) return decoded.error
-  if (decoded.value.kind === 'part') return applyPart(state, decoded.value.part, at, assembled)
-  const { command } = decoded.value
+  const applied = applyDecoded(state, decoded.value, at, assembled)
+  if (decoded.value.seen !== undefined && applied.kind !== 'resting') switchToFormat2(state)
+  return applied
+}
+
+function applyDecoded(
+  state: NotesState,
+  decoded: Decoded,
+  at: LogPlace,
+  assembled?: Assembled,
+): Applied {
+  if (decoded.kind === 'rename') return applyRename(state, decoded.command, decoded.seen, at)
+  if (decoded.kind === 'part') return applyPart(state, decoded, at, assembled)
+  const { command, seen } = decoded
   if (isNoteCommand(command)) {
-    return meetsResting(state, command) ?? applyCommand(state, command, at)
+    return meetsResting(state, command) ?? applyCommand(state, command, at, seen)
   }
   if (isFileCommand(command)) return applyFiles(state, command, at.index)
   const { table, result } = applyDeviceCommand(state.members, command, at.index)
@@ -82,8 +102,10 @@ function meetsResting(state: NotesState, { noteId }: NoteCommand): Applied | nul
   return note === undefined || isAwake(note) ? null : { kind: 'resting', noteId }
 }
 
-function applyCommand(state: NotesState, command: NoteCommand, at: LogPlace): Applied {
-  return { kind: 'note', command, ...applyNote(state, command, at) }
+/** The author of a command in format 1 knew of no rename: it would have used format 2. */
+function applyCommand(state: NotesState, sent: NoteCommand, at: LogPlace, seen?: number): Applied {
+  const command = redirected(sent, unseenRenames(state.renames, sent.client, seen ?? 0))
+  return { kind: 'note', command, ...applyNote(state, command, at, seen) }
 }
 
 /** Applies a configuration change, and drops the incomplete series of removed devices. */
@@ -101,7 +123,12 @@ export function applyMembers(
  * Parts are accepted only in order: duplicates and parts after a gap are ignored. The first part of another series replaces the
  * device's current series.
  */
-function applyPart(state: NotesState, part: CommandPart, at: LogPlace, ahead?: Assembled): Applied {
+function applyPart(
+  state: NotesState,
+  { part, seen }: Extract<Decoded, { kind: 'part' }>,
+  at: LogPlace,
+  ahead?: Assembled,
+): Applied {
   const { client } = part
   if (isTombstoned(state.members, client)) return { kind: 'part', client }
   const before = state.series.get(client)
@@ -123,7 +150,7 @@ function applyPart(state: NotesState, part: CommandPart, at: LogPlace, ahead?: A
   const { command, link } = assembled.value
   if (command.client !== client) return { kind: 'malformed', reason: 'another client' }
   rememberLink(command, link)
-  return applyCommand(state, command, at)
+  return applyCommand(state, command, at, seen)
 }
 
 /** A complete series, and where its command will stand in the note's chain. */

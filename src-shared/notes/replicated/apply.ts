@@ -34,6 +34,7 @@ import {
   recentLengthMax,
 } from './limits.ts'
 import type { AppliedChange, LastSeq, Note, Receipt } from './note.ts'
+import { changedSinceSeen, isChangedByOthers } from './purging.ts'
 import { misfit, removedBy, splice, weightOf } from './splice.ts'
 import { awakeNote, type NotesState, putNote, putPurged } from './state.ts'
 
@@ -45,13 +46,21 @@ export interface AppliedNote {
   readonly change: AppliedChange | null
 }
 
-/** Mutates `state`. The cost does not depend on the number of notes. */
-export function applyNote(state: NotesState, command: NoteCommand, at: LogPlace): AppliedNote {
+/** Mutates `state`. The cost does not depend on the number of notes. `seen`: from an entry of format 2. */
+export function applyNote(
+  state: NotesState,
+  command: NoteCommand,
+  at: LogPlace,
+  seen?: number,
+): AppliedNote {
   const note = awakeNote(state, command.noteId) ?? null
   const refusal = refusalOf(state, note, command)
   if (refusal !== null) return { result: refusal, note, change: null }
   if (command.kind === 'note.purge') {
     const { noteId: id, client, seq } = command
+    if (note !== null && seen !== undefined && isChangedByOthers(note, client, seen)) {
+      return { result: invalid(changedSinceSeen), note, change: null }
+    }
     putPurged(state, { id, index: at.index, client, seq })
     const rev = note?.rev ?? 0
     return { result: { kind: 'applied', rev, index: at.index }, note: null, change: null }

@@ -5,6 +5,9 @@
  * The long form is the tuple with its texts replaced by their lengths as one line of JSON, then the texts themselves as
  * plain UTF-8: escaping would make 8 MiB of text into twice as much.
  *
+ * An entry of format 2 has six bytes after the version: the log index that its author had seen, big-endian. Then comes the same as
+ * in format 1, or a rename.
+ *
  * [C1] An entry carries at most `entryBytesMax` of a command.
  * [C2] What one version writes, the same version reads back equal; a newer version is told apart from damage.
  */
@@ -16,11 +19,12 @@ import { fromUtf8, toUtf8 } from '../../base/utf8.ts'
 import type { NoteCommand } from './command.ts'
 import { type Command, commandFromTuple, commandToTuple, isNoteCommand } from './command-tuple.ts'
 import { commandBytesMax, entryBytesMax, partsMax } from './limits.ts'
+import { type RenameNames, renameCommandFrom } from './renaming.ts'
 import { sha256Hex } from './sha256.ts'
 import { insertedBy, insertedLength, type Section } from './splice.ts'
 
-/** The format version of this app. Every member announces its own in the log (see "A second version" in ../README.md). */
-export const commandVersion = 1
+/** The newest format that this app reads. Every member announces its own in the log (see "Formats" in ../README.md). */
+export const commandVersion = 2
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
 export interface CommandPart {
@@ -35,16 +39,18 @@ export interface CommandPart {
   readonly bytes: Uint8Array
 }
 
+/** `seen` is absent in format 1. */
 export type Decoded =
-  | { readonly kind: 'command'; readonly command: Command }
-  | { readonly kind: 'part'; readonly part: CommandPart }
+  | { readonly kind: 'command'; readonly command: Command; readonly seen?: number }
+  | { readonly kind: 'part'; readonly part: CommandPart; readonly seen?: number }
+  | { readonly kind: 'rename'; readonly command: RenameNames; readonly seen: number }
 
 export type EntryRefused =
   | { readonly kind: 'malformed'; readonly reason: string }
   /** Written by a newer app version: the member stops applying, keeps voting, and asks the user to update. */
   | { readonly kind: 'newer'; readonly version: number }
 
-/** The entries to propose, in order. Fails if the command exceeds the size limit. */
+/** The entries to propose, in order and in format 1. Fails if the command exceeds the size limit. */
 export function encodeCommand(
   command: Command,
 ): Outcome<readonly [Uint8Array, ...Uint8Array[]], { readonly kind: 'too-long' }> {
@@ -56,12 +62,41 @@ export function encodeCommand(
   return ok(inParts(command, long))
 }
 
+/** An entry of format 1, with the log index that its author had seen. */
+export function inFormat2(entry: Uint8Array, seen: number): Uint8Array {
+  const head = new Uint8Array(1 + seenBytes)
+  const view = new DataView(head.buffer)
+  head[0] = 2
+  view.setUint16(1, Math.floor(seen / 2 ** 32))
+  view.setUint32(3, seen % 2 ** 32)
+  return joined([head, entry.subarray(1)])
+}
+
+export function encodeRename(command: RenameNames, seen: number): Uint8Array {
+  const { id, client, at, what, from, to } = command
+  return inFormat2(framed([writeJson([renameMark, id, client, at, what, from, to])]), seen)
+}
+
 export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
   const version = bytes[0] ?? 0
   if (version === 0) return malformed('no version')
   if (version > commandVersion) return fail({ kind: 'newer', version })
-  if (bytes[1] === partMark) return decodePart(bytes.subarray(2))
-  const command = commandFromTuple(readJson(bytes.subarray(1)))
+  if (version === 1) return decodeFormat1(bytes.subarray(1))
+  if (bytes.length <= 1 + seenBytes) return malformed('no index')
+  const view = new DataView(bytes.buffer, bytes.byteOffset)
+  const seen = view.getUint16(1) * 2 ** 32 + view.getUint32(3)
+  const rest = bytes.subarray(1 + seenBytes)
+  const decoded = decodeFormat1(rest)
+  if (decoded.ok) return ok({ ...decoded.value, seen })
+  const tuple = readJson(rest)
+  const isRename = Array.isArray(tuple) && tuple[0] === renameMark
+  const command = isRename ? renameCommandFrom(tuple.slice(1)) : null
+  return command === null ? decoded : ok({ kind: 'rename', command, seen })
+}
+
+function decodeFormat1(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
+  if (bytes[0] === partMark) return decodePart(bytes.subarray(1))
+  const command = commandFromTuple(readJson(bytes))
   return command === null ? malformed('not a command') : ok({ kind: 'command', command })
 }
 
@@ -84,6 +119,8 @@ export function seriesOf(long: Uint8Array): string {
 
 const partMark = 0x50 // "P"; a tuple begins with "["
 const newline = 0x0a
+const renameMark = 'names'
+const seenBytes = 6
 
 function isShort(command: Command): boolean {
   if (command.kind === 'note.create') return command.body.length <= entryBytesMax
@@ -97,7 +134,7 @@ function isShort(command: Command): boolean {
 
 function framed(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 1))
-  bytes[0] = commandVersion
+  bytes[0] = 1
   let at = 1
   for (const piece of pieces) {
     bytes.set(piece, at)

@@ -10,6 +10,13 @@ interface Said {
   readonly seq: number
   /** ISO 8601 UTC. */
   readonly at: string
+  /**
+   * A log index: of the note's last command that the author of a purge saw, or else of the last rename that the author knew. It is
+   * kept in the outbox and travels beside the command (`inFormat2`), so it is in no tuple and no chain.
+   */
+  readonly seen?: number
+  /** Only in the outbox: the command is a move of a rename, and holds while the note has this notebook or tag. */
+  readonly replaces?: string
 }
 
 export interface CreateNote extends Said {
@@ -98,6 +105,8 @@ export interface RestoreNote extends Said {
 
 export interface PurgeNote extends Said {
   readonly kind: 'note.purge'
+  /** Only in the outbox: the chain of the note that the author saw. */
+  readonly chain?: string
 }
 
 /** Every device deletes the revisions before `before`. `text` is the hash of the text at that revision, from the proposer. */

@@ -11,6 +11,7 @@ import type { MemberEntry } from '../../members/member.ts'
 import type { HeldNote } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
 import type { Purged, Series } from './note.ts'
+import { type Rename, renameToTuple } from './renaming.ts'
 import { type Hashed, sha256Hex } from './sha256.ts'
 
 /** Eight 32-bit words, mutated in place with the state. */
@@ -95,6 +96,13 @@ export function memberImprint(member: MemberEntry): string {
     return JSON.stringify(['member', ...facts, reads ?? null, wish.most, wish.index])
   }
   return JSON.stringify(['member', ...facts, ...(reads === undefined ? [] : [reads])])
+}
+
+/** In the digest only once the group has switched, so that format 1 keeps its hashes. */
+export const format2Imprint = JSON.stringify(['format', 2])
+
+export function renameImprint(rename: Rename): string {
+  return JSON.stringify(['rename', ...renameToTuple(rename)])
 }
 
 export function fileImprint(file: FileRecord): string {

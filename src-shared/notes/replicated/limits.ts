@@ -36,6 +36,8 @@ export const receiptsMax = 32
 export const receiptsLengthMax = 262_144
 /** Limit on one receipt's changes. The receipt of a longer edit records only the revisions. */
 export const receiptLengthMax = 65_536
+/** Renames that the state remembers. A device that was offline for more of them keeps the oldest names. */
+export const renamesMax = 500
 /** An entry of the log carries at most this much of a command, in bytes; longer commands travel in parts. */
 export const entryBytesMax = 64 * 1024
 /** A command at its longest, in bytes: 8 MiB of text, the structure of `sectionsMax` sections, and a receipt. */

@@ -20,6 +20,7 @@ import { originToTuple } from './command-tuple.ts'
 import { addToDigest, digestFromHex, digestHex, isDigestHex, newDigest } from './digest.ts'
 import type { Note, Series } from './note.ts'
 import { readMember, readNote, readPurged, readSeries } from './record-fields.ts'
+import { renameFromTuple, renameToTuple } from './renaming.ts'
 import {
   type FrozenNotesState,
   type NotesState,
@@ -28,10 +29,13 @@ import {
   putMembers,
   putNote,
   putPurged,
+  putRenames,
   putSeries,
+  switchToFormat2,
 } from './state.ts'
 
-export const snapshotVersion = 1
+/** The newest version that this app reads. Only the head of a group in format 2 has version 2: it also holds the renames. */
+export const snapshotVersion = 2
 
 export interface KeyedRecord {
   /** "head", "members", "purged", "note/ID", "series/CLIENT" or "files/NUMBER". */
@@ -62,11 +66,21 @@ export function* encodeHead({
   series,
   members,
   files,
+  format,
+  renames,
   digest,
 }: FrozenNotesState): Generator<KeyedRecord> {
   const counts = { notes: notes.length, purged: purged.length, series: series.length }
   const shelvesOfFiles = new Set(files.map(shelfOf)).size
-  yield keyed('head', 'head', { ...counts, files: shelvesOfFiles, digest: digestHex(digest) })
+  const added = format === 1 ? {} : { renames: renames.map(renameToTuple) }
+  const head = keyed('head', 'head', {
+    ...counts,
+    files: shelvesOfFiles,
+    digest: digestHex(digest),
+    ...added,
+  })
+  head.bytes[0] = format
+  yield head
   yield keyed('members', 'members', { members: sortedMembers(members).map(inOneOrder) })
   const buried = [...purged].sort((a, b) => (a.id < b.id ? -1 : 1))
   yield keyed('purged', 'purged', { purged: buried.map((p) => [p.id, p.index, p.client, p.seq]) })
@@ -164,6 +178,12 @@ export function readRecord(
   const { header, raw } = partsOf(bytes)
   const kind = kinds[(bytes[1] as number) - 1]
   if (!isFields(header) || kind === undefined) return malformed('no header')
+  if (kind === 'head' && version === 2) {
+    const renames = listOf(header.renames, renameFromTuple)
+    if (renames === null) return malformed('the renames')
+    switchToFormat2(reading.state)
+    putRenames(reading.state, renames)
+  }
   const key = take(reading, kind, header, raw)
   if (key === null || reading.seen.has(key)) return malformed(`the record of kind ${kind}`)
   reading.seen.add(key)
@@ -268,7 +288,7 @@ function listOf<T>(value: unknown, read: (item: unknown) => T | null): readonly 
 function keyed(kind: RecordKind, key: string, header: object, raw?: Uint8Array): KeyedRecord {
   const json = writeJson(header)
   const bytes = new Uint8Array(6 + json.length + (raw?.length ?? 0))
-  bytes[0] = snapshotVersion
+  bytes[0] = 1
   bytes[1] = kinds.indexOf(kind) + 1
   new DataView(bytes.buffer).setUint32(2, json.length)
   bytes.set(json, 6)

@@ -8,16 +8,19 @@ import {
   addWords,
   type Digest,
   fileImprint,
+  format2Imprint,
   memberImprint,
   newDigest,
   noteImprint,
   purgedImprint,
+  renameImprint,
   seriesImprint,
   takeFromDigest,
   takeWords,
   wordsOf,
 } from './digest.ts'
 import type { Note, Purged, Series } from './note.ts'
+import type { Rename } from './renaming.ts'
 
 /**
  * The replicated state. The maps are mutated in place but their values are immutable, so a shallow copy (`freeze`) is a
@@ -30,6 +33,10 @@ export interface NotesState {
   members: MemberTable
   /** Keyed by `fileKey`. */
   readonly files: Map<string, FileRecord>
+  /** The newest format of any entry so far. A device must read it to be a member. */
+  format: 1 | 2
+  /** Oldest first; none in format 1. */
+  renames: readonly Rename[]
   readonly digest: Digest
   /** Caches each note's hash, so that subtracting it from the digest needs no second hash. */
   readonly words: WeakMap<HeldNote, Digest>
@@ -41,6 +48,8 @@ export type FrozenNotesState = {
   readonly series: readonly Series[]
   readonly members: MemberTable
   readonly files: readonly FileRecord[]
+  readonly format: 1 | 2
+  readonly renames: readonly Rename[]
   readonly digest: Digest
 }
 
@@ -51,6 +60,8 @@ export function newState(): NotesState {
     series: new Map(),
     members: new Map(),
     files: new Map(),
+    format: 1,
+    renames: [],
     digest: newDigest(),
     words: new WeakMap(),
   }
@@ -64,6 +75,8 @@ export function freeze(state: NotesState): FrozenNotesState {
     series: [...state.series.values()],
     members: state.members,
     files: [...state.files.values()],
+    format: state.format,
+    renames: state.renames,
     digest: state.digest.slice(),
   }
 }
@@ -136,6 +149,21 @@ export function putMembers(state: NotesState, members: MemberTable): void {
   state.members = members
 }
 
+export function switchToFormat2(state: NotesState): void {
+  if (state.format === 1) addToDigest(state.digest, format2Imprint)
+  state.format = 2
+}
+
+export function putRenames(state: NotesState, renames: readonly Rename[]): void {
+  for (const rename of state.renames) {
+    if (!renames.includes(rename)) takeFromDigest(state.digest, renameImprint(rename))
+  }
+  for (const rename of renames) {
+    if (!state.renames.includes(rename)) addToDigest(state.digest, renameImprint(rename))
+  }
+  state.renames = renames
+}
+
 /** Recomputes the digest, yielding between records, and returns whether it matches. Detects corruption in memory or on disk. */
 export function* recount(frozen: FrozenNotesState): Generator<undefined, boolean> {
   const digest = newDigest()
@@ -146,6 +174,8 @@ export function* recount(frozen: FrozenNotesState): Generator<undefined, boolean
   for (const purged of frozen.purged) addToDigest(digest, purgedImprint(purged))
   for (const series of frozen.series) addToDigest(digest, seriesImprint(series))
   for (const member of frozen.members.values()) addToDigest(digest, memberImprint(member))
+  if (frozen.format === 2) addToDigest(digest, format2Imprint)
+  for (const rename of frozen.renames) addToDigest(digest, renameImprint(rename))
   for (const file of frozen.files) {
     addToDigest(digest, fileImprint(file))
     yield

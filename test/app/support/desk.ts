@@ -4,6 +4,7 @@ import { Courier } from '../../../src-main/app/writing/courier.ts'
 import { Documents } from '../../../src-main/app/writing/documents.ts'
 import { GroupContact } from '../../../src-main/app/writing/group-contact.ts'
 import type { LongMerges } from '../../../src-main/app/writing/long-merges.ts'
+import { ProposalGate } from '../../../src-main/app/writing/proposal-gate.ts'
 import { Writes } from '../../../src-main/app/writing/writes.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../../../src-main/outbox/outbox.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
@@ -44,6 +45,7 @@ export class Desk {
   readonly blocked: (string | null)[] = []
   readonly failures: unknown[] = []
   readonly gaveUp: string[] = []
+  readonly notPurged: string[] = []
   /** False: nobody takes a proposal. */
   isLed = true
   /** Null: long merges are made in one turn. */
@@ -85,6 +87,11 @@ export class Desk {
         this.sent.push(entry)
         return ok(undefined)
       },
+      gate: new ProposalGate({
+        state: () => this.machine.state,
+        catchUp: async () => true,
+        isRenaming: () => false,
+      }),
       blocked: (why) => this.blocked.push(why),
       failed: (error) => this.failures.push(error),
       idle: (open) => this.documents.letGo(open),
@@ -103,6 +110,7 @@ export class Desk {
         stepped: (steps) => this.steps.push(steps),
         changed: () => undefined,
         gaveUp: (_id, reason) => this.gaveUp.push(reason),
+        notPurged: ({ id }) => this.notPurged.push(id),
       },
       0,
     )
@@ -140,7 +148,7 @@ export class Desk {
     return this.sent.splice(0).map((entry) => {
       const decoded = decodeEntry(entry)
       if (!decoded.ok) throw new Error('not an entry')
-      return decoded.value.kind === 'command' ? decoded.value.command : decoded.value.part
+      return decoded.value.kind === 'part' ? decoded.value.part : decoded.value.command
     })
   }
 

@@ -17,6 +17,7 @@ import type {
   Status,
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
+import { renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { windowUnderTest } from './build.ts'
 import { fakeLinks } from './fake-links.ts'
 import { FakeNotes } from './fake-notes.ts'
@@ -209,6 +210,18 @@ function usualAnswers(main: FakeMain): {
     'notes/edit': (edit) => notes.edit(edit),
     'notes/edit-all': ({ edits }) => {
       for (const edit of edits) notes.edit(edit)
+      return ok(null)
+    },
+    'names/rename': (change) => {
+      const renamed = (name: string) => renamedName(name, change)
+      for (const { id, notebook, tags } of notes.list()) {
+        if (change.what === 'tag') {
+          const remove = tags.filter((tag) => renamed(tag) !== tag)
+          if (remove.length > 0) notes.edit({ id, tags: { add: remove.map(renamed), remove } })
+        } else if (notebook !== null && renamed(notebook) !== notebook) {
+          notes.edit({ id, notebook: renamed(notebook) })
+        }
+      }
       return ok(null)
     },
     'notes/trash': ({ ids }) => notes.setTrashed(ids, true),

@@ -8,7 +8,7 @@ export function takesEffectOnce(
   const effects = new Map<string, number>()
   const counts = new Map<string, { readonly seq: number; readonly index: number }>()
   return (id, applied, index) => {
-    if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
+    if (applied.kind !== 'note' || applied.result.kind !== 'applied' || applied.byRename) return
     const { noteId, client, seq } = applied.command
     const command = `${noteId} ${client} ${seq}`
     const before = effects.get(command) ?? index

@@ -1,3 +1,4 @@
+import { deletionsMutants } from './deletions.ts'
 import { filesMutants } from './files.ts'
 import { joiningMutants } from './joining.ts'
 import { journalMutants } from './journal.ts'
@@ -17,6 +18,7 @@ export const mutants: readonly Mutant[] = [
   ...journalMutants,
   ...notesMutants,
   ...filesMutants,
+  ...deletionsMutants,
   ...memberMutants,
   ...votersMutants,
   ...joiningMutants,

@@ -1,0 +1,66 @@
+import type { NoteId } from '../../base/ids.ts'
+import { isTombstoned } from '../../members/table.ts'
+import { awake, isAwake } from '../resting.ts'
+import { editedTags } from './apply.ts'
+import { chainAfter, type LogPlace } from './chain.ts'
+import type { EditTags, SetField } from './command.ts'
+import { withField } from './field-map.ts'
+import { renamesMax } from './limits.ts'
+import type { Note } from './note.ts'
+import {
+  moveOf,
+  nameChangeFault,
+  type RenameNames,
+  redirectedRename,
+  unseenRenames,
+} from './renaming.ts'
+import { type NotesState, putNote, putRenames } from './state.ts'
+
+export interface MovedNote {
+  readonly command: SetField | EditTags
+  readonly note: Note
+}
+
+export type AppliedRename =
+  /** `moved` is empty for a duplicate and for an invalid command. */
+  | { readonly kind: 'rename'; readonly moved: readonly MovedNote[] }
+  /** Nothing changed: load these texts and apply the entry again. */
+  | { readonly kind: 'resting'; readonly noteId: NoteId; readonly others?: readonly NoteId[] }
+
+/** Moves every note that has the name. It consumes no seq and leaves the notes' edit times alone. */
+export function applyRename(
+  state: NotesState,
+  command: RenameNames,
+  seen: number,
+  at: LogPlace,
+): AppliedRename {
+  const { id, client } = command
+  const isDuplicate = state.renames.some((rename) => rename.id === id)
+  if (isDuplicate || isTombstoned(state.members, client) || nameChangeFault(command) !== null) {
+    return { kind: 'rename', moved: [] }
+  }
+  const { what, from, to } = redirectedRename(command, unseenRenames(state.renames, client, seen))
+  const rename = { ...command, from, to }
+  const moves = [...state.notes.values()].flatMap((note) => {
+    const move = moveOf(note, rename)
+    return move === null ? [] : [{ move, note }]
+  })
+  const [noteId, ...others] = moves.flatMap(({ note }) => (isAwake(note) ? [] : [note.id]))
+  if (noteId !== undefined) return { kind: 'resting', noteId, others }
+  const moved = moves.map(({ move, note }) => ({
+    command: move,
+    note: afterMove(awake(note), move, at),
+  }))
+  for (const { note } of moved) putNote(state, note)
+  const renames = [...state.renames, { id, client, index: at.index, what, from, to }]
+  putRenames(state, renames.slice(-renamesMax))
+  return { kind: 'rename', moved }
+}
+
+function afterMove(note: Note, move: SetField | EditTags, at: LogPlace): Note {
+  const patch =
+    move.kind === 'note.set'
+      ? { fields: withField(note.fields, move) }
+      : { tags: editedTags(note.tags, move) }
+  return { ...note, ...patch, index: at.index, chain: chainAfter(note.chain, move, at) }
+}

@@ -1,0 +1,14 @@
+/** Which command format a group uses. See "Formats" in ../README.md. */
+import { currentMembers } from '../../members/table.ts'
+import type { NotesState } from './state.ts'
+
+/** With no other member nothing can race, so format 1 is enough. */
+export function isSoleMember({ members }: Pick<NotesState, 'members'>): boolean {
+  return currentMembers(members).length <= 1
+}
+
+/** Whether a purge or a rename is proposed in format 2. The first such entry switches the group, for good. */
+export function usesFormat2(state: Pick<NotesState, 'members' | 'format'>): boolean {
+  if (state.format >= 2) return true
+  return !isSoleMember(state) && currentMembers(state.members).every(({ reads = 1 }) => reads >= 2)
+}

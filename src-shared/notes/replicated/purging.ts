@@ -1,0 +1,18 @@
+/** [A7] A purge holds only for the note as its author saw it. */
+import type { DeviceId } from '../../base/ids.ts'
+import type { Note } from './note.ts'
+
+export const changedSinceSeen = 'the note was changed on another device meanwhile'
+
+/** Whether another device has changed the note after log index `seen`. Once true, it stays true. */
+export function isChangedByOthers(note: Note, client: DeviceId, seen: number): boolean {
+  if (note.index <= seen) return false
+  return Object.entries(note.seqs).some(([other, last]) => other !== client && last.index > seen)
+}
+
+/** Index of the note's last command. A command that changed nothing shows only in `seqs`. */
+export function touchedAt(note: Pick<Note, 'index' | 'seqs'>): number {
+  let index = note.index
+  for (const last of Object.values(note.seqs)) index = Math.max(index, last.index)
+  return index
+}

@@ -1,0 +1,40 @@
+import type { Mutant } from './mutant.ts'
+
+/** Bugs in deletions and renames that meet work done offline. */
+export const deletionsMutants: readonly Mutant[] = [
+  {
+    name: 'the log purges a note that its author has not seen',
+    file: 'src-shared/notes/replicated/apply.ts',
+    from: 'seen !== undefined && isChangedByOthers(note, client, seen)',
+    to: 'false',
+    tests: ['test/notes/format-2.test.ts'],
+  },
+  {
+    name: 'a device sends its purge although it knows that the note has changed',
+    file: 'src-shared/notes/editing/preconditions.ts',
+    from: 'isChangedByOthers(note, client, command.seen ?? 0)',
+    to: 'false',
+    tests: ['test/app/writing/outdated-purges.test.ts'],
+  },
+  {
+    name: 'a purge of format 1 is sent without catching up',
+    file: 'src-main/app/writing/proposal-gate.ts',
+    from: 'isSoleMember(state) || this.#caughtUp === noteId',
+    to: 'true',
+    tests: ['test/app/writing/outdated-purges.test.ts'],
+  },
+  {
+    name: 'an offline link does not rescue a deleted file',
+    file: 'src-main/app/attachments/attachments.ts',
+    from: '    this.#rescue(result.changed)\n',
+    to: '',
+    tests: ['test/app/attachments/rescue.test.ts'],
+  },
+  {
+    name: 'a rename also redirects commands that knew of it',
+    file: 'src-shared/notes/replicated/renaming.ts',
+    from: 'rename.index > seen && ',
+    to: '',
+    tests: ['test/notes/format-2.test.ts'],
+  },
+]
