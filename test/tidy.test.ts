@@ -65,10 +65,17 @@ const rules: Readonly<Record<string, Rule>> = {
     ],
     packages: [],
   },
+  'src-shared/daily': { modules: ['src-shared/markdown', 'src-shared/notes'], packages: [] },
   'src-shared/members': { modules: base, packages: [] },
   'src-shared/html': { modules: [], packages: ['turndown'] },
   'src-shared/ipc': {
-    modules: [...base, 'src-shared/notes', 'src-shared/members', 'src-shared/files'],
+    modules: [
+      ...base,
+      'src-shared/daily',
+      'src-shared/notes',
+      'src-shared/members',
+      'src-shared/files',
+    ],
     packages: ['zod'],
   },
   'src-main/raft': { modules: base, packages: [] },
@@ -215,6 +222,10 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-renderer/notes/paper': {
     modules: [...windowLayer, 'src-renderer/notes', 'src-renderer/styles'],
     packages: [],
+  },
+  'src-renderer/notes/graph': {
+    modules: [...windowLayer, 'src-renderer/notes'],
+    packages: [...windowPackages, 'd3-force'],
   },
   'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },

@@ -14,6 +14,7 @@ import type { ChannelOf } from '../net/channel.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
 import type { Access } from './api/access.ts'
+import { DailyApi } from './api/daily-api.ts'
 import type { DeviceEvent } from './api/device-api.ts'
 import { DeviceEvents } from './api/device-events.ts'
 import { GroupApi } from './api/group-api.ts'
@@ -76,6 +77,7 @@ export class Install {
   readonly #contents: Contents
   readonly notes: NotesApi
   readonly links: LinksApi
+  readonly daily: DailyApi
   readonly versions: VersionsApi
   readonly transfer: TransferApi
   readonly files: FileApi
@@ -120,6 +122,7 @@ export class Install {
       firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
     })
     this.links = new LinksApi(access)
+    this.daily = new DailyApi(access)
     this.versions = new VersionsApi(access)
     this.transfer = new TransferApi(access, disk)
     this.windows = new WindowsApi({

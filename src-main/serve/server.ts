@@ -14,6 +14,7 @@ import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts
 import { PageKeys } from './page-keys.ts'
 import { type GateKind, problemResponse } from './problem.ts'
 import { attachmentRoutes } from './routes/attachments.ts'
+import { dailyRoutes } from './routes/daily.ts'
 import { deviceRoutes } from './routes/devices.ts'
 import { eventRoutes } from './routes/events.ts'
 import { historyRoutes } from './routes/history.ts'
@@ -127,6 +128,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   })
   noteRoutes(app, options.device)
   linkRoutes(app, options.device)
+  dailyRoutes(app, options.device)
   nameRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)

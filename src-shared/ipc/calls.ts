@@ -44,6 +44,7 @@ import type {
   WindowId,
 } from './contract.ts'
 import { searchLimitMax } from './contract.ts'
+import { dailyCalls } from './daily-calls.ts'
 import { linkCalls } from './link-calls.ts'
 import {
   authorLengthMax,
@@ -114,6 +115,7 @@ const oneDevice = z.strictObject({ id: deviceId })
 
 export const calls = {
   ...linkCalls,
+  ...dailyCalls,
   'status/get': call(nothing).answers<Status>(),
   /**
    * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even

@@ -58,6 +58,10 @@ export const linkCalls = {
       from: id.optional(),
     }),
   ).answers<readonly NameMatch[]>(),
+  /** The names of notes besides their titles: aliases, and the name of an imported file. */
+  'links/aliases': call(z.null()).answers<
+    readonly { readonly id: NoteId; readonly names: readonly string[] }[]
+  >(),
   /** The notes with open tasks, newest first. */
   'links/tasks': call(z.null()).answers<readonly NoteId[]>(),
   /** Tags of both kinds, with the parents of nested ones. */

@@ -74,11 +74,20 @@ function answersOf(device: Device): Answers {
     'links/graph': (request) => device.links.graph(request),
     'links/names': (request) => device.links.names(request),
     'links/tasks': () => device.links.tasks(),
+    'links/aliases': () => device.links.aliases(),
     'links/tags': () => device.links.tags(),
     'links/text': ({ id }) => device.links.text(id),
     'links/rename': ({ id, name }) => device.links.rename(id, name),
     'links/title-left': ({ id }) => device.links.titleLeft(id),
     'links/undo': ({ undo }) => device.links.undo(undo),
+    'daily/open': async (day) => {
+      const opened = await device.daily.open(day, saved)
+      if (!opened.ok) return opened
+      const { written: _written, ...note } = opened.value
+      return ok(note)
+    },
+    'tasks/list': (request) => device.daily.tasks(request),
+    'tasks/tick': (tick) => quietly(device.daily.tick(tick, saved)),
     'files/import': ({ files, ...run }, window) =>
       device.transfer.importFiles(
         run,

@@ -80,6 +80,15 @@ export class LinksApi {
     return matchNames((await this.#links()).index, request)
   }
 
+  async aliases(): Response<'links/aliases'> {
+    const { index } = await this.#links()
+    await index.named()
+    return [...index.all()].flatMap(({ trashed, names: { id, title, name, aliases } }) => {
+      const names = name === title || title === '' ? aliases : [name, ...aliases]
+      return trashed || names.length === 0 ? [] : { id, names }
+    })
+  }
+
   async tasks(): Response<'links/tasks'> {
     return notesWithOpenTasks((await this.#links()).index)
   }

@@ -11,6 +11,7 @@ import { diff } from './diff.ts'
 import { type Document, type TextStep, unknownAuthor, withSteps } from './document.ts'
 import { type EarlierMerge, type Meeting, meet, receiptFor } from './merge-apart.ts'
 import { mapOver, shownLength, textAfter, withCommands } from './queue.ts'
+import { isBareTemplate } from './template-creation.ts'
 import { composeAll } from './text.ts'
 import { union } from './union.ts'
 
@@ -144,7 +145,29 @@ function settleCreation(walk: Walk): void {
     walk.text = create.body
     walk.base = 1
     confirm(walk, 1)
-  } else becomeEdits(walk, create, rest)
+  } else if (isBareTemplate(create)) dropTemplate(walk, create, rest)
+  else becomeEdits(walk, create, rest)
+}
+
+/** Our template stands in for the note's first revision: what was written into it is merged with what the note holds now. */
+function dropTemplate(walk: Walk, { body }: CreateNote, rest: readonly NoteCommand[]): void {
+  const { note, client } = walk
+  walk.commands = rest
+  walk.firstSeq = (note.seqs[client]?.seq ?? 0) + 1
+  walk.sentCount = 0 // Only the creation was sent, and it can no longer be applied.
+  walk.base = 1
+  walk.text = body
+  takeForeign(walk, unknownAuthor, meetingOf(walk, diff(body, note.body), [2, note.rev]))
+  // Nobody else has written yet, so there is nothing to review.
+  if (note.rev === 1) walk.commands = walk.commands.map(withoutReceipt)
+  walk.base = note.rev
+  walk.text = note.body
+}
+
+function withoutReceipt(command: NoteCommand): NoteCommand {
+  if (command.kind !== 'note.change') return command
+  const { receipt: _dropped, ...plain } = command
+  return plain
 }
 
 /** Turns our creation into edits of the existing note. There is no common base, so both texts are kept. */

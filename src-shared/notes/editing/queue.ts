@@ -11,6 +11,7 @@ import { bodyBytesMax, sectionsMax } from '../replicated/limits.ts'
 import { type Changes, isIdle, lengthAfter, splice, split, weightOf } from '../replicated/splice.ts'
 import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
+import { isBareTemplate } from './template-creation.ts'
 import { compose, spliceAll } from './text.ts'
 
 /** Above this `weightOf`, a new command is started, because each keystroke maps and saves the whole last command. */
@@ -50,6 +51,7 @@ export function addChanges(
 
 function joinedTo(last: NoteCommand, changes: Changes, at: string): NoteCommand | null {
   if (last.kind === 'note.create') {
+    if (isBareTemplate(last)) return null
     const body = splice(last.body, changes)
     return fitsInBytes(body, bodyBytesMax) ? { ...last, body } : null
   }

@@ -36,6 +36,7 @@ export function fakeLinks(notes: FakeNotes) {
         })
     },
     'links/tasks': () => [],
+    'links/aliases': () => [],
     'links/tags': () => [],
     'links/text': ({ id }) => notes.all.get(id)?.text.toString() ?? null,
     'links/rename': rename,

@@ -1,0 +1,68 @@
+/** Templates are the notes of a notebook called Templates. */
+import type { Edit } from '../markdown/edits.ts'
+import { frontMatterOf } from '../notes/front-matter.ts'
+import { folded } from '../notes/scope.ts'
+import { formatLocalTime, type LocalTime } from './local-time.ts'
+
+interface Filed {
+  readonly notebook: string | null
+  readonly trashed: boolean
+}
+
+/** The notebook may be nested, as in an imported vault, and may have notebooks in it. */
+export function isTemplate({ notebook, trashed }: Filed): boolean {
+  return !trashed && notebook !== null && folded(notebook).split('/').includes('templates')
+}
+
+export interface TemplateValues extends LocalTime {
+  readonly title: string
+}
+
+const placeholders = /\{\{[ \t]{0,8}(date|time|title)(?::([^{}\r\n]{1,100}?))?[ \t]{0,8}\}\}/gi
+
+/** Replaces `{{date}}`, `{{time}}`, `{{title}}`, and formats such as `{{date:D MMMM}}`. Other braces stay. */
+export function fillTemplate(template: string, values: TemplateValues): string {
+  return template.replace(placeholders, (_whole, name: string, format?: string) => {
+    if (name.toLowerCase() === 'title') return values.title
+    const usual = name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'
+    return formatLocalTime(values, format?.trim() || usual)
+  })
+}
+
+export interface Insertion {
+  readonly edits: readonly Edit[]
+  /** The end of the inserted text, after the edits. */
+  readonly cursor: number
+}
+
+/**
+ * Inserts a filled template at `offset`. Its properties belong at the top of the note, wherever the cursor is; a property that
+ * the note has already keeps its value.
+ */
+export function insertTemplate(text: string, offset: number, template: string): Insertion {
+  const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
+  const source = template.replace(/\r\n?|\n/g, lineEnd)
+  const [own, added] = [frontMatterOf(text), frontMatterOf(source)]
+  const ended = (block: string): string => (block === '' || block.endsWith('\n') ? '' : lineEnd)
+  let properties: Edit = { from: 0, to: 0, insert: source.slice(0, added?.end ?? 0) }
+  const block = text.slice(0, own?.end ?? 0)
+  if (own === null)
+    properties = { ...properties, insert: properties.insert + ended(properties.insert) }
+  else {
+    const missing = added?.fields.filter(({ key }) => !own.fields.some((each) => each.key === key))
+    const lines = missing?.flatMap((field) => field.lines) ?? []
+    const closing = block.trimEnd().lastIndexOf('\n') + 1
+    properties = {
+      from: closing,
+      to: closing,
+      insert: lines.map((line) => line + lineEnd).join(''),
+    }
+  }
+  const at = Math.max(offset, block.length)
+  const body = (at === block.length ? ended(block) : '') + source.slice(added?.end ?? 0)
+  const edits =
+    properties.from === at
+      ? [{ from: at, to: at, insert: properties.insert + body }]
+      : [properties, { from: at, to: at, insert: body }]
+  return { edits, cursor: at + properties.insert.length + body.length }
+}

@@ -1,0 +1,121 @@
+/** Today's note and the task list through the local API of real devices. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { dailyNoteId } from '../../src-main/app/daily/daily-note.ts'
+import { tasksLimitMax } from '../../src-shared/ipc/daily-calls.ts'
+import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
+
+let group: Group
+let laptop: HeadlessDevice
+let desktop: HeadlessDevice
+
+const template =
+  '# {{date:dddd}} {{title}}\n\nBegun at {{time}}\n\n## Notes\n\n## Tasks\n- [ ] Stretch\n'
+const day = (device: HeadlessDevice, body: object, query = '') =>
+  device.call('POST', `/v1/daily${query}`, body)
+const create = async (note: object) => (await laptop.call('POST', '/v1/notes', note)).body.id
+const read = async (device: HeadlessDevice, id: unknown) =>
+  (await device.call('GET', `/v1/notes/${id}`)).body
+
+beforeAll(async () => {
+  group = await startGroup(['Laptop', 'Desktop'])
+  ;[laptop, desktop] = group.devices
+  const id = await create({
+    title: 'Daily',
+    notebook: 'Templates',
+    body: template,
+    tags: ['journal'],
+  })
+  await until('the template to arrive', async () => (await read(desktop, id)).body === template)
+})
+afterAll(() => group.close())
+
+test('the id of a day never changes between releases', () => {
+  expect(dailyNoteId('2026-05-01', 0)).toBe('6c39b986a8616a55dd4b36f49d1c09b2')
+})
+
+test('two offline devices make one note, with the template once and the words of both', async () => {
+  const write = async (device: HeadlessDevice, time: string, words: string) => {
+    const { status, body } = await day(device, { date: '2026-05-01', time }, '?wait=0')
+    expect([status, body.state]).toEqual([202, 'created'])
+    const { draft } = await read(device, body.id)
+    expect(draft).toContain(`Begun at ${time}`)
+    const text = draft.replace('## Notes\n', `## Notes\n${words}\n`)
+    await device.call('PUT', `/v1/notes/${body.id}?wait=0`, { body: text })
+    return body.id
+  }
+  await desktop.end('SIGTERM')
+  const id = await write(laptop, '08:15', 'Ran by the river.')
+  await laptop.end('SIGKILL')
+  await desktop.start()
+  expect(await write(desktop, '19:40', 'Dinner with Mira.')).toBe(id)
+  await laptop.start()
+  await until('both to have sent everything', async () => {
+    const notes = await Promise.all(group.devices.map((device) => read(device, id)))
+    return notes.every(({ pending, rev }) => pending === undefined && rev === notes[0].rev)
+  })
+  const note = await read(laptop, id)
+  expect(note).toMatchObject({ title: '2026-05-01', notebook: 'Daily', tags: ['journal'] })
+  expect(note.body).toMatch(
+    /^# Friday 2026-05-01\n\nBegun at (08:15|19:40)\n\n## Notes\n(Ran by the river.\nDinner with Mira.|Dinner with Mira.\nRan by the river.)\n\n## Tasks\n- \[ \] Stretch\n$/,
+  )
+  expect((await read(desktop, id)).body).toBe(note.body)
+  expect((await laptop.call('GET', '/v1/notes?notebook=Daily')).body.notes).toHaveLength(1)
+  expect((await laptop.call('GET', `/v1/notes/${id}/receipts`)).body.receipts).toEqual([])
+})
+
+test('a day’s note is found again, restored from the trash, and gets a new id after each purge', async () => {
+  const date = '2026-05-02'
+  const open = async () => (await day(laptop, { date }, '?wait=60000')).body
+  const both = await Promise.all([open(), open()])
+  expect(both.map(({ state }) => state).sort()).toEqual(['created', 'found'])
+  expect(both.map(({ id }) => id)).toEqual([dailyNoteId(date, 0), dailyNoteId(date, 0)])
+  await laptop.call('DELETE', `/v1/notes/${both[0].id}`)
+  expect(await open()).toEqual({ id: both[0].id, date, state: 'restored' })
+  expect((await read(laptop, both[0].id)).trashed).toBe(false)
+  for (const attempt of [1, 2]) {
+    await laptop.call('DELETE', `/v1/notes/${dailyNoteId(date, attempt - 1)}?purge=true`)
+    expect(await open()).toEqual({ id: dailyNoteId(date, attempt), date, state: 'created' })
+  }
+})
+
+test('a note that is named after the date is that day’s note, and bad dates are refused', async () => {
+  const id = await create({ title: '2023-09-12', notebook: 'Journal' })
+  expect(await day(laptop, { date: '2023-09-12' })).toMatchObject({ status: 200, body: { id } })
+  for (const bad of [{ date: '2026-02-30' }, { time: '25:00' }, { day: 'today' }]) {
+    expect((await day(laptop, bad)).status).toBe(400)
+  }
+  const { body } = await day(laptop, {})
+  expect(Math.abs(Date.parse(body.date) - Date.now())).toBeLessThan(2 * 86_400_000)
+})
+
+test('tasks are listed by note or by date, and ticked in a text that has changed', async () => {
+  for (const { id } of (await laptop.call('GET', '/v1/notes?notebook=Daily')).body.notes) {
+    await laptop.call('DELETE', `/v1/notes/${id}`)
+  }
+  await create({
+    body: 'Garden\n- [ ] Prune 📅 2026-03-01\n',
+    createdAt: '2026-01-01T00:00:00.000Z',
+  })
+  const id = await create({ body: 'Flat\n- [ ] Paint\n- [x] Move\n- [ ] Sign due: 2026-05-01\n' })
+  const list = async (query = '') => (await laptop.call('GET', `/v1/tasks${query}`)).body
+  const words = async (query = '') => (await list(query)).tasks.map(({ text }) => text)
+  expect(await words()).toEqual(['Paint', 'Sign', 'Prune'])
+  expect(await words('?by=due')).toEqual(['Prune', 'Sign', 'Paint'])
+  const { tasks, total } = await list('?limit=2')
+  expect([total, tasks.length]).toEqual([3, 2])
+  expect(tasks[1]).toMatchObject({ noteId: id, noteTitle: 'Flat', due: '2026-05-01' })
+
+  await laptop.call('PUT', `/v1/notes/${id}`, {
+    body: 'Flat\n- [ ] Sign due: 2026-05-01\n- [ ] Paint it\n',
+  })
+  const tick = ({ key }, done = true) =>
+    laptop.call('PATCH', `/v1/notes/${id}/tasks/${key}`, { done })
+  expect([(await tick(tasks[0])).status, (await tick(tasks[1])).status]).toEqual([409, 200])
+  expect((await read(laptop, id)).body).toBe('Flat\n- [x] Sign due: 2026-05-01\n- [ ] Paint it\n')
+  expect(await words()).toEqual(['Paint it', 'Prune'])
+  await tick(tasks[1], false)
+  expect(await words(`?limit=${tasksLimitMax}`)).toEqual(['Sign', 'Paint it', 'Prune'])
+  for (const query of ['by=size', 'limit=0', `limit=${tasksLimitMax + 1}`]) {
+    expect((await laptop.call('GET', `/v1/tasks?${query}`)).status).toBe(400)
+  }
+})

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { addDays, isDate, isTimeOfDay } from '../../../src-shared/daily/local-time.ts'
+import { fillTemplate, insertTemplate, isTemplate } from '../../../src-shared/daily/templates.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+
+const values = { date: '2027-01-02', time: '14:05:09', title: 'Costs in $& {{date}}' }
+
+test.each([
+  ['{{date}} {{time}}', '2027-01-02 14:05'],
+  ['# {{title}}', '# Costs in $& {{date}}'],
+  ['{{ Date }}', '2027-01-02'],
+  ['{{date:dddd, MMMM Do YYYY}}', 'Saturday, January 2nd 2027'],
+  ['{{date:ddd D MMM YY}} {{time:h:mm:ss a}}', 'Sat 2 Jan 27 2:05:09 pm'],
+  ['{{date:GGGG-[W]WW [Q]Q}}', '2026-W53 Q1'],
+  ['{{weather}} {date} {{date', '{{weather}} {date} {{date'],
+])('%s is filled in', (template, filled) => {
+  expect(fillTemplate(template, values)).toBe(filled)
+})
+
+test('only real dates and times are accepted', () => {
+  const dates = ['2028-02-29', '2027-02-29', '2027-13-01', '27-01-01', '2027-01-01 ']
+  expect(dates.map(isDate)).toEqual([true, false, false, false, false])
+  expect(['23:59', '23:59:59', '24:00', '7:00'].map(isTimeOfDay)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ])
+  expect(addDays('2026-12-31', 1)).toBe('2027-01-01')
+})
+
+test('notes in a notebook called Templates are templates, at any depth', () => {
+  const notebooks = ['Templates', 'Vault/templates', 'Templates/Work', 'My Templates', null]
+  const found = notebooks.map((notebook) => isTemplate({ notebook, trashed: false }))
+  expect(found).toEqual([true, true, true, false, false])
+  expect(isTemplate({ notebook: 'Templates', trashed: true })).toBe(false)
+})
+
+const meeting = '---\ntype: meeting\npeople:\n  - Mira\n---\n## Agenda\n'
+
+test.each([
+  ['plain text at the cursor', 'a | b', 'X', 'a X| b'],
+  ['into an empty note', '|', meeting, `${meeting}|`],
+  [
+    'properties at the top',
+    'Intro\n|',
+    meeting,
+    meeting.replace('## A', 'Intro\n## A').concat('|'),
+  ],
+  [
+    'only the missing properties',
+    '---\nType: call\n---\n|',
+    meeting,
+    '---\nType: call\npeople:\n  - Mira\n---\n## Agenda\n|',
+  ],
+  ['below the properties that hold the cursor', '---\na: |1\n---', 'X', '---\na: 1\n---\nX|'],
+  ['properties that end without a line end', 'Text|', '---\na: 1\n---', '---\na: 1\n---\nText|'],
+  ['with the line ends of the note', 'a\r\n|', 'b\nc\n', 'a\r\nb\r\nc\r\n|'],
+])('a template is inserted: %s', (_name, marked, template, expected) => {
+  const text = marked.replace('|', '')
+  const { edits, cursor } = insertTemplate(text, marked.indexOf('|'), template)
+  const after = applyEdits(text, edits)
+  expect(`${after.slice(0, cursor)}|${after.slice(cursor)}`).toBe(expected)
+})
