@@ -63,9 +63,14 @@ export function hasClass(element: HtmlElement, name: string): boolean {
   return (element.getAttribute('class') ?? '').split(/\s+/).includes(name)
 }
 
+/** Pasted HTML has its styles under another name: in the window, parsing a style violates the content security policy. */
+export function inlineStyle(element: HtmlElement): string | null {
+  return element.getAttribute('style') ?? element.getAttribute('data-style')
+}
+
 /** A property of the element's own `style` attribute in lower case, or the empty string. */
 export function styleOf(element: HtmlElement, property: string): string {
-  const style = element.getAttribute('style')
+  const style = inlineStyle(element)
   if (!style) return ''
   for (const declaration of style.toLowerCase().split(';').reverse()) {
     const colon = declaration.indexOf(':')

@@ -3,6 +3,7 @@ import {
   closest,
   type HtmlElement,
   hasClass,
+  inlineStyle,
   moveChildren,
   remove,
   rename,
@@ -122,7 +123,7 @@ function convertStyles(root: HtmlElement): void {
       unwrap(element)
       continue
     }
-    if (!element.hasAttribute('style') || element.querySelector(blocks)) continue
+    if (inlineStyle(element) === null || element.querySelector(blocks)) continue
     const decoration =
       styleOf(element, 'text-decoration') + styleOf(element, 'text-decoration-line')
     const wrappers = [

@@ -8,6 +8,7 @@ import {
   markdownTable,
 } from '../../../../src-shared/html/escape.ts'
 import { around, isWithin, literalNodes } from '../formatting/context.ts'
+import { withoutInlineStyles } from '../preview/sanitize.ts'
 import { activeCell } from '../tables/find-table.ts'
 import { tableCommand } from '../tables/table-commands.ts'
 import { fillCells } from '../tables/table-edits.ts'
@@ -77,7 +78,7 @@ class Pasting {
     this.#waiting.add(place)
     // If the device is unreachable the converter cannot load, and the words are pasted without their formatting.
     const markdown = await loadConverter().then(
-      ({ htmlToMarkdown }) => htmlToMarkdown(html),
+      ({ htmlToMarkdown }) => htmlToMarkdown(withoutInlineStyles(html)),
       () => '',
     )
     if (!this.#waiting.delete(place) || this.#view.state.readOnly) return

@@ -67,7 +67,7 @@ export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
 }
 
 /** Merely parsing a style makes the browser report a violation of the content security policy. Safety does not rest on this. */
-function withoutInlineStyles(html: string): string {
+export function withoutInlineStyles(html: string): string {
   return html
     .replace(/<(\/?)style\b/gi, '<$1template')
     .replace(/<base\b/gi, '<wbr')

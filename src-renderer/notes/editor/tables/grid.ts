@@ -14,10 +14,10 @@ import {
   WidgetType,
 } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { isRightToLeft } from '../line-direction.ts'
 import { modeOf } from '../preview/mode.ts'
 import { brokenTableNotice } from './broken-table.ts'
 import { activeCell, isGrid, isTypingSource } from './find-table.ts'
+import { wrappersOf } from './grid-wrappers.ts'
 import { type Cell, delimiterRow, type Row, readTable, rowOf, type Table } from './table-model.ts'
 
 /** A cell of up to this many characters is not wrapped. */
@@ -117,7 +117,9 @@ function drawTable(
   if (!isGrid(state, table)) return
   const isBegun = drawing.lastLine >= table.firstLine
   if (!isBegun)
-    drawing.wrappers.push(...wrappersOf(table).map((each) => each.range(table.from, table.to)))
+    drawing.wrappers.push(
+      ...wrappersOf(table, node).map((each) => each.range(table.from, table.to)),
+    )
   const first = doc.lineAt(Math.max(table.from, visible.from)).number - table.firstLine
   const last = doc.lineAt(Math.min(table.to, visible.to)).number - table.firstLine
   const cursor = state.readOnly ? -1 : state.selection.main.head
@@ -130,36 +132,28 @@ function drawTable(
   }
 }
 
-function wrappersOf({ doc, firstLine, indent }: Table): readonly BlockWrapper[] {
-  const { text } = doc.line(firstLine)
-  const dir = isRightToLeft(text.slice(0, 1_000)) ? 'rtl' : 'ltr'
-  const marks = text.slice(0, indent)
-  const place = marks.includes('>') ? ' is-quoted' : marks.length > 1 ? ' is-indented' : ''
-  const scroller = { class: `grid-scroller${place}`, dir }
-  return [
-    BlockWrapper.create({ tagName: 'div', attributes: scroller, rank: 20 }),
-    BlockWrapper.create({ tagName: 'div', attributes: { class: 'grid', role: 'table' }, rank: 10 }),
-  ]
-}
-
 function drawRow(table: Table, row: Row, cursor: number, { cells, lines }: Drawing): void {
   const isHeader = row.from === table.from
   const lineEnd = table.doc.lineAt(row.from).to
+  const missing = table.alignments.length - row.cells.length
   lines.push((isHeader ? headerLine : rowLine).range(row.from))
   for (const [column, cell] of row.cells.entries()) {
+    const isLast = column === row.cells.length - 1
     const from = column === 0 ? row.from : cell.from
-    const to = column === row.cells.length - 1 ? lineEnd : cell.to + 1
+    const to = !isLast ? cell.to + 1 : missing > 0 ? cell.to : lineEnd
     if (from === to) continue
     const shown = shownPart(cell, cursor)
     // An empty cell keeps one space: a composition needs a text node to begin in.
     const end = shown.start === shown.end ? Math.min(shown.end + 1, cell.to) : shown.end
     if (from < shown.start) lines.push(hidden.range(from, shown.start))
     if (end < to) lines.push(hidden.range(end, to))
-    cells.push(cellMark(table, cell, column, isHeader).range(from, to))
+    if (isLast && to < lineEnd) lines.push(hidden.range(to, lineEnd))
+    // A cell holds what is hidden at its edges, or the browser's caret would slip into the next. Missing cells stay outside.
+    const edges = { inclusiveStart: true, inclusiveEnd: missing <= 0 || to < lineEnd }
+    const look = cellLook(table, cell, column, isHeader)
+    cells.push(Decoration.mark({ ...look, ...edges }).range(from, to))
   }
-  for (let column = row.cells.length; column < table.alignments.length; column++) {
-    cells.push(missingCell.range(lineEnd))
-  }
+  for (let count = 0; count < missing; count++) cells.push(missingCell.range(lineEnd))
 }
 
 /** The content, with the spaces between it and the cursor. */
@@ -168,14 +162,14 @@ export function shownPart(cell: Cell, cursor: number): { start: number; end: num
   return { start: Math.min(cell.start, cursor), end: Math.max(cell.end, cursor) }
 }
 
-function cellMark(table: Table, cell: Cell, column: number, isHeader: boolean): Decoration {
+function cellLook(table: Table, cell: Cell, column: number, isHeader: boolean) {
   const length = cell.end - cell.start
   const size = length <= shortCellMax ? ' is-short' : length >= longCellMin ? ' is-long' : ''
   const alignment = table.alignments[column] ?? null
-  return Decoration.mark({
+  return {
     class: `grid-cell${size}${alignment === null ? '' : ` is-${alignment}`}`,
     attributes: { role: isHeader ? 'columnheader' : 'cell', 'data-column': String(column) },
-  })
+  }
 }
 
 const plugin = ViewPlugin.fromClass(Grids, { decorations: (grids) => grids.lines })
