@@ -35,6 +35,8 @@ export interface WindowBridge extends Bridge {
   saveHtml(title: string, html: string): Promise<Exported>
   /** Saves what the window would print. Null in a browser, whose print dialog does that. */
   readonly savePdf: ((title: string) => Promise<Exported>) | null
+  /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
+  readonly chooseFolder: (() => Promise<string | null>) | null
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileFacts): boolean
   /** Opens the file in another program or a new tab. */
@@ -92,6 +94,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     readFile: (hash) => desktop.readFile(hash),
     saveHtml: async (title, html) => exported(await desktop.saveHtml(title, html)),
     savePdf: async (title) => exported(await desktop.savePdf(title)),
+    chooseFolder: () => desktop.chooseFolder(),
     opensFile: ({ path }) => mayBeOpened(path),
     openFile: (file) => refusalOf(desktop.openFile(file)),
     openLink: (address) => {
@@ -170,6 +173,7 @@ function browserBridge(): WindowBridge {
       return { kind: 'begun', name }
     },
     savePdf: null,
+    chooseFolder: null,
     opensFile: ({ type }) =>
       type === 'application/pdf' || (shownAs(type) !== null && type !== 'image/svg+xml'),
     openFile: async ({ hash }) => {

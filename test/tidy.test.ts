@@ -227,6 +227,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...windowLayer, 'src-renderer/notes'],
     packages: [...windowPackages, 'd3-force'],
   },
+  'src-renderer/backup': { modules: windowLayer, packages: windowPackages },
   'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }

@@ -34,6 +34,7 @@ import { PeerListener } from '../net/listener.ts'
 import { tlsChannel } from '../net/tls-channel.ts'
 import type { Log } from '../replica/ports.ts'
 import { readListFile } from '../store/list-file.ts'
+import { restoreInto } from './backup/restore.ts'
 import { convertDirectory } from './directory/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from './directory/device-settings.ts'
 import { type HostDisk, setAside, settleLayout } from './directory/layout.ts'
@@ -56,6 +57,8 @@ export interface DeviceOptions {
   readonly vault?: Vault
   /** The private key is lost: the device keeps its notes and founds a group of one with a new key. */
   readonly isKeyLost?: boolean
+  /** A backup, or a folder of backups, from which an empty directory starts a new group. */
+  readonly restoreFrom?: string | null
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
   readonly caution?: string | null
   /**
@@ -103,7 +106,8 @@ export async function openDevice(options: DeviceOptions): Promise<Outcome<Device
   try {
     const real = { ...options, clock, offload: options.offload ?? threads(clock, log) }
     const opened = await openLocked({ options: real, disk, log, release })
-    if (!opened.ok) await release()
+    if (opened.ok) await opened.value.backup.backups.start()
+    else await release()
     return opened
   } catch (error) {
     await release()
@@ -134,6 +138,11 @@ export async function openLocked(own: {
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
   const { isKeyLost = false } = options
+  if (typeof options.restoreFrom === 'string') {
+    const ports = { clock, random, vault, name: settings.value.name }
+    const restored = await restoreInto(disk, options.restoreFrom, ports)
+    if (!restored.ok) return fail({ kind: 'damaged', message: restored.error })
+  }
   if (await isFirstRelease(disk)) {
     const ports = { clock, random, vault, name: settings.value.name }
     const converted = await convertDirectory(disk, ports)

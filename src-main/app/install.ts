@@ -14,6 +14,7 @@ import type { ChannelOf } from '../net/channel.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
 import type { Access } from './api/access.ts'
+import { BackupApi } from './api/backup-api.ts'
 import { DailyApi } from './api/daily-api.ts'
 import type { DeviceEvent } from './api/device-api.ts'
 import { DeviceEvents } from './api/device-events.ts'
@@ -79,6 +80,7 @@ export class Install {
   readonly links: LinksApi
   readonly daily: DailyApi
   readonly versions: VersionsApi
+  readonly backup: BackupApi
   readonly transfer: TransferApi
   readonly files: FileApi
   readonly windows: WindowsApi
@@ -123,6 +125,9 @@ export class Install {
     })
     this.links = new LinksApi(access)
     this.daily = new DailyApi(access)
+    const { install } = ports.settings
+    const changed = () => this.#events.status()
+    this.backup = new BackupApi(access, { dataDir, disk, random, log, install, name, changed })
     this.versions = new VersionsApi(access)
     this.transfer = new TransferApi(access, disk)
     this.windows = new WindowsApi({
@@ -235,6 +240,7 @@ export class Install {
     if (this.#isClosed) return
     this.#isClosed = true
     this.pairing.stop()
+    await this.backup.backups.close()
     await this.#neighbourhood.close()
     await this.#memberships.close()
     await this.pairing.closePort()
@@ -325,7 +331,7 @@ export class Install {
 
   #status(): Status {
     const loss = this.#loss()
-    return statusOf({
+    const status = statusOf({
       member: this.#memberships.current,
       name: this.#settings.name,
       version: appVersion,
@@ -337,6 +343,7 @@ export class Install {
       upgrade: this.#memberships.upgrade,
       isApart: this.#neighbourhood.isApart,
     })
+    return { ...status, backup: this.backup.backups.status }
   }
 
   #statusMoved(): void {

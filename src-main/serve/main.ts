@@ -43,6 +43,7 @@ export async function serveMain({ args, from, assets }: ServeMain): Promise<void
     defaultName: hostname(),
     listen: { host: peerHost, port: peerPort },
     discovery,
+    restoreFrom: options.value.restoreFrom,
     early: (device) => void serve(device),
   })
   if (!opened.ok) {

@@ -16,11 +16,13 @@ export interface ServeOptions {
   readonly discovery: boolean
   /** The printed address carries no token: what is printed may end up in a log that others read. */
   readonly quietToken: boolean
+  /** A backup to start from; absent: none. */
+  readonly restoreFrom?: string
 }
 
 export const usage = [
   'npm run serve -- [--data-dir DIR] [--name NAME] [--api-port N] [--peer-port N]',
-  '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token]',
+  '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token] [--restore BACKUP]',
 ].join('\n')
 
 /** `from`: base directory for relative paths. */
@@ -55,6 +57,7 @@ export function parseServeOptions(
     peerHost: wantedHost === null || everywhere.has(wantedHost) ? null : wantedHost,
     discovery: !values['no-discovery'],
     quietToken: values['quiet-token'],
+    ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
   })
 }
 
@@ -73,6 +76,7 @@ export function platformDataDir(
 export const serveFlags = {
   'data-dir': { type: 'string' },
   name: { type: 'string' },
+  restore: { type: 'string' },
   'api-port': { type: 'string' },
   'peer-port': { type: 'string' },
   'peer-host': { type: 'string' },

@@ -14,6 +14,7 @@ import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts
 import { PageKeys } from './page-keys.ts'
 import { type GateKind, problemResponse } from './problem.ts'
 import { attachmentRoutes } from './routes/attachments.ts'
+import { backupRoutes } from './routes/backups.ts'
 import { dailyRoutes } from './routes/daily.ts'
 import { deviceRoutes } from './routes/devices.ts'
 import { eventRoutes } from './routes/events.ts'
@@ -134,6 +135,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   deviceRoutes(app, options.device)
   transferRoutes(app, options.device, connections)
   attachmentRoutes(app, options.device)
+  backupRoutes(app, options.device)
   eventRoutes(app, options.device)
   app.get(`${shownFilesPath}:key/:name`, async (c) => {
     if (!keys.has(c.req.param('key')))

@@ -60,6 +60,7 @@ export function givenOptions(args: readonly string[], from: string): readonly st
     if (token.kind !== 'option' || !Object.hasOwn(serveFlags, token.name)) return []
     const { name, value } = token
     if (value === undefined) return [`--${name}`]
-    return [`--${name}=${name === 'data-dir' && value !== '' ? resolve(from, value) : value}`]
+    const isPath = name === 'data-dir' || name === 'restore'
+    return [`--${name}=${isPath && value !== '' ? resolve(from, value) : value}`]
   })
 }

@@ -11,6 +11,7 @@ import { handlers } from '../app/api/handlers.ts'
 import type { Device } from '../app/device.ts'
 import {
   callChannel,
+  chooseFolderChannel,
   coloursChannel,
   eventChannel,
   exportChannel,
@@ -61,6 +62,12 @@ export function serveIpc(device: Device, acts: ShellActs): void {
   guarded(readFileChannel, (_event, hash) => readFile(device.files, hash))
   guarded(saveHtmlChannel, (_event, title, html) => saveHtml(title, html))
   guarded(savePdfChannel, (event, title) => savePdf(event.sender, title))
+  guarded(chooseFolderChannel, async () => {
+    const { filePaths } = await dialog.showOpenDialog({
+      properties: ['openDirectory', 'createDirectory'],
+    })
+    return filePaths[0] ?? null
+  })
   guarded(openFileChannel, (_event, file) => openFile(device.files, file))
   guarded(openLinkChannel, (_event, text) => openOutside(text))
   guarded(openNoteChannel, async (_event, note) => {

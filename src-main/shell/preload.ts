@@ -4,6 +4,7 @@ import type { EventName, Events } from '../../src-shared/ipc/contract.ts'
 import type { DesktopBridge, Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import {
   callChannel,
+  chooseFolderChannel,
   coloursChannel,
   commandChannel,
   eventChannel,
@@ -46,6 +47,7 @@ const desktop: DesktopBridge = {
   readFile: (hash) => ipcRenderer.invoke(readFileChannel, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(saveHtmlChannel, title, html),
   savePdf: (title) => ipcRenderer.invoke(savePdfChannel, title),
+  chooseFolder: () => ipcRenderer.invoke(chooseFolderChannel),
   openFile: (file) => ipcRenderer.invoke(openFileChannel, file),
   export: (ids) => ipcRenderer.invoke(exportChannel, ids),
   openLink: (address) => ipcRenderer.invoke(openLinkChannel, address),

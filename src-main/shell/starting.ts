@@ -18,7 +18,7 @@ export async function openWithWays(
   settings: SettingsFile,
   early: (device: Device) => void,
 ): Promise<Device | 'again' | null> {
-  const { dataDir, name, peerHost, peerPort, discovery } = options
+  const { dataDir, name, peerHost, peerPort, discovery, restoreFrom } = options
   for (let isKeyLost = false; ; ) {
     const { vault, caution } = await keyRing(safeStorage, process.platform)
     const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
@@ -38,6 +38,7 @@ export async function openWithWays(
       defaultName: hostname(),
       listen: { host: peerHost, port: peerPort },
       discovery,
+      restoreFrom,
       early: (device) => {
         isShown = true
         early(device)

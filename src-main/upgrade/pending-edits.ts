@@ -10,7 +10,10 @@ import { awakeNote } from '../../src-shared/notes/replicated/state.ts'
 import type { OldNotes } from './old-directory.ts'
 
 /** Drops the commands that the log has already. A start turns the edits of a deleted note into a new note. */
-export function pendingUnder(client: DeviceId, old: OldNotes): readonly PendingNote[] {
+export function pendingUnder(
+  client: DeviceId,
+  old: Pick<OldNotes, 'state' | 'pending'>,
+): readonly PendingNote[] {
   const moved = old.pending.map((pending): PendingNote => {
     const { noteId, base } = pending
     const note = awakeNote(old.state, noteId)

@@ -16,6 +16,7 @@ import {
   tagLengthMax,
   titleLengthMax,
 } from '../notes/replicated/limits.ts'
+import { backupCalls } from './backup-calls.ts'
 import { type Call, call } from './call.ts'
 import type {
   AddedFile,
@@ -115,6 +116,7 @@ const oneDevice = z.strictObject({ id: deviceId })
 
 export const calls = {
   ...linkCalls,
+  ...backupCalls,
   ...dailyCalls,
   'status/get': call(nothing).answers<Status>(),
   /**

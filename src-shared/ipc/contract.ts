@@ -9,6 +9,7 @@ import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
+import type { BackupStatus } from './backup-calls.ts'
 import type { LinksChanged } from './links.ts'
 
 // ---- notes -------------------------------------------------------------------------------------------------------
@@ -323,6 +324,7 @@ export interface Status {
   /** Technical details (log size, addresses, paths), in display order. */
   readonly details: readonly { readonly label: string; readonly value: string }[]
   readonly diagnostics: Diagnostics
+  readonly backup?: BackupStatus
 }
 
 /** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */

@@ -31,6 +31,8 @@ export interface DesktopBridge extends Bridge {
   saveHtml(title: string, html: string): Promise<Outcome<string | null, Refusal>>
   /** The same with a PDF of what the window would print. */
   savePdf(title: string): Promise<Outcome<string | null, Refusal>>
+  /** Shows a folder dialog. Returns the path, or null if cancelled. */
+  chooseFolder(): Promise<string | null>
   /** Opens a read-only copy in the system's default program. */
   openFile(file: OutsideFile): Promise<Outcome<null, Refusal>>
   /** Opens an https, http or mailto address outside; the main process checks it again. */

@@ -66,6 +66,12 @@ function answersOf(device: Device): Answers {
     'notes/resolve': ({ id, ...ask }, window) =>
       quietly(device.versions.resolve(id, ask, saved, window)),
     'notes/search': (ask) => device.notes.search(ask),
+    'backups/list': ({ folder }) => device.backup.list(folder),
+    'backups/create': ({ folder }) => device.backup.create(folder),
+    'backups/schedule': ({ folder }) => device.backup.schedule(folder),
+    'backups/verify': ({ path }) => device.backup.verify(path),
+    'backups/notes': ({ path }) => device.backup.notes(path),
+    'backups/restore': ({ path, ids }) => device.backup.restore(path, ids),
     'links/resolve': (request) => device.links.resolve(request),
     'links/backlinks': (request) => device.links.backlinks(request),
     'links/mentions': (request) => device.links.mentions(request),

@@ -67,7 +67,7 @@ async function writeBeside(disk: Disk, ports: ConvertPorts): Promise<Outcome<nul
   return ok(null)
 }
 
-async function writeOutbox(disk: Disk, pending: readonly PendingNote[]): Promise<void> {
+export async function writeOutbox(disk: Disk, pending: readonly PendingNote[]): Promise<void> {
   const opened = await openOutbox(disk, { dir: 'outbox' })
   if (!opened.ok) throw new Error(`${opened.error.file} cannot be opened`)
   const { outbox } = opened.value

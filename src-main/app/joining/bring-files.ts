@@ -14,6 +14,8 @@ import type { LastState } from './last-state.ts'
 /** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (text: string, origin: Origin | null) => string
 
+type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'>
+
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
 interface Since {
   readonly index: number
@@ -24,7 +26,7 @@ interface Since {
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
  * next free name, and the returned function updates the links.
  */
-export async function bringFiles(from: LastState, to: Member, since: Since): Promise<Relink> {
+export async function bringFiles(from: FilesFrom, to: Member, since: Since): Promise<Relink> {
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
@@ -55,7 +57,7 @@ function withName(target: string, isWiki: boolean, { path }: NamedFile): string 
 
 /** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
 function filesOf(
-  { clusterId, state, pendingFiles }: LastState,
+  { clusterId, state, pendingFiles }: FilesFrom,
   to: Member,
   since: Since,
 ): readonly NamedFile[] {

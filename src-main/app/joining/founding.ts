@@ -11,7 +11,7 @@ import { openJournal } from '../../journal/open.ts'
 import type { ConfState } from '../../raft/entry.ts'
 import { emptyConfState } from '../../raft/log/memory-storage.ts'
 import type { MembershipsPorts } from '../memberships.ts'
-import { frozenRecords } from '../state/frozen-records.ts'
+import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
 import type { LastState } from './last-state.ts'
 import { writeParent } from './parent-file.ts'
 
@@ -22,6 +22,8 @@ export interface Founding {
   readonly name: string
   readonly addresses: readonly string[]
   readonly at: string
+  /** Loads the texts that `from.state` does not hold. */
+  readonly freezing?: Freezing
 }
 
 /**
@@ -45,7 +47,11 @@ export async function foundFrom(
     const founder = founderOf(founding, index)
     const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
     putMembers(state, successors(state.members, founder, index))
-    await journal.saveSnapshot({ index, term, confState }, frozenRecords(freeze(state)), 0)
+    await journal.saveSnapshot(
+      { index, term, confState },
+      frozenRecords(freeze(state), founding.freezing),
+      0,
+    )
     // After this index the old group may have committed different entries.
     await writeParent(disk, { clusterId, index: agreedIndex, at })
   } finally {

@@ -178,6 +178,7 @@ export function statusOf(status: Status) {
     version,
     trouble: trouble ?? diagnostics.store.failure ?? null,
     loss,
+    backup: status.backup,
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
     notice: keptNotesMessage(status.keptNotes ?? []),
     keptNotes: status.keptNotes ?? [],
