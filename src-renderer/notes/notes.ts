@@ -2,7 +2,6 @@ import type { EditorView } from '@codemirror/view'
 import { createContext, useContext } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary, Status } from '../../src-shared/ipc/contract.ts'
-import { noteInLink } from '../../src-shared/ipc/note-link.ts'
 import type { WhyNot, WindowBridge } from '../bridge.ts'
 import type { Notices } from '../ui/announce.ts'
 import { count } from '../ui/number-format.ts'
@@ -14,6 +13,7 @@ import { writingTools } from './editor/writing-tools.ts'
 import { createNoteFiles, type NoteFiles } from './files/note-files.ts'
 import { createPast, type PastCalls } from './history/past.ts'
 import { createImports, type Imports } from './import/imports.ts'
+import { createNoteLinks, type NoteLinks } from './links/note-links.ts'
 import { type BrowseStore, createBrowseStore } from './list/browse-store.ts'
 import { createOrganise, type Organise } from './list/organise.ts'
 import { createSavedSearches, type SavedSearches } from './list/saved-searches.ts'
@@ -63,6 +63,7 @@ export interface Notes {
   readonly imports: Imports
   readonly presence: PresenceStore
   readonly files: NoteFiles
+  readonly links: NoteLinks
   readonly past: PastCalls
   /** For the style sheets of editors, under the strict content security policy. */
   readonly nonce: string
@@ -111,16 +112,22 @@ interface NotesPorts {
 
 export function createNotes(bridge: WindowBridge, { notices, nonce, status }: NotesPorts): Notes {
   const link = createStore<string | null>(null)
-  const openAddress = (address: string): void => {
-    const note = noteInLink(address)
-    if (note === null) link.set(address)
-    else notes.openAt(note)
-  }
+  const links = createNoteLinks(bridge, {
+    notices,
+    sessions: () => sessions,
+    summary: (id) => store.get().byId.get(id),
+    openAt: (id, options) => notes.openAt(id, options),
+    openOutside: link.set,
+    showTag: (tag) => {
+      browse.search('')
+      browse.show({ kind: 'tag', tag })
+    },
+  })
   const files = createNoteFiles(bridge, { open: () => session.get(), notices })
   const usesVimKeys = createStoredFlag('quire.vim')
-  const extensions = editorExtensions({ nonce, openLink: openAddress, files: files.inText })
+  const extensions = editorExtensions({ nonce, openLink: links.openAddress, files: files.inText })
   const tools = writingTools({ usesVimKeys, attach: (some, at) => void files.attach(some, at) })
-  const sessions = createSessions(bridge, [extensions, tools])
+  const sessions = createSessions(bridge, [extensions, tools, links.inText])
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
   const say = (refused: WhyNot): boolean => {
@@ -187,6 +194,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     presence: createPresence(bridge),
     past: createPast(bridge),
     files,
+    links,
     nonce,
     usesVimKeys,
     showsOutline: createStoredFlag('quire.outline'),

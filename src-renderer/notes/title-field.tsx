@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { inWords } from '../bridge.ts'
@@ -20,13 +20,15 @@ function untitled(session: NoteSession, note: NoteSummary | undefined): string {
 }
 
 /**
- * An explicit title is the field's value. A title derived from the text or the file name is only its placeholder. Typing sets an
- * explicit title; clearing the field returns to the derived one.
+ * An explicit title is the field's value. A title derived from the text or the file name is its placeholder, and its value while
+ * it has the focus. Changing it renames the note; clearing the field returns to the derived title.
  */
 export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const notes = useNotes()
   const asked = useStore(notes.asked)
   const field = useRef<HTMLInputElement>(null)
+  /** Escape moves the focus before the field is drawn again. */
+  const isCancelled = useRef(false)
   const [typed, setTyped] = useState<string | null>(null)
   const [isFocused, setFocused] = useState(false)
   const waiting = useStore(session.title)
@@ -37,6 +39,12 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       : null,
   )
   const given = waiting ?? (note === undefined || note.titleDerived ? '' : note.title)
+  const derived = note?.titleDerived === true ? note.title : ''
+  const isDerived = given === ''
+  // Typing replaces a derived title, which has just appeared in the field.
+  useLayoutEffect(() => {
+    if (isFocused && isDerived) field.current?.select()
+  }, [isFocused, isDerived])
   useEffect(() => {
     if (asked !== 'title') return
     field.current?.focus()
@@ -47,10 +55,19 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const keep = async (): Promise<void> => {
     setFocused(false)
     setTyped(null)
-    const wanted = (typed ?? given).trim()
-    if (wanted === given) return
+    const wanted = isCancelled.current ? given : (typed ?? given).trim()
+    isCancelled.current = false
+    if (wanted === given || (given === '' && wanted === derived)) return
+    // A note's first title is no news, unless it changed links.
+    const isNews = (note?.title ?? '') !== ''
     try {
-      const refused = await session.retitle(wanted)
+      const refused = await session.retitle(wanted, (renamed) => {
+        if (!isNews && renamed.updated.length === 0) return
+        notes.links.announce(
+          wanted === '' ? 'Removed the title.' : `Renamed to “${wanted}”.`,
+          renamed,
+        )
+      })
       if (refused === null) return
       notes.notices.say(refused.message)
       setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
@@ -64,10 +81,10 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       notes.focusText()
     } else if (event.key === 'Escape') {
       setTyped(given)
+      isCancelled.current = true
       notes.focusText()
     }
   }
-  const derived = note?.titleDerived === true ? note.title : ''
   const placeholder = cached ?? (derived === '' ? untitled(session, note) : derived)
   return (
     <input
@@ -82,7 +99,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       }
       placeholder={plainly(placeholder)}
       // While it is edited it holds the marks themselves, or the signs would be saved in their place.
-      value={typed ?? (isFocused ? given : plainly(given))}
+      value={typed ?? (isFocused ? given || derived : plainly(given))}
       maxLength={titleLengthMax}
       readOnly={!isWritable}
       onChange={(event) => setTyped(event.target.value)}

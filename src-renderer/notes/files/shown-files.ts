@@ -34,8 +34,11 @@ export function hasFileEnding(path: string): boolean {
   return fileEnding.test(path)
 }
 
-function lookUp(state: EditorState, link: string): FileFacts | null | undefined {
-  const note = noteOf(state)
+function lookUp(
+  state: EditorState,
+  link: string,
+  note = noteOf(state),
+): FileFacts | null | undefined {
   return note === null ? null : (state.facet(filePorts)?.store.facts ?? (() => null))(note, link)
 }
 
@@ -55,22 +58,27 @@ export function openFile(state: EditorState, file: FileFacts): void {
 }
 
 /** Null for an address that cannot be shown. */
-export function widgetFor(state: EditorState, found: FoundLink): WidgetType | null {
+export function widgetFor(
+  state: EditorState,
+  found: FoundLink,
+  note = noteOf(state),
+): WidgetType | null {
   const ports = state.facet(filePorts)
   if (ports === undefined) return null
   if (isOnWeb(found.link)) return new WebPictureWidget(found, ports)
   if (isExternalAddress(found.link)) return null
-  return new FileWidget(found, lookUp(state, found.link), ports)
+  return new FileWidget(found, lookUp(state, found.link, note), ports)
 }
 
-/** For a picture inside other content, which is drawn once: waits for the lookup. */
+/** For a picture inside other content, which is drawn once: waits for the lookup. `note`: whose content it is. */
 export async function fileWidget(
   { state }: EditorView,
   picture: Pick<FoundLink, 'link' | 'alt' | 'width'>,
+  note = noteOf(state),
 ): Promise<WidgetType | null> {
   const store = state.facet(filePorts)?.store
   const isPending = () =>
-    !isExternalAddress(picture.link) && lookUp(state, picture.link) === undefined
+    !isExternalAddress(picture.link) && lookUp(state, picture.link, note) === undefined
   if (store !== undefined && isPending()) {
     await new Promise<void>((resolve) => {
       const unsubscribe = store.subscribe(() => {
@@ -80,5 +88,5 @@ export async function fileWidget(
       })
     })
   }
-  return widgetFor(state, { ...picture, from: 0, to: 0, isShown: true })
+  return widgetFor(state, { ...picture, from: 0, to: 0, isShown: true }, note)
 }

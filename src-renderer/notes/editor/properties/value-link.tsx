@@ -26,7 +26,8 @@ export function ValueLink({ view, text, isTag = false }: ValueLinkProps): ReactN
     <button
       type="button"
       className={classes('property-link', look)}
-      title={link?.destination ?? text}
+      title={link === null || link.isExternal ? (link?.destination ?? text) : undefined}
+      data-link={link === null ? undefined : text}
       dir="auto"
       onClick={open}
     >

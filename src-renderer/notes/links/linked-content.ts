@@ -1,0 +1,171 @@
+/** Another note, or a part of it, as it is now: for embeds and previews. */
+import type { EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fileLinkOf } from '../../../src-shared/files/links.ts'
+import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
+import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { startBehindTitle } from '../../../src-shared/notes/title.ts'
+import { unlessLost } from '../../bridge.ts'
+import { plainly } from '../../ui/number-format.ts'
+import { asNoteLink } from '../editor/preview/link-targets.ts'
+import { fileWidget, hasFileEnding } from '../files/shown-files.ts'
+import { renderMarkdown } from '../render/render-markdown.ts'
+import { type Embed, element, type RenderPorts } from '../render/rendering.ts'
+import type { Following, Gesture } from './following.ts'
+import type { LinkStore } from './link-store.ts'
+
+/** Embeds inside embeds become links beyond this depth, and beyond this number in one note. */
+export const embedDepthMax = 3
+export const nestedEmbedsMax = 20
+/** More of a text is not shown, in UTF-16 units. */
+export const shownLengthMax = 50_000
+
+export interface ContentPorts {
+  readonly store: LinkStore
+  readonly following: Following
+  showTag(tag: string): void
+}
+
+export interface Shown {
+  readonly target: LinkedNote
+  readonly anchor: Anchor
+}
+
+export interface LinkedContent {
+  readonly element: HTMLElement
+  destroy(): void
+}
+
+export function keyOf(id: NoteId | null, { heading, block }: Anchor): string {
+  return JSON.stringify([id, heading, block])
+}
+
+/** `outer`: the keys of the contents that this one stands in, so that a cycle ends in a link. */
+export function linkedContent(
+  ports: ContentPorts,
+  view: EditorView,
+  { target, anchor }: Shown,
+  outer: readonly string[],
+): LinkedContent {
+  const name = [target.title || 'Untitled', ...(anchor.heading?.split('#') ?? [])].join(' › ')
+  const title = element('a', 'linked-title', [plainly(name)])
+  title.dir = 'auto'
+  onFollow(title, (event) => ports.following.open(target.id, anchor, event))
+  const body = element('div', 'linked-body')
+  const chain = [...outer, keyOf(target.id, anchor)]
+  let shown: string | null | undefined
+  let inner: Inner | null = null
+  const unfollow = ports.store.followText(target.id, (text) => {
+    const part = text === null ? null : partOf(text, { target, anchor })
+    if (part === shown) return
+    shown = part
+    inner?.destroy()
+    inner = innerPorts(ports, view, target.id, chain)
+    if (part === null || part.trim() === '') body.replaceChildren(remark(emptyWords(part, anchor)))
+    else {
+      const { element: rendered, ready } = renderMarkdown(part.slice(0, shownLengthMax), inner)
+      const rest = part.length > shownLengthMax ? [remark('Open the note to read on.')] : []
+      body.replaceChildren(rendered, ...rest)
+      void ready.then(() => view.requestMeasure())
+    }
+    view.requestMeasure()
+  })
+  return {
+    element: element('div', 'linked-content', [title, body]),
+    destroy: () => {
+      unfollow()
+      inner?.destroy()
+    },
+  }
+}
+
+/** Without a first line that only repeats the title above it. */
+function partOf(text: string, { target, anchor }: Shown): string | null {
+  const part = anchoredText(text, anchor)
+  if (part === null || anchor.block !== null) return part
+  if (anchor.heading !== null) return part.replace(/^.*(?:\r?\n(?:[=-]+[ \t]*(?=\r?\n|$))?)?/, '')
+  return /^\s*#{1,6}\s/.test(part) ? part.slice(startBehindTitle(part, target.title)) : part
+}
+
+function emptyWords(part: string | null, { heading, block }: Anchor): string {
+  if (part !== null)
+    return heading === null ? 'This note has no text.' : 'This section has no text.'
+  if (block !== null) return 'This note has no such block.'
+  return heading === null ? 'This note was deleted.' : 'This note has no such heading.'
+}
+
+function remark(words: string): HTMLElement {
+  return element('p', 'linked-remark', [words])
+}
+
+interface Inner extends RenderPorts {
+  destroy(): void
+}
+
+/** Links and embeds inside the content count from its own note. */
+function innerPorts(
+  ports: ContentPorts,
+  view: EditorView,
+  from: NoteId,
+  chain: readonly string[],
+): Inner {
+  const { store, following } = ports
+  const links = new Map<HTMLElement, MarkdownLink>()
+  const nested: LinkedContent[] = []
+  let isDestroyed = false
+  const dim = (link: MarkdownLink, anchor: HTMLElement): void => {
+    anchor.classList.toggle('is-missing', store.target(from, asNoteLink(link)) === null)
+  }
+  const unsubscribe = store.subscribe(() => links.forEach(dim))
+  const embedNote = async (link: MarkdownLink): Promise<Node | null> => {
+    const target = await store.resolve(from, asNoteLink(link)).catch(unlessLost)
+    const isFull = chain.length > embedDepthMax || nested.length >= nestedEmbedsMax
+    if (!target || isDestroyed || isFull || chain.includes(keyOf(target.id, link))) return null
+    const content = linkedContent(ports, view, { target, anchor: link }, chain)
+    nested.push(content)
+    return element('div', 'note-embed', [content.element])
+  }
+  const embedFile = async ({ link, destination, alt, width }: Embed): Promise<Node | null> => {
+    const picture = { link: link === null ? destination : fileLinkOf(link), alt, width }
+    return (await fileWidget(view, picture, from))?.toDOM(view) ?? null
+  }
+  const isToNote = (link: MarkdownLink) =>
+    !link.isExternal && !link.isLoose && !hasFileEnding(link.path)
+  return {
+    link: (anchor, link) => {
+      // An attachment is opened from its own note.
+      if (!isToNote(link)) return onFollow(anchor, (event) => following.open(from, whole, event))
+      links.set(anchor, link)
+      dim(link, anchor)
+      onFollow(anchor, (event) => following.follow(from, asNoteLink(link), event))
+    },
+    address: (anchor, address) => {
+      anchor.title = plainly(address)
+      onFollow(anchor, (event) => following.openAddress(address, event))
+    },
+    tag: (pill, name) => onFollow(pill, () => ports.showTag(name)),
+    embed: (embed) =>
+      embed.link !== null && isToNote(embed.link) ? embedNote(embed.link) : embedFile(embed),
+    destroy: () => {
+      isDestroyed = true
+      unsubscribe()
+      for (const content of nested) content.destroy()
+    },
+  }
+}
+
+const whole: Anchor = { heading: null, block: null }
+
+function onFollow(target: HTMLElement, follow: (event: Gesture) => void): void {
+  target.role = 'link'
+  target.tabIndex = 0
+  const handle = (event: Gesture): void => {
+    if (event instanceof KeyboardEvent ? event.key !== 'Enter' : event.button > 1) return
+    event.preventDefault()
+    event.stopPropagation()
+    follow(event)
+  }
+  for (const type of ['click', 'auxclick', 'keydown'] as const)
+    target.addEventListener(type, handle)
+}

@@ -1,0 +1,64 @@
+import { type EditorView, WidgetType } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { element } from '../render/rendering.ts'
+import { type ContentPorts, keyOf, linkedContent, type Shown } from './linked-content.ts'
+
+/** Measured heights, so that scrolling past an embed that is drawn again does not jump. */
+const heights = new Map<string, number>()
+const heightsMax = 1_000
+const cleanups = new WeakMap<HTMLElement, () => void>()
+
+/** `![[Note]]` and `![[Note#Heading]]` in the editor. */
+export class NoteEmbed extends WidgetType {
+  readonly #ports: ContentPorts
+  readonly #shown: Shown & { readonly within: NoteId | null }
+  readonly #key: string
+
+  constructor(ports: ContentPorts, shown: Shown & { readonly within: NoteId | null }) {
+    super()
+    this.#ports = ports
+    this.#shown = shown
+    this.#key = keyOf(shown.target.id, shown.anchor)
+  }
+
+  override eq(other: NoteEmbed): boolean {
+    return other.#key === this.#key && other.#shown.target.title === this.#shown.target.title
+  }
+
+  override get estimatedHeight(): number {
+    return heights.get(this.#key) ?? -1
+  }
+
+  override toDOM(view: EditorView): HTMLElement {
+    const outer = [keyOf(this.#shown.within, { heading: null, block: null })]
+    const content = linkedContent(this.#ports, view, this.#shown, outer)
+    const box = element('span', 'note-embed', [content.element])
+    box.role = 'group'
+    box.ariaLabel = `Embedded note: ${this.#shown.target.title}`
+    // Keeps its room until the text has arrived.
+    box.style.minHeight = `${heights.get(this.#key) ?? 0}px`
+    const observer = new ResizeObserver(() => {
+      if (box.querySelector('.linked-body:empty') !== null || box.offsetHeight === 0) return
+      box.style.minHeight = ''
+      if (heights.size >= heightsMax) heights.clear()
+      heights.set(this.#key, box.offsetHeight)
+      view.requestMeasure()
+    })
+    observer.observe(content.element)
+    // A click beside the content shows the embed's source. `posAtDOM` is asked now: the text above may have changed.
+    box.addEventListener('click', ({ target }) => {
+      if (target !== box && target !== content.element) return
+      view.focus()
+      view.dispatch({ selection: { anchor: view.posAtDOM(box) } })
+    })
+    cleanups.set(box, () => {
+      observer.disconnect()
+      content.destroy()
+    })
+    return box
+  }
+
+  override destroy(box: HTMLElement): void {
+    cleanups.get(box)?.()
+  }
+}
