@@ -53,7 +53,8 @@ export class TypedTitles {
     const was = readDocument(before)
     if (was === null || was.ownTitle !== null || was.origin !== null) return
     if (readDocument(after)?.title === was.title) return
-    const head = headOf(before.text, was.title)
+    // A space before the first new word has not changed the title yet.
+    const head = headOf(before.text, was.title).replace(/[ \t]$/, '')
     this.#typing.set(id, detached({ window, name: was.title, head }))
     this.#ports.index.hold(id, was.title)
     const names = namesOf(was)

@@ -1,4 +1,5 @@
 /** Another note, or a part of it, as it is now: for embeds and previews. */
+import { frontMatterOf, listUnder } from '../../../src-shared/notes/front-matter.ts'
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
@@ -85,7 +86,18 @@ function partOf(text: string, { target, anchor }: Shown): string | null {
   const part = anchoredText(text, anchor)
   if (part === null || anchor.block !== null) return part
   if (anchor.heading !== null) return part.replace(/^.*(?:\r?\n(?:[=-]+[ \t]*(?=\r?\n|$))?)?/, '')
-  return /^\s*#{1,6}\s/.test(part) ? part.slice(startBehindTitle(part, target.title)) : part
+  const body = /^\s*#{1,6}\s/.test(part) ? part.slice(startBehindTitle(part, target.title)) : part
+  return body.trim() === '' ? propertiesOf(text) : body
+}
+
+/** For a note that has nothing else, such as a book or a person. */
+function propertiesOf(text: string): string {
+  const matter = frontMatterOf(text)
+  const lines = matter?.fields.flatMap(({ key }) => {
+    const values = listUnder(matter, key)
+    return values.length === 0 ? [] : `- ${key}: ${values.join(', ')}`
+  })
+  return lines?.join('\n') ?? ''
 }
 
 function emptyWords(part: string | null, { heading, block }: Anchor): string {
