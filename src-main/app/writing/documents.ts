@@ -415,7 +415,7 @@ export class Documents {
 
   /** The document without the commands whose preconditions no longer hold. The author of a purge is told. */
   #withoutOutdated(open: OpenNote): Document {
-    const { document, purge } = withdrawOutdated(open.document)
+    const { document, purge } = withdrawOutdated(open.document, this.#ports.state().renames)
     if (purge === null || document.note === null) return document
     settleWaiters(open, { kind: 'refused', reason: changedSinceSeen }, purge.seq)
     this.#ports.notPurged(document.note)

@@ -168,7 +168,7 @@ export class Renames {
           const isMoved = document.pending.commands.some(
             (command) => isMove(command) && command.at === job.at,
           )
-          return ok(isMoved ? document : withMoves(document, changes, job.at))
+          return ok(isMoved ? document : withMoves(document, changes, job.at, job))
         },
         { ms: 0 },
       ),

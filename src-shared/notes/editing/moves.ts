@@ -7,6 +7,7 @@ import { type NameChange, renamedName } from '../replicated/renaming.ts'
 import { isSameName } from '../scope.ts'
 import { type Document, draftOfDocument, isGone, saying } from './document.ts'
 import type { NoteDraft } from './draft.ts'
+import { usesNames } from './preconditions.ts'
 import { withCommands } from './queue.ts'
 
 type Named = Pick<NoteDraft, 'fields' | 'tags'>
@@ -27,19 +28,30 @@ export function changesIn(note: Named, rename: NameChange): readonly NameChange[
   return rename.to.length > rename.from.length ? changes.reverse() : changes
 }
 
-/** Queues a move for each exact name that the note has. */
+/** Queues a move for each exact name that the note has. `rename`: the rename that the moves belong to, if it may yet reach the log. */
 export function withMoves(
   document: Document,
   changes: readonly NameChange[],
   at: string,
+  rename?: NameChange & { readonly id: string },
 ): Document {
-  return changes.reduce((before, change) => withMove(before, change, at), document)
+  // The rename's entry does not cover names that this device has yet to send, nor other Unicode forms of its name.
+  const isCovered =
+    rename !== undefined &&
+    document.pending.commands.every((each) => !usesNames(each) || each.renameId !== undefined) &&
+    changes.every(({ from, to }) => renamedName(from, rename) === to)
+  const marks = isCovered ? { at, renameId: rename.id } : { at }
+  return changes.reduce((before, change) => withMove(before, change, marks), document)
 }
 
-function withMove(document: Document, { what, from, to }: NameChange, at: string): Document {
+function withMove(
+  document: Document,
+  { what, from, to }: NameChange,
+  marks: Pick<NoteCommand, 'at' | 'renameId'>,
+): Document {
   const draft = isGone(document) ? null : draftOfDocument(document)
   if (draft === null || !namesOf(draft, what).includes(from)) return document
-  const header = { ...saying(document), at, replaces: from }
+  const header = { ...saying(document), ...marks, replaces: from }
   const move: NoteCommand =
     what === 'tag'
       ? { kind: 'note.tags', ...header, add: [to], remove: [from] }

@@ -3,6 +3,7 @@ import { editedTags } from '../replicated/apply.ts'
 import type { NoteCommand } from '../replicated/command.ts'
 import type { Note } from '../replicated/note.ts'
 import { isChangedByOthers, touchedAt } from '../replicated/purging.ts'
+import type { Rename } from '../replicated/renaming.ts'
 import type { Document } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import type { PendingNote } from './pending.ts'
@@ -55,10 +56,10 @@ export interface Withdrawal {
 }
 
 /**
- * Withdraws a purge of a note that another device has changed, and moves of a note that no longer has the old name. No-ops take
- * their seqs, which the group may have seen.
+ * Withdraws a purge of a note that another device has changed, and moves of a note that no longer has the old name or that one of
+ * the applied `renames` has moved. No-ops take their seqs, which the group may have seen.
  */
-export function withdrawOutdated(document: Document): Withdrawal {
+export function withdrawOutdated(document: Document, renames: readonly Rename[]): Withdrawal {
   const { note, pending, client } = document
   const isConditional = (command: NoteCommand) => command.kind === 'note.purge' || isMove(command)
   if (note === null || !pending.commands.some(isConditional)) return { document, purge: null }
@@ -66,7 +67,8 @@ export function withdrawOutdated(document: Document): Withdrawal {
   let notebook: unknown = note.fields.notebook
   const isOutdated = (command: NoteCommand): boolean => {
     if (command.kind === 'note.purge') return isChangedByOthers(note, client, command.seen ?? 0)
-    const { replaces } = command
+    const { replaces, renameId } = command
+    if (renameId !== undefined && renames.some(({ id }) => id === renameId)) return true
     if (command.kind === 'note.tags') {
       if (replaces !== undefined && !tags.includes(replaces)) return true
       tags = editedTags(tags, command)

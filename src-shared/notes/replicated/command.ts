@@ -17,6 +17,8 @@ interface Said {
   readonly seen?: number
   /** Only in the outbox: the command is a move of a rename, and holds while the note has this notebook or tag. */
   readonly replaces?: string
+  /** Only in the outbox: the id of a rename whose entry of format 2 makes this move unnecessary. */
+  readonly renameId?: string
 }
 
 export interface CreateNote extends Said {
