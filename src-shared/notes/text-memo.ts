@@ -1,5 +1,6 @@
 /** Searches a text both as it is written and as it is read, and parses it as seldom as possible. */
 import { disjointEdits, type Edit } from '../markdown/edits.ts'
+import { decodeEntities } from '../markdown/entities.ts'
 import { type Parse, parseMarkdown, parseOnce } from '../markdown/parse.ts'
 import { markupOf } from '../markdown/plain-text.ts'
 import { tasksOf } from '../markdown/structure.ts'
@@ -8,8 +9,7 @@ import { patternOf } from './letter-patterns.ts'
 const letters = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu
 const letter = String.raw`[^\s!-/:-@[-\x60{-~]`
 const sign = String.raw`[*_~=\x60$[\]!%^\\|<>]`
-/** An entity that may stand for a letter. */
-const entity = /&(?!(?:amp|lt|gt|quot|nbsp);)#?\w{1,8};/
+const letterEntity = /&(?!(?:amp|lt|gt|quot|nbsp);)#?\w{1,8};/
 /** Matches wherever hidden markup may join two letters, as in `un**usual**`, `[[a|note]]s` and `[link](b)ed`. */
 const joiningMarks = new RegExp(
   [
@@ -45,33 +45,36 @@ interface LetterRun {
   readonly ends: readonly RegExp[]
 }
 
+/** More would take longer to compile than they save. */
+const endLetters = 8
+
 function letterRun(run: string): LetterRun {
   const whole = new RegExp(patternOf(run), 'iu')
   const units = [...run]
-  // A mark, or two letters that are also written as one, could be cut in two below.
-  if (/\p{M}|ss|ae|oe|[\u1100-\u11ff\uac00-\ud7af]/iu.test(run)) return { whole, ends: [] }
-  const [a = '', b = '', c = ''] = units.map(patternOf)
-  const [z = '', y = '', x = ''] = units.reverse().map(patternOf)
-  const before = String.raw`(?:${sign}|[)\u{1f534}-\u{1f7e3}])`
-  const ends = [
-    `${a}(?:${sign}|${b}(?:${sign}|${c}))`,
-    `${z}(?<=(?:${before}|(?:${before}|${x})${y})${z})`,
-  ]
-  return { whole, ends: ends.map((end) => new RegExp(end, 'iu')) }
+  if (/\p{M}/u.test(run)) return { whole, ends: [] }
+  // Hidden markup that follows a letter, or ends with one of these.
+  const before = String.raw`(?:(?:[0-9a-z\x80-\u{10ffff}]${sign}|[)>|%\]\u{1f534}-\u{1f7e3}])${sign}{0,40})`
+  const [first = '', ...next] = units.slice(0, endLetters).map(patternOf)
+  const [last = '', ...previous] = units.toReversed().slice(0, endLetters).map(patternOf)
+  // The first letters up to a mark, and the last letters from one.
+  const start = next.reduceRight((rest, unit) => `(?:${sign}|${unit}${rest})`, '')
+  const end = previous.reduceRight((rest, unit) => `(?:${before}|${rest}${unit})`, '')
+  const ends = [first + start, `${last}(?<=${end}${last})`]
+  // The patterns of single letters do not find two that are written as one.
+  const joined = /ss|ae|oe/i.test(run) ? '|[ßæœ]' : ''
+  return { whole, ends: ends.map((end) => new RegExp(end + joined, 'iu')) }
 }
 
 /** What a search has learnt about one version of a text. It does not keep the text. */
 export class TextMemo {
   #length = -1
   #markup: string | undefined
-  #joinsLetters: boolean | undefined
   #hasOpenTask: boolean | undefined
 
   /** Learns everything from one parse, and returns the plain text. */
   fill(text: string): string {
     const parse = parseOnce()
     this.hasOpenTask(text, parse)
-    this.#mayJoinLetters(text)
     return this.plainText(text, parse)
   }
 
@@ -96,27 +99,22 @@ export class TextMemo {
   /** False if the plain text cannot have words that the source lacks. Until the index is built, this saves most parses. */
   #mayRead(text: string, words: Words): boolean {
     this.#use(text)
-    if (this.#markup !== undefined) return !words.isOneWord || this.#mayJoinLetters(text)
-    if (words.isOneWord && !this.#mayJoinLetters(text)) return false
-    if (text.includes('&') && entity.test(text)) return true
-    return words.runs.every(
-      ({ whole, ends }) =>
-        (!words.isOneWord && whole.test(text)) ||
-        (this.#mayJoinLetters(text) && ends.every((end) => end.test(text))),
-    )
-  }
-
-  #mayJoinLetters(text: string): boolean {
-    this.#use(text)
-    this.#joinsLetters ??= joiningMarks.test(text) || (text.includes('&') && entity.test(text))
-    return this.#joinsLetters
+    if (this.#markup !== undefined) return true
+    const decoded = text.includes('&') && letterEntity.test(text) ? decodeEntities(text) : text
+    return words.runs.every(({ whole, ends }) => {
+      // For one word, the source itself has been searched already.
+      if (!words.isOneWord && whole.test(text)) return true
+      if (decoded.length < text.length && whole.test(decoded)) return true
+      if (!ends.every((end) => end.test(decoded))) return false
+      return decoded.length < text.length || joiningMarks.test(text)
+    })
   }
 
   /** A note may change while a search pauses. Its next search gets a new memo. */
   #use({ length }: string): void {
     if (length === this.#length) return
     this.#length = length
-    this.#markup = this.#joinsLetters = this.#hasOpenTask = undefined
+    this.#markup = this.#hasOpenTask = undefined
   }
 }
 

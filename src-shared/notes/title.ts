@@ -1,6 +1,7 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
+import { simplePlainText } from '../markdown/simple-text.ts'
 import { type FrontMatter, frontMatterOf, textUnder } from './front-matter.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
@@ -9,8 +10,10 @@ import { isInsidePair } from './replicated/splice.ts'
 export const previewLengthMax = 160
 /** How far into a text title and preview are looked for. UTF-16 units. */
 const lookLengthMax = 20_000
-/** Nearly always enough for both, although the marks go. The list needs ten thousand previews at once. */
+/** Plain text that is nearly always enough for both. The list needs ten thousand previews at once. */
 const firstLookLength = 192
+/** The same in the source, which has more marks where it needs the parser. */
+const firstParseLength = 288
 /** How much further a look goes to reach the end of a line or a comment. */
 const overhangMax = 2_048
 
@@ -32,8 +35,8 @@ export function derivedTitle(text: string, path: string | null = null): string {
   const matter = frontMatterOf(text)
   const named = namedTitle(matter, path)
   if (named !== null) return named
-  for (const source of beginnings(text, matter?.end ?? 0)) {
-    const { words } = firstLine(plainTextOf(source))
+  for (const plain of plainBeginnings(text, matter?.end ?? 0)) {
+    const { words } = firstLine(plain)
     if (words !== '') return words
   }
   return ''
@@ -49,8 +52,7 @@ function readHead(text: string, given: string | null, path: string | null): Head
   const start = matter?.end ?? 0
   let title = given ?? namedTitle(matter, path)
   let words = ''
-  for (const source of beginnings(text, start)) {
-    const plain = plainTextOf(source)
+  for (const plain of plainBeginnings(text, start)) {
     const first = firstLine(plain)
     if (first.words !== '') title ??= first.words
     words = onOneLine(first.words === title ? plain.slice(first.end) : plain)
@@ -94,9 +96,21 @@ function namedTitle(matter: FrontMatter | null, path: string | null): string | n
   return names.find((name) => name !== '') ?? null
 }
 
+/** Ever longer beginnings of the text after `start`, as plain text. The first is mostly found without a parse. */
+function* plainBeginnings(text: string, start: number): Generator<string> {
+  let isWhole = true
+  const simple = simplePlainText(text, start, (plain) => {
+    isWhole = plain.length < firstLookLength
+    return !isWhole
+  })
+  if (simple !== null) yield simple
+  if (simple !== null && isWhole) return
+  for (const source of beginnings(text, start)) yield plainTextOf(source)
+}
+
 /** Ever longer beginnings of the text after `start`, each behind a line break, so that a rule is not read as more front matter. */
 function* beginnings(text: string, start: number): Generator<string> {
-  for (let length = firstLookLength; ; length *= 4) {
+  for (let length = firstParseLength; ; length *= 3) {
     const end = endOfLook(text, start, Math.min(length, lookLengthMax))
     yield `\n${text.slice(start, end)}`
     if (end >= text.length || length >= lookLengthMax) return

@@ -1,7 +1,9 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { scanMarkdown } from '../../../src-shared/markdown/scan.ts'
+import { simplePlainText } from '../../../src-shared/markdown/simple-text.ts'
 import { blockIdsOf, headingsOf, tasksOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
 
@@ -79,4 +81,78 @@ test('a text that cannot hold the thing is not parsed', () => {
   for (const find of [linksOf, tagsOf, blockIdsOf, tasksOf]) {
     expect(find('# Title\n\nSome **words**.\n- item', parse)).toEqual([])
   }
+})
+
+const oneLine = (text: string | null) => text?.replace(/\s+/g, ' ').trim()
+
+test('everyday Markdown takes the shortcut', () => {
+  const text =
+    '# A\r\n\n- [ ] **b** [[c|d]]\n\t- `e` [f](g_h.md)\n\n1. i_j\n2. 5% & k\n\n> l\n---\n```js\n*m*\n```'
+  expect(oneLine(simplePlainText(text, 0, () => false))).toBe('A b d e f i_j 5% & k l *m*')
+})
+
+test('the shortcut gives what the parser gives, or nothing', () => {
+  const lead = fc.constantFrom(
+    '',
+    '',
+    '',
+    '# ',
+    '> ',
+    '- ',
+    '* ',
+    '- [x] ',
+    '1. ',
+    '2) ',
+    '  - ',
+    '\t- ',
+    '    ',
+    '  ',
+    '```',
+    '---',
+    '\n',
+  )
+  const inline = fc.constantFrom(
+    ...[
+      'a',
+      'é',
+      ' ',
+      ' ',
+      ' ',
+      '.',
+      '(',
+      '!',
+      '#',
+      '-',
+      '1.',
+      '=',
+      '%',
+      '&',
+      '_',
+      '*',
+      'www.a.org/',
+    ],
+    ...[
+      '**b c**',
+      '*b*',
+      '_b_',
+      '==b.==',
+      '~~b~~',
+      '`*c`',
+      '[d](e)',
+      '[`d` *d*](e)',
+      '![d](e)',
+      '[[f]]',
+      '[[f#g|h]]',
+      '![[f]]',
+    ],
+  )
+  const line = fc
+    .tuple(lead, fc.array(inline, { maxLength: 4 }))
+    .map(([start, rest]) => start + rest.join(''))
+  const property = fc.property(fc.array(line, { maxLength: 4 }), (lines) => {
+    const text = `\n${lines.join('\n')}`
+    const simple = simplePlainText(text, 0, () => false)
+    if (simple !== null) expect(oneLine(simple)).toBe(oneLine(plainTextOf(text)))
+  })
+  fc.assert(property, { numRuns: 3_000, seed: 1 })
 })
