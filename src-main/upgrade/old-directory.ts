@@ -31,6 +31,7 @@ import { OldEntries } from './old-commands.ts'
 import { convertHistory } from './old-history.ts'
 import { readOldOutbox } from './old-outbox.ts'
 import { type OldSnapshot, readOldSnapshot } from './old-snapshot.ts'
+import { keepTitles } from './old-titles.ts'
 
 export interface OldNotes {
   /** After the whole log: a leader may have committed more than this device knew. */
@@ -147,6 +148,7 @@ async function notesFrom(
   // The numbers of that release's formats have other meanings today.
   putMembers(state, new Map([...state.members].map(([id, { reads: _, ...rest }]) => [id, rest])))
   const { pending, isDamaged } = await readOldOutbox(disk, titleOf)
+  keepTitles(state, pending)
   return { state, pending, isOutboxDamaged: isDamaged }
 }
 

@@ -1,4 +1,6 @@
 import { expect, test } from '@playwright/test'
+import { leftBehind } from '../../src-main/app/joining/inviting.ts'
+import { upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
 import { groups } from './support/worlds.ts'
 
@@ -150,4 +152,36 @@ test('without a majority the actions that need one are greyed and say why', asyn
   const rename = page.getByRole('button', { name: 'Rename Desktop' })
   await expect(rename).toHaveAttribute('aria-disabled', 'true')
   await expect(rename).toHaveAttribute('title', /awake/)
+})
+
+test('a converted device shows its notice until it is dismissed, and the dialog says what an older device leaves behind', async ({
+  page,
+}) => {
+  const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false })
+  const warning = leftBehind({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true }) ?? ''
+  const dismissed: unknown[] = []
+  main.setStatus({ upgrade })
+  main.answers['status/dismiss'] = async (notice) => {
+    dismissed.push(notice)
+    main.setStatus({ upgrade: undefined })
+    return null
+  }
+  main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
+  main.answers['devices/add'] = async () => ({
+    ok: false,
+    error: { kind: 'newcomer-has-notes', message: 'It has notes.', warning },
+  })
+  await page.goto(main.open)
+  await expect(page.getByText('no longer syncs with Desktop and Pi')).toBeVisible()
+  await page.getByRole('button', { name: 'OK', exact: true }).click()
+  await expect(page.getByText(upgrade)).toBeHidden()
+  expect(dismissed).toEqual(['upgrade'])
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('000 000')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog')).toContainText(
+    'version history of its notes is left behind',
+  )
+  await expect(page.getByRole('dialog')).not.toContainText('with their version history')
 })

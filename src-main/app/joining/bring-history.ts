@@ -54,12 +54,18 @@ export async function bringDiverged(
   if (past === null || note === undefined) return 'nothing'
   const common = commonVersion(own.versions, pastWith(past, note))
   if (common === null) return 'nothing'
-  const isMissing = (command: NoteCommand): boolean =>
-    command.seq > (note.seqs[command.client]?.seq ?? 0) && !theirs.has(withoutSender(command))
+  // A whole history is the better witness: a note's share of a rename has no seq of its own.
+  const isWhole = past.isComplete && note.kept === undefined
+  const isMissing = (command: NoteCommand, index: number): boolean => {
+    const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
+    return (
+      !theirs.has(withoutSender(command)) && (!isCounted || (isWhole && Number.isFinite(index)))
+    )
+  }
   const isOpenThere = (receipt: number) =>
     receipt <= since && note.receipts.some(({ index }) => index === receipt)
   const facts = own.steps
-    .filter(({ index, command }) => index > since && isMissing(command))
+    .filter(({ index, command }) => index > since && isMissing(command, index))
     .flatMap(({ command }) => factsOf(command, isOpenThere))
   const target = { noteId: id, client: to.selfId }
   const pending = replaySince(target, own.versions, { note, common }, facts)

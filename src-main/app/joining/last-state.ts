@@ -106,6 +106,10 @@ function applyRest(
     assert(applied.kind !== 'resting', 'all texts were woken')
     if (applied.kind === 'newer') return false
     if (applied.kind === 'note') tail.add(applied, { index, term })
+    for (const { command, note } of applied.kind === 'rename' ? applied.moved : []) {
+      const result = { kind: 'applied', rev: note.rev, index } as const
+      tail.add({ command, note, result, change: null }, { index, term })
+    }
   }
   return true
 }

@@ -1,0 +1,32 @@
+/** Data directories that a release wrote, and what that release showed of them. make-fixture.ts makes them. */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import type { Observed } from './observe.ts'
+
+export interface StoredDevice {
+  /** The content of each file in base64, by path. */
+  readonly files: Readonly<Record<string, string>>
+  readonly notes: readonly Observed[]
+}
+
+/** `Solo` is a group of one. `Laptop` and `Desktop` are a group, and each has edits that the other lacks. */
+export type Fixture = Readonly<Record<'Solo' | 'Laptop' | 'Desktop', StoredDevice>>
+
+export const fixturesDir = join(import.meta.dirname, 'fixtures')
+
+export function fixtureReleases(): string[] {
+  return readdirSync(fixturesDir).map((name) => name.replace('.json.gz', ''))
+}
+
+export function readFixture(release: string): Fixture {
+  return JSON.parse(String(gunzipSync(readFileSync(join(fixturesDir, `${release}.json.gz`)))))
+}
+
+export function unpack({ files }: StoredDevice, dir: string): string {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(dir, path)), { recursive: true, mode: 0o700 })
+    writeFileSync(join(dir, path), content, { encoding: 'base64', mode: 0o600 })
+  }
+  return dir
+}
