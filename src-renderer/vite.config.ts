@@ -8,7 +8,7 @@ export default defineConfig({
   root: here,
   // Relative, because the same files are served from an ephemeral port and from Electron's own scheme.
   base: './',
-  plugins: [react(), markdownApart()],
+  plugins: [react(), markdownApart(), katexWoff2Only()],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.
   html: { cspNonce: '__CSP_NONCE__' },
   build: {
@@ -36,6 +36,18 @@ function markdownApart(): Plugin {
       if (name !== '@codemirror/lang-markdown' || !importer?.includes('language-data')) return null
       const found = await this.resolve(name, importer)
       return found && { ...found, id: `${found.id}?whole` }
+    },
+  }
+}
+
+/** KaTeX brings each font in three formats, and every browser that runs the window reads the first. */
+function katexWoff2Only(): Plugin {
+  return {
+    name: 'katex-woff2-only',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /katex\.min\.css$/ },
+      handler: (css) => css.replace(/,url\([^)]*\.(?:woff|ttf)\) format\("\w+"\)/g, ''),
     },
   }
 }

@@ -11,6 +11,7 @@ import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
 import { nameOf } from './file-store.ts'
 import { pictureEdge } from './picture-edge.ts'
+import { rememberSize, sizeOf } from './picture-sizes.ts'
 
 export interface FilePorts {
   readonly store: FilesView
@@ -18,10 +19,6 @@ export interface FilePorts {
   save(file: FileFacts): void
   open(file: FileFacts): void
 }
-
-/** Natural sizes by hash. A picture that was seen before has its room before it loads, so the text does not jump. */
-const sizes = new Map<string, { readonly width: number; readonly height: number }>()
-const sizesMax = 5_000
 
 export class FileWidget extends WidgetType {
   readonly #found: FoundLink
@@ -56,8 +53,8 @@ export class FileWidget extends WidgetType {
   }
 
   override get estimatedHeight(): number {
-    const size = sizes.get(this.#file?.hash ?? '')
-    if (size === undefined || !this.#found.isShown) return -1
+    const size = sizeOf(this.#url)
+    if (size === null || !this.#found.isShown) return -1
     return (size.height * (this.#found.width ?? size.width)) / size.width
   }
 
@@ -104,13 +101,13 @@ export class FileWidget extends WidgetType {
     const picture = document.createElement('img')
     picture.alt = alt === '' ? nameOf(file) : alt
     picture.decoding = 'async'
-    const size = sizes.get(file.hash)
-    if (size !== undefined) picture.style.aspectRatio = `${size.width} / ${size.height}`
-    if (width !== null || size !== undefined) picture.width = width ?? size?.width ?? 0
+    const size = sizeOf(url)
+    if (size !== null) picture.style.aspectRatio = `${size.width} / ${size.height}`
+    if (width !== null || size !== null) picture.width = width ?? size?.width ?? 0
     picture.addEventListener('load', () => {
-      if (sizes.size >= sizesMax) sizes.clear()
-      const { naturalWidth: width, naturalHeight: height } = picture
-      if (width > 0 && file.type !== 'image/svg+xml') sizes.set(file.hash, { width, height })
+      rememberSize(url, picture)
+      // An SVG may have proportions but no width.
+      if (!picture.hasAttribute('width')) picture.width = picture.naturalWidth
       view.requestMeasure()
     })
     picture.addEventListener('error', () => this.#ports.store.failed(file))

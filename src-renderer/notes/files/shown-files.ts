@@ -4,7 +4,12 @@ import { type EditorView, ViewPlugin, type WidgetType } from '@codemirror/view'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { requestRedraw } from '../editor/preview/revealing.ts'
+import { syntaxTree } from '@codemirror/language'
+import type { SyntaxNode } from '@lezer/common'
+import { shownAs } from '../../../src-shared/files/media.ts'
+import { linkOf } from '../editor/preview/link-targets.ts'
+import { preloadSize } from './picture-sizes.ts'
+import { isRedrawRequested, requestRedraw } from '../editor/preview/revealing.ts'
 import { noteOf } from '../session/note-of.ts'
 import type { FoundLink } from './file-links.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
@@ -21,9 +26,34 @@ const filePorts = Facet.define<ShownFilesPorts, ShownFilesPorts | undefined>({
 
 export function shownFiles(ports: ShownFilesPorts): Extension {
   const redrawing = ViewPlugin.define((view) => ({
+    update: ({ viewportMoved, transactions }) => {
+      if (viewportMoved || transactions.some(isRedrawRequested)) preloadAbove(view, ports)
+    },
     destroy: ports.store.subscribe(() => requestRedraw(view)),
   }))
   return [filePorts.of(ports), redrawing]
+}
+
+/** How far above the viewport pictures are loaded, in UTF-16 units, and how many at most. */
+const preloadUnits = 4_000
+const preloadedMax = 8
+
+/** A picture that got its size only after it has scrolled in from above would push the text down. */
+function preloadAbove({ state, viewport }: EditorView, { store }: ShownFilesPorts): void {
+  const embeds: SyntaxNode[] = []
+  syntaxTree(state).iterate({
+    from: Math.max(0, viewport.from - preloadUnits),
+    to: viewport.from,
+    enter: (cursor) => {
+      if (cursor.name === 'Image' || cursor.name === 'WikiEmbed') embeds.push(cursor.node)
+    },
+  })
+  for (const embed of embeds.slice(-preloadedMax)) {
+    const link = linkOf(state, embed)
+    const file = link === null ? null : fileOf(state, link)
+    const url = file?.isHere && !file.isTrashed && shownAs(file.type) === 'picture' && store.url(file)
+    if (url) preloadSize(url)
+  }
 }
 
 const fileEnding =

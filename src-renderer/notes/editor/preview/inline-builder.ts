@@ -9,6 +9,7 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { plainly } from '../../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
@@ -32,6 +33,8 @@ class Drawing implements InlineDraw {
   readonly ranges: Range<Decoration>[] = []
   readonly atomic: Range<Decoration>[] = []
   readonly layouts = new Map<number, LineLayout>()
+  /** The lines that are being drawn. */
+  part: Span = { from: 0, to: 0 }
   readonly #view: EditorView
 
   constructor(view: EditorView) {
@@ -49,7 +52,8 @@ class Drawing implements InlineDraw {
   }
 
   add(decoration: Decoration, from: number, to = from): void {
-    this.ranges.push(decoration.range(from, to))
+    // A block that spans two parts is visited for each.
+    if (to >= this.part.from && from <= this.part.to) this.ranges.push(decoration.range(from, to))
   }
 
   mark(from: number, to: number, classes: string): void {
@@ -83,9 +87,8 @@ class Drawing implements InlineDraw {
   /** A view plugin may not replace line breaks, so such text stays as it is. */
   #replace(from: number, to: number, decoration: Decoration): void {
     if (this.mode === 'source' || from >= to || this.state.doc.lineAt(from).to < to) return
-    const range = decoration.range(from, to)
-    this.ranges.push(range)
-    this.atomic.push(range)
+    this.add(decoration, from, to)
+    this.atomic.push(decoration.range(from, to))
   }
 
   widget(at: number, widget: WidgetType): void {
@@ -97,8 +100,7 @@ class Drawing implements InlineDraw {
   }
 
   eachLine(from: number, to: number, visit: (layout: LineLayout, line: Line) => void): void {
-    const { viewport } = this.#view
-    for (let at = Math.max(from, viewport.from); at <= Math.min(to, viewport.to); ) {
+    for (let at = Math.max(from, this.part.from); at <= Math.min(to, this.part.to); ) {
       const line = this.layouts.get(at)?.line ?? this.state.doc.lineAt(at)
       const layout = this.layouts.get(line.from) ?? emptyLayout(line)
       this.layouts.set(line.from, layout)
@@ -113,18 +115,17 @@ class Drawing implements InlineDraw {
   }
 }
 
-function draw(view: EditorView): { decorations: DecorationSet; atomic: DecorationSet } {
-  const drawing = new Drawing(view)
-  const constructs = view.state.facet(construct)
-  const { viewport, visibleRanges } = view
+function walk(drawing: Drawing, part: Span, visible: readonly Span[]): void {
+  const constructs = drawing.state.facet(construct)
   let next = 0
-  syntaxTree(view.state).iterate({
-    from: viewport.from,
-    to: viewport.to,
+  drawing.part = part
+  syntaxTree(drawing.state).iterate({
+    from: part.from,
+    to: part.to,
     enter: (cursor) => {
       // What is folded or replaced lies between the visible ranges. Nodes come in the order of their starts.
-      while ((visibleRanges[next]?.to ?? Number.POSITIVE_INFINITY) < cursor.from) next++
-      if ((visibleRanges[next]?.from ?? Number.POSITIVE_INFINITY) > cursor.to) return false
+      while ((visible[next]?.to ?? Number.POSITIVE_INFINITY) < cursor.from) next++
+      if ((visible[next]?.from ?? Number.POSITIVE_INFINITY) > cursor.to) return false
       const found = constructs.get(cursor.name)
       if (found === undefined) return true
       const { node } = cursor
@@ -133,6 +134,15 @@ function draw(view: EditorView): { decorations: DecorationSet; atomic: Decoratio
       return isEntered
     },
   })
+}
+
+function draw(view: EditorView): { decorations: DecorationSet; atomic: DecorationSet } {
+  const drawing = new Drawing(view)
+  const { viewport, visibleRanges, state } = view
+  walk(drawing, viewport, visibleRanges)
+  // The cursor's line stays in the DOM when it scrolls away, and must keep its height.
+  const line = state.doc.lineAt(state.selection.main.head)
+  if (line.to < viewport.from || line.from > viewport.to) walk(drawing, line, [line])
   for (const layout of drawing.layouts.values()) addLayout(layout, drawing.ranges)
   return {
     decorations: Decoration.set(drawing.ranges, true),

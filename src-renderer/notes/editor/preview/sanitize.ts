@@ -45,6 +45,7 @@ export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
   const clean = library.sanitize(withoutInlineStyles(html), {
     ALLOWED_TAGS: tags,
     ALLOWED_ATTR: attributes,
+    ADD_URI_SAFE_ATTR: ['data-style'],
     ALLOW_DATA_ATTR: false,
     ALLOW_ARIA_ATTR: false,
     RETURN_DOM_FRAGMENT: true,
