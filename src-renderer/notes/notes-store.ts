@@ -1,5 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import { inWords, LostConnection, refusalOf, type WhyNot, type WindowBridge } from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
@@ -19,6 +21,8 @@ export interface NotesStore extends Readable<NotesShown> {
   editAll(edits: readonly NoteEdit[]): Promise<WhyNot>
   /** Renames a notebook or a tag, and those nested in it. */
   renameAll(change: NameChange): Promise<WhyNot>
+  /** Takes back what the latest rename of a tag changed in texts. */
+  restoreInlineTags(): Promise<WhyNot>
   trash(ids: readonly NoteId[]): Promise<WhyNot>
   restore(ids: readonly NoteId[]): Promise<WhyNot>
   purge(ids: readonly NoteId[]): Promise<WhyNot>
@@ -87,6 +91,12 @@ export function createNotesStore(
     edit: (edit) => refusalOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => refusalOf(bridge.call('notes/edit-all', { edits })),
     renameAll: (change) => refusalOf(bridge.call('names/rename', change)),
+    restoreInlineTags: () =>
+      refusalOf(
+        bridge
+          .call('links/undo', { undo: inlineTagsUndo })
+          .then((undone) => (undone.ok ? ok(null) : undone)),
+      ),
     // Callers have already asked the user where needed.
     trash: (ids) => refusalOf(bridge.call('notes/trash', { ids, confirmed: true })),
     restore: (ids) => refusalOf(bridge.call('notes/restore', { ids })),

@@ -61,6 +61,9 @@ export interface Renamed {
   readonly undo: string | null
 }
 
+/** For `links/undo`: restores the inline tags that the latest rename of a tag rewrote. */
+export const inlineTagsUndo = 'inline-tags'
+
 export interface LinksChanged {
   /** A note came, went or got another name or alias, so any link may lead elsewhere now. */
   readonly names: boolean

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
-import type { Renamed } from '../../../src-shared/ipc/links.ts'
+import { inlineTagsUndo, type Renamed } from '../../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import { findBacklinks, findMentions, mentionEdits, withSentences } from '../links/backlinks.ts'
 import { exportPlaces } from '../links/export-places.ts'
@@ -113,7 +113,10 @@ export class LinksApi {
   }
 
   async undo(token: string): Renaming {
-    return (await this.#links()).renames.undo(token)
+    const { renames, tags } = await this.#links()
+    if (token !== inlineTagsUndo) return renames.undo(token)
+    const undone = await tags.undo()
+    return undone.ok ? ok({ updated: [], undo: null }) : undone
   }
 
   /** Whether the group has applied the pending edits of these notes within the wait. */

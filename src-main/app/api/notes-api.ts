@@ -34,6 +34,7 @@ import {
   type Wait,
   type Written,
 } from './device-api.ts'
+import { renameAll } from './rename-all.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30
@@ -183,7 +184,7 @@ export class NotesApi {
 
   /** Renames a notebook or a tag, and those nested in it. */
   async renameAll(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, Refused>> {
-    return (await this.#ports.member()).renames.rename(change, wait)
+    return renameAll(await this.#ports.member(), change, wait)
   }
 
   async #wish(id: NoteId, wanted: Wish, wait: Wait): Writing {

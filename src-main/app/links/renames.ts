@@ -8,6 +8,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { inverted, repairEdits } from '../../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../../src-shared/links/note-names.ts'
+import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { titleFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { noSuchNote, notNow, type Refused } from '../api/device-api.ts'
@@ -149,7 +150,7 @@ export class Renames {
     const number = await this.#onDisk(journal.begin(plan))
     const own = (await options.write?.()) ?? ok(null)
     const changes = options.write === undefined ? plan.changes : plan.changes.map(withoutNotebook)
-    const named = own.ok ? await this.#name(changes) : own
+    const named = own.ok ? await this.#name(changes, options.write !== undefined) : own
     const updated = named.ok ? await this.#repair(planned) : named
     if (!updated.ok) {
       // What the disk did not take is made at the next start.
@@ -166,10 +167,18 @@ export class Renames {
     return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
   }
 
-  async #name(changes: readonly NameChange[]): Promise<Done> {
+  /** `keepsDate`: another write has made the change, and has set the time of the note's last edit. */
+  async #name(changes: readonly NameChange[], keepsDate = false): Promise<Done> {
     const results = await Promise.all(
       changes.map(({ id, wishes }) =>
-        this.#ports.write(id, (document, at) => withWishes(document, wishes, at)),
+        this.#ports.write(id, (document, at) => {
+          const updatedAt = keepsDate ? draftOfDocument(document)?.updatedAt : undefined
+          return withWishes(
+            document,
+            updatedAt === undefined ? wishes : [...wishes, { kind: 'dates', updatedAt }],
+            at,
+          )
+        }),
       ),
     )
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)

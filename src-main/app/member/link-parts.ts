@@ -1,4 +1,5 @@
 /** Creates and wires the parts of a membership that deal with links. */
+
 import { type NoteId, newNoteId } from '../../../src-shared/base/ids.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { splitEnding } from '../../../src-shared/links/note-names.ts'
@@ -9,6 +10,7 @@ import { LinkIndex } from '../links/link-index.ts'
 import { createNoteReader } from '../links/note-reader.ts'
 import { RenameJournal } from '../links/rename-journal.ts'
 import { Renames, type RenamesPorts } from '../links/renames.ts'
+import { TagRenames } from '../links/tag-renames.ts'
 import { TypedTitles } from '../links/typed-titles.ts'
 import { timeSlices } from '../links/work-queue.ts'
 import type { Inside } from './inside.ts'
@@ -17,6 +19,7 @@ import type { Member } from './member.ts'
 export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
   readonly renames: Renames
   readonly titles: TypedTitles
+  readonly tags: TagRenames
   /** Starts the background work, once the membership is the device's own. */
   start(emit: (event: LinksChanged) => void): void
 }
@@ -76,6 +79,7 @@ export function makeLinks(member: Member, inside: Inside): Links {
   const { slices, write, isFile } = ports
   return {
     ...{ index, notes, offload, slices, write, isFile, renames },
+    tags: new TagRenames(ports),
     titles: new TypedTitles(ports, renames),
     start: (emit) => {
       index.start(emit)

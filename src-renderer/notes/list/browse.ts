@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/contract.ts'
 import { isAsked, isFound, readQuery } from '../../../src-shared/notes/query.ts'
-import { folded, isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
+import { folded, isInScope, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { byName, type Sort, sortedNotes } from './list-sort.ts'
 import type { TreeRow } from './place-tree.ts'
 
@@ -87,7 +87,7 @@ export function placesOf(byId: ReadonlyMap<NoteId, NoteSummary>): Places {
     if (note.pinned) pinned += 1
     if (note.reviews > 0) review += 1
     if (note.notebook !== null) notebooks.add(note.notebook)
-    for (const tag of withParents(note.tags)) tags.add(tag)
+    for (const tag of withParents(tagsOf(note))) tags.add(tag)
   }
   const places: Places = {
     all,

@@ -2,7 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
-import { isInNotebook, isSameName, type Scope } from '../../../src-shared/notes/scope.ts'
+import { isInNotebook, isSameName, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { count } from '../../ui/number-format.ts'
 import { tryToStore } from '../../ui/storage.ts'
@@ -73,6 +73,8 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const undo = async (): Promise<void> => {
       keep(names)
       browse.show(was)
+      const unrestored = what === 'tag' ? await store.restoreInlineTags() : null
+      if (unrestored !== null) return notices.say(unrestored)
       const again = isMerge(notes, change)
         ? await store.editAll(notes.flatMap((note) => unrenaming(note, what, renamed)))
         : await store.renameAll({ what, from: to, to: from })
@@ -143,14 +145,24 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       return moveNotebook(name, above, `“${name}” is gone; its notes are where they can be found.`)
     },
     renameTag: (from, to) => rename({ what: 'tag', from, to }),
-    removeTag: (tag) => act(untagged(every(), tag), `The tag “${tag}” is gone.`, { kind: 'all' }),
+    removeTag: (tag) => {
+      const inText = every().filter(
+        ({ trashed, inlineTags = [] }) =>
+          !trashed && inlineTags.some((each) => isSameName(each, tag)),
+      )
+      const done =
+        inText.length === 0
+          ? `The tag “${tag}” is gone.`
+          : `“#${tag}” stays in the text of ${count(inText.length, 'note')}.`
+      return act(untagged(every(), tag), done, { kind: 'all' })
+    },
   }
 }
 
 /** Whether the new name was in use. Renaming it back would then also move notes that were there before. */
 function isMerge(notes: readonly NoteSummary[], { what, from, to }: NameChange): boolean {
   const isOther = (name: string | null) => isInNotebook(name, to) && !isInNotebook(name, from)
-  return notes.some(({ notebook, tags }) => (what === 'tag' ? tags : [notebook]).some(isOther))
+  return notes.some((note) => (what === 'tag' ? tagsOf(note) : [note.notebook]).some(isOther))
 }
 
 /** The edit, if any, that gives a renamed note the names that `note` shows. */

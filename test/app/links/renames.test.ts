@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { handlers } from '../../../src-main/app/api/handlers.ts'
 import { undosMax } from '../../../src-main/app/links/renames.ts'
+import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../support/desk-window.ts'
 import { applied, Household, refusal, until, value, wait } from '../support/devices.ts'
@@ -215,4 +216,42 @@ test('the window gets backlinks, mentions, names, the graph, tasks and tags, and
   await until('an event', () => events.some(({ names, notes }) => names && notes.includes(diary)))
   await device.notes.trash(diary, wait)
   expect((await call('links/backlinks', { id: movies, limit: 9 })).total).toBe(0)
+})
+
+test('renaming a notebook repairs links into it, and renaming it back restores them', async () => {
+  const device = await house.start('Laptop')
+  const plan = await create(device, { title: 'Plan', notebook: 'Work/2026' })
+  const body = '[[work/2026/Plan]] [p](../Work/2026/Plan.md) [[Plan]]'
+  const home = await create(device, { title: 'Home', body, notebook: 'Diary' })
+  const rename = (from, to) => device.notes.renameAll({ what: 'notebook', from, to }, wait)
+  expect(value(await rename('Work', 'Job'))).toEqual({ notes: [plan], index: expect.any(Number) })
+  expect(await text(device, home)).toBe('[[Job/2026/Plan]] [p](Job/2026/Plan.md) [[Plan]]')
+  const late = await create(device, { title: 'Late', body: '[[Work/2026/Plan]]' })
+  expect(await reached(device, late)).toEqual([plan])
+  value(await rename('Job', 'Work'))
+  expect(await text(device, home)).toBe(body)
+})
+
+test('a move keeps the edit time that it was given', async () => {
+  const device = await house.start('Laptop')
+  const note = await create(device, { title: 'Plan' })
+  const updatedAt = '2020-01-02T03:04:05.000Z'
+  applied(await device.notes.edit(note, { notebook: 'Work', updatedAt }, wait))
+  expect(await device.notes.all()).toMatchObject([{ notebook: 'Work', updatedAt }])
+})
+
+test('renaming a tag rewrites inline and nested ones, and its undo only those', async () => {
+  const device = await house.start('Laptop')
+  const body = '#trips, #Travel/japan #travel #travelling `#travel` [[Note#travel]]'
+  const note = await create(device, { title: 'Notes', body, tags: ['travel'] })
+  const rename = (to) => device.notes.renameAll({ what: 'tag', from: 'travel', to }, wait)
+  expect(refusal(await rename('two words')).message).toContain('would be no tag')
+  expect(await device.notes.all()).toMatchObject([{ tags: ['travel'] }])
+  expect(value(await rename('trips')).notes).toEqual([note])
+  expect(await text(device, note)).toBe(
+    '#trips, #trips/japan #trips #travelling `#travel` [[Note#travel]]',
+  )
+  expect(await device.notes.all()).toMatchObject([{ tags: ['trips'] }])
+  value(await device.links.undo(inlineTagsUndo))
+  expect(await text(device, note)).toBe(body)
 })
