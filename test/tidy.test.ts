@@ -139,12 +139,27 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-main/disk', 'src-main/replica/ports.ts'],
     packages: ['node:*'],
   },
+  'src-main/import': {
+    modules: ['src-shared', 'src-main/disk'],
+    packages: [
+      'chardet',
+      'csv-parse',
+      'iconv-lite',
+      'sax',
+      'smol-toml',
+      'tar-stream',
+      'yaml',
+      'yauzl',
+      'node:*',
+    ],
+  },
   'src-main/app': {
-    modules: ['src-shared', ...belowShells],
+    modules: ['src-main/import', 'src-shared', ...belowShells],
     packages: ['zod', 'yazl', 'yauzl', 'node:*'],
   },
   'src-main/serve': {
     modules: [
+      'src-main/import/limits.ts',
       'src-shared/base',
       'src-shared/files',
       'src-shared/ipc',

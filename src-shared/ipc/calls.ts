@@ -46,6 +46,7 @@ import type {
 } from './contract.ts'
 import { searchLimitMax } from './contract.ts'
 import { dailyCalls } from './daily-calls.ts'
+import type { ImportPreview, ImportProgress, ImportUndone } from './imports.ts'
 import { linkCalls } from './link-calls.ts'
 import {
   authorLengthMax,
@@ -212,6 +213,37 @@ export const calls = {
       isCounted: z.boolean().optional(),
     }),
   ).answers<SearchAnswer>(),
+  /** Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last. */
+  'imports/add': call(
+    z.strictObject({
+      run: importRun.shape.run,
+      isFirst: z.boolean(),
+      parts: z
+        .array(
+          z.strictObject({
+            source: sourceShape,
+            path: z.string().min(1).max(pathLengthMax),
+            modifiedAt: timeShape.optional(),
+            ...piece,
+          }),
+        )
+        .max(importFilesPerAskMax),
+    }),
+  ).tries<null>(),
+  /** Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page. */
+  'imports/preview': call(
+    z.strictObject({
+      run: importRun.shape.run,
+      language: z.string().max(64),
+      codePage: z.string().max(64).optional(),
+      confirmed: z.boolean().optional(),
+    }),
+  ).tries<ImportPreview>(),
+  'imports/start': call(importRun.pick({ run: true })).tries<ImportReport>(),
+  'imports/progress': call(nothing).answers<ImportProgress>(),
+  /** Discards the window's run. If it is importing, it stops and answers with its report. */
+  'imports/cancel': call(nothing).answers<null>(),
+  'imports/undo': call(z.strictObject({ id: z.string().max(64) })).tries<ImportUndone>(),
   'files/import': call(
     importRun.extend({
       files: z

@@ -10,6 +10,7 @@ import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
 import type { BackupStatus } from './backup-calls.ts'
+import type { CodePageGuess, ImportFormat, ReportLine } from './imports.ts'
 import type { LinksChanged } from './links.ts'
 
 // ---- notes -------------------------------------------------------------------------------------------------------
@@ -198,6 +199,13 @@ export interface ImportReport {
   readonly imported: number
   readonly unchanged: number
   readonly refused: readonly { readonly path: string; readonly reason: string }[]
+  /** What was imported, but not quite as it was. */
+  readonly warnings?: readonly ReportLine[]
+  /** These four are absent from the reports on single batches of files. `id` is for undo. */
+  readonly id?: string
+  readonly formats?: readonly ImportFormat[]
+  readonly codePage?: CodePageGuess | null
+  readonly isCancelled?: boolean
   /** File paths, by result. */
   readonly files: {
     readonly created: readonly string[]
@@ -205,6 +213,8 @@ export interface ImportReport {
     readonly unchanged: readonly string[]
     /** Pictures and attachments, new ones and those that were here already. */
     readonly attached: readonly string[]
+    /** Notes from the other app's trash. They are not counted in `imported`. */
+    readonly trashed?: readonly string[]
   }
 }
 

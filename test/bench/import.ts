@@ -1,10 +1,14 @@
-/** A zip of ten thousand notes: until every device has applied them, and from then until all their files are written. */
+/**
+ * A zip of ten thousand notes: until every device has applied them, and from then until all their files are written. Then the
+ * same notes as Markdown and as ENEX, a thousand and ten thousand of each.
+ */
 import { hash } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { type Place, type StatusBody, startGroup, until } from '../support/headless-device.ts'
+import { formatsAndSizes } from './speed/import-formats.ts'
 import { builds, inTurns } from './speed/turns.ts'
 import { meter } from './speed/usage.ts'
 import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.ts'
@@ -18,6 +22,7 @@ export async function benchImport(print: (line: object) => void): Promise<void> 
     threeDevices: await into('Laptop', 'Desktop', 'NAS'),
     ...(await inTurns({ floor: files.map((file) => deflateRawSync(file)) }, floor)),
   })
+  print(await formatsAndSizes(files))
 }
 
 /** The least that an import needs: unpack and hash each file, then write and sync all as one. */

@@ -261,15 +261,8 @@ export const states: readonly State[] = [
     name: 'importing',
     set: (main) => {
       fill(main)
-      let batch = 0
-      main.answers['files/import'] = ({ files }) => {
-        batch += 1
-        const created = files.map(({ path }) => path)
-        const lists = { created, changed: [], unchanged: [], attached: [] }
-        const value = { imported: created.length, unchanged: 0, refused: [], files: lists }
-        const done = { ok: true as const, value }
-        return batch > 2 ? new Promise(() => {}) : Promise.resolve(done)
-      }
+      main.answers['imports/start'] = () => new Promise(() => {})
+      main.answers['imports/progress'] = () => ({ done: 390, total: 812 })
     },
     go: async (page) => {
       await page.getByLabel('Files to import').setInputFiles(
@@ -279,7 +272,8 @@ export const states: readonly State[] = [
           buffer: Buffer.from(`# Note ${at}`),
         })),
       )
-      await page.getByText('48 %').waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click()
+      await page.getByText('390 of 812').waitFor()
     },
   },
   {
@@ -291,7 +285,8 @@ export const states: readonly State[] = [
         { name: 'two.md', mimeType: 'text/markdown', buffer: Buffer.from('# Two') },
         { name: 'holiday.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('no') },
       ])
-      await page.getByText('could not be taken').first().waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click()
+      await page.getByText('couldn’t be imported').first().waitFor()
     },
   },
   {

@@ -94,6 +94,25 @@ function answersOf(device: Device): Answers {
     },
     'tasks/list': (request) => device.daily.tasks(request),
     'tasks/tick': (tick) => quietly(device.daily.tick(tick, saved)),
+    'imports/add': async ({ run, isFirst, parts }, window) => {
+      const decoded = parts.map((part) => ({ ...part, bytes: Buffer.from(part.bytes, 'base64') }))
+      return (await device.transfer.importing()).staged.add(window, run, isFirst, decoded)
+    },
+    'imports/preview': async ({ run, language, codePage = null, confirmed = false }, window) =>
+      (await device.transfer.importing()).staged.preview(window, run, {
+        language,
+        codePage,
+        isConfirmed: confirmed,
+      }),
+    'imports/start': async ({ run }, window) =>
+      (await device.transfer.importing()).staged.start(window, run),
+    'imports/progress': async (_ask, window) =>
+      (await device.transfer.importing()).staged.progress(window),
+    'imports/cancel': async (_ask, window) => {
+      ;(await device.transfer.importing()).staged.cancel(window)
+      return null
+    },
+    'imports/undo': async ({ id }) => (await device.transfer.importing()).undo(id),
     'files/import': ({ files, ...run }, window) =>
       device.transfer.importFiles(
         run,

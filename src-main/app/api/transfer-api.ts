@@ -3,35 +3,44 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { filesShownIn } from '../transfer/export-files.ts'
-import { Importing } from '../transfer/import.ts'
+import type { Importing, UploadFrom } from '../transfer/import.ts'
 import { Uploads } from '../transfer/uploads.ts'
 import { zipOfNotes } from '../transfer/zip-out.ts'
 import type { Access } from './access.ts'
-import type { ImportedFile, ImportPiece, Refused, ZipFrom } from './device-api.ts'
+import type { ImportedFile, ImportPiece, Refused } from './device-api.ts'
 
 type AttachedPiece = ImportPiece & { readonly path: string }
 
 /** The API for import and export. */
 export class TransferApi {
   readonly #access: Access
-  readonly #importing: Importing
+  readonly #disk: Disk
   readonly #uploads: Uploads<ImportPiece, ImportReport>
   readonly #attaching: Uploads<AttachedPiece, ImportReport>
+  #importing: Promise<Importing> | null = null
 
   constructor(access: Access, disk: Disk) {
     this.#access = access
-    this.#importing = new Importing(access, disk)
+    this.#disk = disk
     this.#uploads = new Uploads({
-      take: (zip, { source, confirmed = false }, by) =>
-        this.#importing.zip(zip, { source, isConfirmed: confirmed }, by),
+      take: async (zip, { source, confirmed = false }, by) =>
+        (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
       atOnceMax: 1,
       givenUp,
     })
     this.#attaching = new Uploads({
-      take: (bytes, first, by) => this.#importing.attachment(first, bytes, by),
+      take: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
       atOnceMax: 1,
       givenUp,
     })
+  }
+
+  /** Loaded on first use, because the importers and their libraries would slow every start. */
+  importing(): Promise<Importing> {
+    this.#importing ??= import('../transfer/import.ts').then(
+      ({ Importing }) => new Importing(this.#access, this.#disk),
+    )
+    return this.#importing
   }
 
   /** Streams a zip of the named notes, or of all outside the trash. */
@@ -61,20 +70,20 @@ export class TransferApi {
     return missing.sort()
   }
 
-  /** Takes in a zip as it streams; stops reading, and refuses, above 512 MiB. */
-  importZip(
+  /** Imports a zip or any other export as it streams; stops reading, and refuses, above `uploadBytesMax`. */
+  async importZip(
     bytes: AsyncIterable<Uint8Array>,
-    from: ZipFrom,
+    from: UploadFrom,
   ): Promise<Outcome<ImportReport, Refused>> {
-    return this.#importing.zip(bytes, from)
+    return (await this.importing()).upload(bytes, from)
   }
 
-  importFiles(
+  async importFiles(
     run: ImportRun,
     files: readonly ImportedFile[],
     by?: WindowId,
   ): Promise<Outcome<ImportReport, Refused>> {
-    return this.#importing.files(run, files, by)
+    return (await this.importing()).files(run, files, by)
   }
 
   /** Takes a piece of a zip. Null: more pieces are expected. */
@@ -96,6 +105,7 @@ export class TransferApi {
   windowGone(window: WindowId): void {
     this.#uploads.windowGone(window)
     this.#attaching.windowGone(window)
+    void this.#importing?.then(({ staged }) => staged.windowGone(window))
   }
 }
 

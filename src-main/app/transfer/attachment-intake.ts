@@ -1,15 +1,9 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fileKey, type NamedFile, pathFault, sourceOf } from '../../../src-shared/files/file.ts'
-import type { ByteSource } from '../../files/contents.ts'
+import type { SourceAttachment } from '../../import/importer.ts'
+import type { Reason } from '../../import/refusal.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { namesPerCommand } from '../attachments/naming.ts'
-import type { Reason } from './markdown-file.ts'
-
-/** A picture or an attachment in a folder or zip. */
-export interface SourceAttachment {
-  readonly path: string
-  readonly bytes: ByteSource
-}
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentIntake {

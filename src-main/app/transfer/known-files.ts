@@ -2,8 +2,9 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin, Taken } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import type { SourceFile } from '../../import/importer.ts'
 import type { ManifestEntry } from './manifest.ts'
-import type { MarkdownText, SourceFile } from './markdown-file.ts'
+import type { MarkdownText } from './markdown-file.ts'
 import { resembles } from './resemblance.ts'
 
 /** An existing note that an imported file may match. */
@@ -20,6 +21,8 @@ export interface KnownFile extends MarkdownText, Pick<SourceFile, 'path' | 'modi
   readonly hash: string
   /** The file's manifest entry, if it comes from a Quire export. */
   readonly entry: ManifestEntry | null
+  /** The id that follows from the note's id in another app. No other note matches then. */
+  readonly keyedId?: NoteId | undefined
 }
 
 /** An index of the existing notes by source and path. */
@@ -40,11 +43,16 @@ export class KnownFiles {
     }
   }
 
+  has(id: NoteId): boolean {
+    return this.#notes.has(id)
+  }
+
   /**
    * Some zips contain their top folder and some only its contents, so the folder name may be in the source or in the path. A
    * file without a source matches by path; if several sources have that path, the text must match too.
    */
-  candidates({ source, path, hash, entry }: KnownFile): ReadonlySet<KnownNote> {
+  candidates({ source, path, hash, entry, keyedId }: KnownFile): ReadonlySet<KnownNote> {
+    if (keyedId !== undefined) return new Set([this.#notes.get(keyedId) ?? []].flat())
     const name = named(source, path)
     const alone = composed(path)
     const exported = entry === null ? undefined : this.#notes.get(entry.id)
@@ -109,7 +117,7 @@ export async function sameNote(
     if (shown === null) continue
     const isRecorded = origin === null || isAsTaken(file, origin)
     if (shown === file.text) return { id, path, isChanged: false, isRecorded }
-    const isExported = file.entry?.id === id
+    const isExported = file.entry?.id === id || file.keyedId === id
     // A note written in Quire matches only by title. With different text, the file is a different note.
     if (origin === null && !isExported) continue
     if (origin !== null && isAsTaken(file, origin))

@@ -1,45 +1,61 @@
+/**
+ * Decides whether an imported file creates a note or updates one. Trashed notes are ignored, so their files become new notes.
+ *
+ * A file matches a note if source and path agree and its text resembles the text last imported from there. Then only the file's
+ * changes since that import are applied, merged with the edits made in Quire. For a Quire export, the manifest identifies the
+ * notes, and for an app with ids of its own, the note's id is derived from that id.
+ */
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { isLeftOut, manifestName, notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { checkedName, folderOf } from '../../import/file-path.ts'
+import type {
+  ImportedNote,
+  ImportItem,
+  SourceAttachment,
+  SourceFile,
+} from '../../import/importer.ts'
+import { refusal, shownPath } from '../../import/refusal.ts'
+import { convertedFrom, decodeText, wideEncodingOf } from '../../import/text/encoding.ts'
+import { datesOf } from '../../import/text/front-matter-facts.ts'
 import type { Writes } from '../writing/writes.ts'
-import type { AttachmentIntake, SourceAttachment } from './attachment-intake.ts'
+import type { AttachmentIntake } from './attachment-intake.ts'
 import { withOriginalLinks } from './export-links.ts'
-import { datesOf, factsIn } from './front-matter-facts.ts'
-import { type KnownFile, KnownFiles, type KnownNote, sameNote } from './known-files.ts'
-import { type Manifest, type ManifestEntry, noManifest, readManifest } from './manifest.ts'
+import { Report } from './import-report.ts'
+import type { ImportedChange } from './import-undo.ts'
+import { KeyedIds } from './keyed-ids.ts'
 import {
-  checkedName,
-  decodedMarkdown,
-  kindOfFile,
-  type MarkdownText,
-  type SourceFile,
-} from './markdown-file.ts'
-import { type RefusedFile, refusal, shownPath } from './refusal.ts'
-import type { ZipMember } from './zip-in.ts'
-
-/*
- * Decides whether an imported file creates a note or updates one. Trashed notes are ignored, so their files become new notes.
- *
- * A file matches a note if source and path agree and its text resembles the text last imported from there. Then only the file's
- * changes since that import are applied, merged with the edits made in Quire. For a Quire export, the manifest identifies the
- * notes.
- */
+  type KnownFile,
+  KnownFiles,
+  type KnownNote,
+  type SameNote,
+  sameNote,
+} from './known-files.ts'
+import { type Manifest, type ManifestEntry, noManifest, readManifest } from './manifest.ts'
+import { decodedMarkdown, kindOfFile, type MarkdownText } from './markdown-file.ts'
+import { type Converted, metadataIn, validMetadata } from './note-metadata.ts'
 
 export interface IntakePorts {
   readonly clock: Clock
   /** Decodes and hashes long files. */
   readonly offload: Offload
-  readonly writes: Pick<Writes, 'create' | 'takeFile'>
+  readonly writes: Pick<Writes, 'create' | 'takeFile' | 'wish'>
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
   /** The text including pending edits; null if the note no longer exists. */
   text(id: NoteId): Promise<string | null>
-  readonly files: AttachmentIntake
+  /** Whether any note has or had this id. */
+  isGiven(id: NoteId): boolean
+  readonly files: Pick<AttachmentIntake, 'take' | 'settle'>
+  /** The user's language, to guess encodings. */
+  readonly language: string
   /** The text at a revision; null if no reachable device has it. */
   version(id: NoteId, rev: number): Promise<string | null>
 }
@@ -51,39 +67,64 @@ export const intakeWaitMs = 15_000
 
 /** The state of one import, which may arrive in several parts. */
 export class NoteIntake {
+  /** What was written so far, for undo. */
+  readonly changes: ImportedChange[] = []
   readonly #ports: IntakePorts
   /** Name of the folder or zip; "" if it has none. */
   readonly #source: string
   readonly #known: KnownFiles
   readonly #deadline: number
   readonly #seen = new Set<string>()
+  readonly #keyedIds: KeyedIds
   #manifest: Manifest = noManifest
 
   constructor(ports: IntakePorts, source: string) {
     this.#ports = ports
     this.#source = source
     this.#known = new KnownFiles(ports.known)
+    this.#keyedIds = new KeyedIds((id) => this.#known.has(id), ports.isGiven)
     this.#deadline = ports.clock.now() + intakeWaitMs
   }
 
   /** Imports the files through ordinary create and edit commands. */
-  async take(members: AsyncIterable<ZipMember> | Iterable<ZipMember>): Promise<ImportReport> {
+  async take(items: AsyncIterable<ImportItem> | Iterable<ImportItem>): Promise<ImportReport> {
     const report = new Report()
     const underWay = new Set<Promise<void>>()
-    for await (const member of members) {
-      if (isLeftOut(member.kind === 'refused' ? member.path : member.file.path)) continue
-      // Attachments share one reader, so each must finish before the next starts.
-      if (member.kind === 'attachment') await this.#attachment(member.file, report)
-      else if (member.kind === 'refused') report.refused.push(member)
-      else {
-        const taking = this.#file(member.file, report)
-        underWay.add(taking)
-        void taking.finally(() => underWay.delete(taking))
-        if (underWay.size >= intakeAtOnceMax) await Promise.race(underWay)
+    const failures: unknown[] = []
+    let freed = (): void => undefined
+    try {
+      for await (const item of items) {
+        if (item.kind === 'refused') report.refused.push(item)
+        else if (item.kind === 'warning') report.warn(item.path, [item.reason])
+        else if (item.kind !== 'note' && isLeftOut(item.file.path)) continue
+        // Attachments share one reader, so each must finish before the next starts.
+        else if (item.kind === 'attachment') await this.#attachment(item.file, report, item.source)
+        else {
+          const taking =
+            item.kind === 'file'
+              ? this.#file(item.file, report)
+              : this.#note(item.note, report, item.source)
+          underWay.add(taking)
+          const ended = (): void => {
+            underWay.delete(taking)
+            freed()
+          }
+          taking.then(ended, (cause: unknown) => {
+            failures.push(cause)
+            ended()
+          })
+          if (underWay.size >= intakeAtOnceMax)
+            await new Promise<void>((resolve) => {
+              freed = resolve
+            })
+          if (failures.length > 0) break
+        }
       }
+    } finally {
+      await Promise.allSettled(underWay)
+      await this.#ports.files.settle()
     }
-    await Promise.all(underWay)
-    await this.#ports.files.settle()
+    if (failures.length > 0) throw failures[0]
     return report.told
   }
 
@@ -101,12 +142,32 @@ export class NoteIntake {
     if (path === null) return
     if (kind !== 'note') return void report.refused.push(refusal(path, kind.reason))
     const offload = offloadFor(this.#ports.offload, bytes.length)
-    const decoded = await offload.run(decodedMarkdown, bytes)
-    if (!decoded.ok) return void report.refused.push(refusal(path, decoded.error))
+    const utf8 = await offload.run(decodedMarkdown, bytes)
     const entry = this.#manifest.notes.get(path) ?? null
+    // UTF-16 without a byte order mark is valid UTF-8, but so is an exported note with zeros in it.
+    const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
+    const other = isOther ? decodeText(bytes, this.#ports.language) : null
+    const decoded = other?.encoding ? ok({ text: other.text, bom: false }) : utf8
+    if (!decoded.ok) return void report.refused.push(refusal(path, decoded.error))
+    if (other?.encoding) report.warn(path, [convertedFrom(other.encoding)])
     const written = entry === null ? decoded.value : asExported(decoded.value, entry)
     const hash = await offload.run(textHash, written.text)
     await this.#text({ source: this.#source, path, modifiedAt, ...written, hash, entry }, report)
+  }
+
+  async #note(note: ImportedNote, report: Report, source = this.#source): Promise<void> {
+    const { path, key, trashed = false } = note
+    const keyedId =
+      key === undefined ? undefined : this.#keyedIds.next(`${source}\n${key}`, trashed)
+    if (keyedId === null) return void report.unchanged.push(shownPath(path))
+    const { title, tags, text, warnings } = validMetadata(note)
+    const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
+    const converted = { ...note, title, tags, warnings }
+    await this.#text(
+      { source, path, text, bom: false, hash, entry: null, keyedId },
+      report,
+      converted,
+    )
   }
 
   /** The normalised path; null if it was refused. */
@@ -123,35 +184,67 @@ export class NoteIntake {
     return checked.value
   }
 
-  async #attachment({ path: given, bytes }: SourceAttachment, report: Report): Promise<void> {
+  async #attachment(
+    { path: given, bytes }: SourceAttachment,
+    report: Report,
+    source = this.#source,
+  ): Promise<void> {
     const path = this.#checked(given, report)
     if (path === null) return
-    const named = this.#manifest.files.get(path) ?? { source: this.#source, path }
+    const named = this.#manifest.files.get(path) ?? { source, path }
     const taken = await this.#ports.files.take({ path, bytes }, named)
     if (taken.ok) report.attached.push(shownPath(path))
     else report.refused.push(refusal(path, taken.error))
   }
 
-  async #text(file: KnownFile, report: Report): Promise<void> {
-    const { path } = file
+  async #text(file: KnownFile, report: Report, converted?: Converted): Promise<void> {
+    const { path, hash } = file
     const same = await sameNote(file, this.#known, this.#ports)
-    const written = same === null ? await this.#create(file) : await this.#change(file, same)
-    if (!written.ok) report.refused.push(refusal(path, written.error.message))
-    else if (same === null) report.created.push(shownPath(path))
-    else (same.isChanged ? report.changed : report.unchanged).push(shownPath(path))
+    if (same !== null) {
+      const written = await this.#change(file, same)
+      if (!written.ok) report.refused.push(refusal(path, written.error.message))
+      else (same.isChanged ? report.changed : report.unchanged).push(shownPath(path))
+      return
+    }
+    const created = await this.#create(file, report, converted)
+    if (!created.ok) return void report.refused.push(refusal(path, created.error.message))
+    const { id } = created.value
+    const isTrashed =
+      converted?.trashed && (await this.#ports.writes.wish(id, { kind: 'trash' }, this.#wait())).ok
+    ;(isTrashed ? report.trashed : report.created).push(shownPath(path))
+    if (!isTrashed) this.changes.push({ kind: 'created', id, path, hash })
   }
 
-  #change(file: KnownFile, same: NonNullable<Awaited<ReturnType<typeof sameNote>>>) {
-    if (!same.isChanged && same.isRecorded) return Promise.resolve({ ok: true } as const)
+  async #change(file: KnownFile, same: SameNote) {
+    if (!same.isChanged && same.isRecorded) return { ok: true } as const
     const { text, hash, bom, entry } = file
+    const { id } = same
     // A note that returns from an export keeps its origin, because its links resolve against that.
-    const origin = entry?.id === same.id ? entry.origin : null
+    const origin = entry?.id === id ? entry.origin : null
     const { source, path } = origin ?? { source: file.source, path: same.path }
-    const taken = same.isChanged ? { base: same.base, text } : { base: text, text }
-    return this.#ports.writes.takeFile(same.id, { ...taken, hash, bom, source, path }, this.#wait())
+    const base = same.isChanged ? same.base : text
+    const before = same.isChanged ? await this.#ports.text(id) : null
+    const written = await this.#ports.writes.takeFile(
+      id,
+      { base, text, hash, bom, source, path },
+      this.#wait(),
+    )
+    if (written.ok && before !== null) {
+      const after = before === base ? text : ((await this.#ports.text(id)) ?? text)
+      this.changes.push({
+        kind: 'changed',
+        id,
+        path: file.path,
+        before,
+        after,
+        base,
+        file: { source, path, bom },
+      })
+    }
+    return written
   }
 
-  #create(file: KnownFile) {
+  #create(file: KnownFile, report: Report, converted?: Converted) {
     const { source, path, text, hash, bom, entry } = file
     const taken = { source, text: hash, rev: 1 }
     const from = (at: { readonly source: string; readonly path: string }): Origin => {
@@ -165,16 +258,28 @@ export class NoteIntake {
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return this.#ports.writes.create(note, this.#wait(), id)
     }
-    const facts = factsIn(text)
+    const {
+      title,
+      tags = [],
+      pinned = false,
+      createdAt = null,
+      updatedAt = null,
+      warnings,
+    } = converted ?? metadataIn(file)
+    report.warn(path, warnings)
     const note = {
-      title: null,
+      // A title that follows from the text or the file's name stays derived.
+      title: title === null || title === derivedTitle(text, path) ? null : title,
       body: text,
-      tags: facts.tags,
-      fields: keptFields({ notebook: notebookOfPath(path) }),
+      tags,
+      fields: keptFields({
+        pinned,
+        notebook: converted ? folderOf(path) || null : notebookOfPath(path),
+      }),
       origin: from({ source, path }),
-      ...datesOf(facts, file, this.#ports.clock.wall()),
+      ...datesOf({ createdAt, updatedAt }, file, this.#ports.clock.wall()),
     }
-    return this.#ports.writes.create(note, this.#wait())
+    return this.#ports.writes.create(note, this.#wait(), file.keyedId ?? null)
   }
 
   #wait(): { readonly ms: number } {
@@ -187,22 +292,4 @@ function asExported({ text: written, bom }: MarkdownText, entry: ManifestEntry):
   const text = withOriginalLinks(written, entry.links ?? [])
   const whole = `\ufeff${text}`
   return bom && textHash(whole) === entry.text ? { text: whole, bom: false } : { text, bom }
-}
-
-class Report {
-  readonly created: string[] = []
-  readonly changed: string[] = []
-  readonly unchanged: string[] = []
-  readonly attached: string[] = []
-  readonly refused: RefusedFile[] = []
-
-  get told(): ImportReport {
-    const { created, changed, unchanged, attached } = this
-    return {
-      imported: created.length + changed.length,
-      unchanged: unchanged.length,
-      refused: this.refused.map(({ path, reason }) => ({ path, reason })),
-      files: { created, changed, unchanged, attached },
-    }
-  }
 }

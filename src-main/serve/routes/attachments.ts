@@ -1,4 +1,5 @@
 import { isNoteId } from '../../../src-shared/base/ids.ts'
+import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import type { Device } from '../../app/device.ts'
 import { badWait, json, queryOf, refusal, waitOf, yesOrNo } from '../answer.ts'
@@ -31,6 +32,9 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     if (wait === null) return badWait()
     const address = addressIn(c.req.url)
     if (address === null) return noAddress()
+    if (Number(c.req.header('content-length')) > fileBytesMax) {
+      return problemResponse('too-large', `The file is larger than ${fileBytesMax / 2 ** 30} GiB.`)
+    }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
     const put = await files.put(address, bytes, wait)
     if (!put.ok) return refusal(put.error)

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesShape, sourceShape } from '../../../src-shared/ipc/shapes.ts'
 import type { Device } from '../../app/device.ts'
+import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import { json, outcome, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
@@ -9,7 +10,7 @@ import type { Connections } from '../connections.ts'
 import { problemResponse } from '../problem.ts'
 import { streamed } from '../streamed.ts'
 
-const zipTypes = /^application\/(zip|x-zip-compressed|octet-stream)\s*(;|$)/i
+const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
 /** How long the address of a download waits for its one use, in ms. */
 const downloadMs = 60_000
 
@@ -47,15 +48,36 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   })
 
   app.post('/v1/import', async (c) => {
-    if (!zipTypes.test(c.req.header('content-type') ?? '')) {
-      return problemResponse('wrong-content-type', 'the body must be application/zip')
+    const name = c.req.query('name') ?? ''
+    // Programs label an export as they like, so with a name any type is accepted.
+    if (name === '' && !archiveTypes.test(c.req.header('content-type') ?? '')) {
+      return problemResponse(
+        'wrong-content-type',
+        'the body must be application/zip, or have a name',
+      )
     }
     const source = sourceShape.safeParse(c.req.query('source') ?? '')
     if (!source.success) return problemResponse('malformed', 'source: the name of a folder')
+    if (!sourceShape.safeParse(name).success)
+      return problemResponse('malformed', 'name: the name of a file')
     const isConfirmed = yesOrNo(c.req.query('confirmed') ?? 'false')
     if (isConfirmed === null) return problemResponse('malformed', 'confirmed: true or false')
+    if (Number(c.req.header('content-length')) > uploadBytesMax)
+      return problemResponse('too-large', uploadTooLarge)
+    const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(c.req.header('accept-language') ?? '')?.[0]
+    const from = {
+      source: source.data,
+      name,
+      isConfirmed,
+      language,
+      codePage: c.req.query('codePage')?.toLowerCase() || null,
+    }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
-    return outcome(await device.transfer.importZip(bytes, { source: source.data, isConfirmed }))
+    return outcome(await device.transfer.importZip(bytes, from))
+  })
+
+  app.post('/v1/imports/:id/undo', async (c) => {
+    return outcome(await (await device.transfer.importing()).undo(c.req.param('id')))
   })
 }
 

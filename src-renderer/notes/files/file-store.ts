@@ -3,7 +3,7 @@ import type { AddedFile, FileFacts, ListedFile } from '../../../src-shared/ipc/c
 import { inWords, LostConnection, type WindowBridge } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
-import { base64Of, importBatchBytes } from '../import/imports.ts'
+import { base64Of, importBatchBytes } from '../import/sending.ts'
 
 /** The window's cache of file metadata. The store's value is a counter that increases with every change. */
 export interface FilesView extends Readable<number> {

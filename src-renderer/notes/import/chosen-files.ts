@@ -1,5 +1,26 @@
 import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
-import type { ChosenFile } from './imports.ts'
+
+/** A file that was chosen or dropped. */
+export interface ChosenFile {
+  /** The name of the folder that was chosen; "" for a file by itself. */
+  readonly source: string
+  /** Relative to that folder. */
+  readonly path: string
+  readonly file: Blob
+}
+
+/** Files that are imported even when they are dropped on a note's text. */
+export const exportEndings = [
+  '.zip',
+  '.enex',
+  '.jex',
+  '.bear2bk',
+  '.bearnote',
+  '.textpack',
+] as const
+
+/** Its presence tells a vault of Obsidian from an export that looks alike. */
+const vaultMark = /^\.obsidian\/(app\.json)?$/
 
 /** The name of each chosen folder becomes the source; paths are relative to that folder. */
 export function fromInput(list: FileList): readonly ChosenFile[] {
@@ -21,7 +42,8 @@ async function filesIn(entry: FileSystemEntry, folder: string): Promise<readonly
     return chosen(path, file)
   }
   // Excluded folders are not traversed: `.git` may hold a hundred thousand files.
-  if (folder !== '' && isLeftOut(`${belowSource(path)}/`)) return []
+  const below = `${belowSource(path)}/`
+  if (folder !== '' && isLeftOut(below) && !vaultMark.test(below)) return []
   const inside: ChosenFile[] = []
   for (const child of await childrenOf(entry as FileSystemDirectoryEntry)) {
     inside.push(...(await filesIn(child, `${path}/`)))
@@ -45,7 +67,7 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
 /** Empty for excluded paths: the trash, settings and caches of other programs. */
 export function chosen(path: string, file: Blob): readonly ChosenFile[] {
   const below = belowSource(path)
-  if (isLeftOut(below)) return []
+  if (isLeftOut(below) && !vaultMark.test(below)) return []
   return [{ source: path.slice(0, Math.max(0, path.length - below.length - 1)), path: below, file }]
 }
 

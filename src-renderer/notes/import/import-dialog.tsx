@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
@@ -6,7 +7,10 @@ import { first } from '../../ui/first-focus.ts'
 import { inFigures, plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import type { ImportState } from './imports.ts'
+import { counted, FileList } from './import-lists.tsx'
+import { PreviewDialog } from './import-preview.tsx'
+import type { ImportState, Imports } from './imports.ts'
+import './import.css'
 
 export function ImportDialog() {
   const { imports } = useNotes()
@@ -15,117 +19,153 @@ export function ImportDialog() {
     case 'idle':
       return null
     case 'running':
-      return (
-        <Dialog title="Importing" onClose={() => imports.cancel()}>
-          <div className="dialog-body" role="status" aria-live="polite">
-            <p>{Math.floor((state.done / Math.max(1, state.total)) * 100)} %</p>
-            <progress
-              className="import-bar"
-              aria-label="Import"
-              value={state.done}
-              max={Math.max(1, state.total)}
-            />
-          </div>
-          <DialogActions>
-            <Button onClick={() => imports.cancel()}>Stop</Button>
-          </DialogActions>
-        </Dialog>
-      )
+      return <Progress state={state} onCancel={imports.cancel} />
     case 'asking':
       return (
         <Confirm
           title="Import all of it?"
-          act="Import"
-          onConfirm={() => state.answer(true)}
-          onClose={() => state.answer(false)}
+          act="Continue"
+          onConfirm={() => void imports.reread({ confirmed: true })}
+          onClose={imports.cancel}
         >
-          <p>{state.question}</p>
+          <p>{plainly(state.question)}</p>
         </Confirm>
       )
+    case 'preview':
+      return <PreviewDialog preview={state.preview} imports={imports} />
     case 'done':
-      return <Report state={state} onClose={() => imports.close()} />
+      return <Report report={state.report} imports={imports} />
+    case 'asking-undo': {
+      const { created, changed } = state.report.files
+      return (
+        <Confirm
+          title="Undo the last import?"
+          act="Undo import"
+          onConfirm={() => void imports.undo()}
+          onClose={imports.cancel}
+        >
+          {created.length > 0 ? (
+            <p>{counted(created.length, 'new note')} will go to the trash.</p>
+          ) : null}
+          {changed.length > 0 ? (
+            <p>{counted(changed.length, 'changed note')} will be changed back.</p>
+          ) : null}
+          <p>Whatever you have edited since is kept.</p>
+        </Confirm>
+      )
+    }
+    case 'undone': {
+      const { trashed, reverted, kept } = state.undone
+      return (
+        <Result title="Import undone" onClose={imports.cancel}>
+          {trashed > 0 ? (
+            <p>{counted(trashed, 'note was', 'notes were')} moved to the trash.</p>
+          ) : null}
+          {reverted > 0 ? <p>{counted(reverted, 'note was', 'notes were')} changed back.</p> : null}
+          {trashed + reverted + kept.length === 0 ? <p>Its notes were deleted already.</p> : null}
+          <FileList lines={kept} one="note was kept" many="notes were kept" isOpen />
+        </Result>
+      )
+    }
+    case 'failed':
+      return (
+        <Result title={state.title} onClose={imports.cancel}>
+          <p>{plainly(state.message)}</p>
+        </Result>
+      )
   }
 }
 
-type Done = Extract<ImportState, { kind: 'done' }>
+const titles = {
+  sending: 'Reading files',
+  reading: 'Reading files',
+  importing: 'Importing',
+  undoing: 'Undoing the import',
+}
 
-function Report({ state, onClose }: { readonly state: Done; readonly onClose: () => void }) {
-  const { report, stopped } = state
-  const { created, changed, unchanged, attached } = report.files
-  const of = ({ length }: readonly string[], one: string, many: string) =>
-    length === 1 ? one : many
-  const kinds = [
-    { files: created, words: of(created, 'note is new', 'notes are new') },
-    { files: changed, words: of(changed, 'note has changed', 'notes have changed') },
-    {
-      files: unchanged,
-      words: of(unchanged, 'note was here already', 'notes were here already'),
-    },
-    {
-      // New ones and those that were here already.
-      files: attached,
-      words: of(attached, 'picture or other file is here', 'pictures and other files are here'),
-    },
-  ].filter(({ files }) => files.length > 0)
-  const isNothing = kinds.length + report.refused.length === 0
+function Progress({
+  state,
+  onCancel,
+}: {
+  readonly state: Extract<ImportState, { kind: 'running' }>
+  onCancel(): void
+}) {
+  const { step, done, total } = state
+  const words = {
+    sending: `${Math.floor((done / Math.max(1, total)) * 100)} %`,
+    reading: done === 0 ? 'Looking for notes…' : `${counted(done, 'item')} found…`,
+    importing: total === 0 ? 'Starting…' : `${inFigures(done)} of ${counted(total, 'item')}`,
+    undoing: 'One moment…',
+  }
   return (
-    <Dialog title={stopped === null ? 'Imported' : 'The import stopped'} onClose={onClose}>
-      <div className="dialog-body" role="status">
-        {stopped === null ? null : <p>{stopped}</p>}
-        {isNothing && stopped === null ? <p>There was no note in it.</p> : null}
-        {kinds.map(({ files, words }) => (
-          <Files key={words} number={files.length} words={words}>
-            {files.slice(0, listedMax).map((path) => (
-              <li key={path}>
-                <code>{plainly(path)}</code>
-              </li>
-            ))}
-            {files.length > listedMax ? <li>{more(files.length - listedMax)}</li> : null}
-          </Files>
-        ))}
-        {report.refused.length === 0 ? null : (
-          <Files number={report.refused.length} words="could not be taken" isOpen>
-            {report.refused.slice(0, listedMax).map(({ path, reason }) => (
-              <li key={path}>
-                <code>{plainly(path)}</code> <span>{reason}</span>
-              </li>
-            ))}
-            {report.refused.length > listedMax ? (
-              <li>{more(report.refused.length - listedMax)}</li>
-            ) : null}
-          </Files>
-        )}
+    <Dialog title={titles[step]} onClose={onCancel}>
+      <div className="dialog-body">
+        <p role="status">{words[step]}</p>
+        <progress
+          className="import-bar"
+          aria-label={titles[step]}
+          {...(total > 0 ? { value: done, max: total } : {})}
+        />
       </div>
       <DialogActions>
-        <Button look="main" {...first} onClick={onClose}>
-          Done
-        </Button>
+        {step === 'undoing' ? null : <Button onClick={onCancel}>Cancel</Button>}
       </DialogActions>
     </Dialog>
   )
 }
 
-/** Limits the size of the DOM; users do not read longer lists. */
-const listedMax = 500
-
-function more(number: number): string {
-  return `and ${inFigures(number)} more`
-}
-
-interface FilesProps {
-  readonly number: number
-  readonly words: string
-  readonly isOpen?: boolean
-  readonly children: ReactNode
-}
-
-function Files({ number, words, isOpen = false, children }: FilesProps) {
+function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
+  const { created, changed, unchanged, attached, trashed = [] } = report.files
+  const undo =
+    report.imported > 0 ? <Button onClick={() => void imports.undo()}>Undo import</Button> : null
   return (
-    <details className="import-files" open={isOpen}>
-      <summary>
-        <b>{inFigures(number)}</b> {words}
-      </summary>
-      <ul aria-label={words}>{children}</ul>
-    </details>
+    <Result
+      title={report.isCancelled ? 'Import cancelled' : 'Imported'}
+      action={undo}
+      onClose={imports.cancel}
+    >
+      {report.isCancelled ? (
+        <p>What was imported so far stays. Import the same files again to get the rest.</p>
+      ) : null}
+      <FileList lines={created} one="note is new" many="notes are new" />
+      <FileList lines={changed} one="note has changed" many="notes have changed" />
+      <FileList lines={unchanged} one="note was here already" many="notes were here already" />
+      <FileList
+        lines={trashed}
+        one="deleted note is in the trash"
+        many="deleted notes are in the trash"
+      />
+      <FileList lines={attached} one="attachment" many="attachments" />
+      <FileList
+        lines={report.refused}
+        one="item couldn’t be imported"
+        many="items couldn’t be imported"
+        isOpen
+      />
+      <FileList lines={report.warnings ?? []} one="notice" many="notices" />
+    </Result>
+  )
+}
+
+interface ResultProps {
+  readonly title: string
+  readonly action?: ReactNode
+  readonly children: ReactNode
+  onClose(): void
+}
+
+function Result({ title, action = null, children, onClose }: ResultProps) {
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <div className="dialog-body" role="status">
+        {children}
+      </div>
+      <DialogActions>
+        {action}
+        <Button look="main" {...first} onClick={onClose}>
+          Done
+        </Button>
+      </DialogActions>
+    </Dialog>
   )
 }

@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view'
 import { useEffect, useRef, useState } from 'react'
 import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
 import { useNotes } from '../notes.ts'
-import { chosen, fromDrop, fromInput } from './chosen-files.ts'
+import { chosen, exportEndings, fromDrop, fromInput } from './chosen-files.ts'
 
 /** Lets commands open the system's file and folder pickers. */
 export interface FilePickers {
@@ -57,7 +57,16 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
         ref={files}
         {...choice}
         aria-label="Files to import"
-        accept={[...noteEndings, '.zip'].join(',')}
+        accept={[
+          ...noteEndings,
+          ...exportEndings,
+          '.json',
+          '.html',
+          '.htm',
+          '.tgz',
+          '.gz',
+          '.tar',
+        ].join(',')}
       />
       <input
         ref={(input) => {
@@ -86,7 +95,7 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
 }
 
 /**
- * Files dropped on the editor are attached at the drop position, and plain texts and zips among them are imported.
+ * Files dropped on the editor are attached at the drop position, and plain texts and exports among them are imported.
  * Null if all is one import: a folder or a Markdown note may link to the files that come with it.
  */
 function placeFor(
@@ -101,7 +110,9 @@ function placeFor(
   const isOnText = event.target instanceof Node && view?.contentDOM.contains(event.target) === true
   if (transfer === null || view === null || !isOnText || view.state.readOnly) return null
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
-  const imported = [...transfer.files].filter(({ name }) => /\.(?:txt|zip)$/i.test(name))
+  const imported = [...transfer.files].filter(({ name }) =>
+    ['.txt', ...exportEndings].some((ending) => name.toLowerCase().endsWith(ending)),
+  )
   const files = [...transfer.files].filter((file) => !imported.includes(file))
   const isImport = files.length === 0 || files.some(({ name }) => isNoteFile(name))
   if (isImport || entries.some((entry) => entry.isDirectory)) return null

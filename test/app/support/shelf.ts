@@ -8,18 +8,19 @@ import {
   exportedNote,
   exportPaths,
 } from '../../../src-main/app/transfer/export-paths.ts'
-import { encodedMarkdown, type SourceFile } from '../../../src-main/app/transfer/markdown-file.ts'
+import { encodedMarkdown } from '../../../src-main/app/transfer/markdown-file.ts'
 import { NoteIntake } from '../../../src-main/app/transfer/note-intake.ts'
-import { withZip } from '../../../src-main/app/transfer/zip-in.ts'
 import { zipOfNotes } from '../../../src-main/app/transfer/zip-out.ts'
 import { textAt } from '../../../src-main/app/writing/based-edit.ts'
 import { Contents } from '../../../src-main/files/contents.ts'
+import type { SourceFile } from '../../../src-main/import/importer.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { withItems } from '../../import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { Desk, PaperLog, turns } from './desk.ts'
@@ -82,7 +83,9 @@ export class Shelf {
     // In one piece: the lying disk remembers every write that was not synced.
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source }
-    const taking = withZip(new WatchedDisk(), zip, (members) => this.#intake(source).take(members))
+    const taking = withItems(new WatchedDisk(), zip, (members) =>
+      this.#intake(source).take(members),
+    )
     const taken = await this.#agreeingTo(taking)
     if (!taken.ok) throw new Error(taken.error.message)
     return taken.value
@@ -127,6 +130,8 @@ export class Shelf {
         offload: noOffload,
         writes,
         known,
+        language: 'en',
+        isGiven: (id) => this.desk.documents.isGiven(id),
         files: new AttachmentIntake(this.attachments),
         text: async (id) => this.#text(id),
         version: async (id, rev) => {

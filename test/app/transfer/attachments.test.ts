@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
-import { withZip } from '../../../src-main/app/transfer/zip-in.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
+import { withItems } from '../../import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { testIf } from '../../support/skipping.ts'
 import { type Files, Shelf } from '../support/shelf.ts'
@@ -16,9 +16,9 @@ async function unpacked(bytes: AsyncIterable<Uint8Array>): Promise<Record<string
     name: 'a.zip',
     bytes: [await buffer(bytes)] as unknown as AsyncIterable<Uint8Array>,
   }
-  await withZip(new LyingDisk(), zip, async (members) => {
+  await withItems(new LyingDisk(), zip, async (members) => {
     for await (const member of members) {
-      if (member.kind === 'refused' || member.file.path === 'quire.json') continue
+      if (!('file' in member) || member.file.path === 'quire.json') continue
       const { path, bytes: content } = member.file
       const pieces = content instanceof Uint8Array ? [content] : content
       const sum = createHash('sha256')

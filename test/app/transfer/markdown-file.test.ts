@@ -4,8 +4,8 @@ import {
   checkedPath,
   decodedMarkdown,
   encodedMarkdown,
-  nameBytesMax,
 } from '../../../src-main/app/transfer/markdown-file.ts'
+import { nameBytesMax } from '../../../src-main/import/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 
 test('what is valid UTF-8 comes back byte for byte', () => {

@@ -36,7 +36,7 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 test('hundreds of real files come back byte for byte, through a zip in and a zip out', async () => {
   const files = realFiles()
   expect(files.length).toBeGreaterThan(300)
-  const undecodable = { name: 'latin-1.md', data: Uint8Array.from([0x63, 0xe9]) }
+  const undecodable = { name: 'binary.md', data: Uint8Array.from([0x63, 0xe9, 0x01]) }
   const zip = rawZip([
     ...files.map(({ path, bytes }) => ({ name: path, data: bytes, isPacked: true })),
     undecodable,
@@ -44,9 +44,7 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
   const shelf = await Shelf.open()
   expect(await shelf.takeZip(once(zip))).toMatchObject({
     imported: files.length,
-    refused: [
-      { path: 'latin-1.md', reason: 'It is not UTF-8 text: save it as UTF-8 and import it again.' },
-    ],
+    refused: [{ path: 'binary.md', reason: expect.stringContaining('It is not text') }],
   })
   const out = shelf.files()
   for (const { path, bytes } of files) {

@@ -184,6 +184,7 @@ function usualAnswers(main: FakeMain): {
   [N in CallName]: (ask: Calls[N]['ask']) => Calls[N]['answer'] | Promise<Calls[N]['answer']>
 } {
   const { notes, state } = main
+  let chosen: Calls['imports/add']['ask']['parts'] = []
   return {
     'status/get': () => steadied(state.status),
     'status/alive': () => ({ install: 'fake', window: 'page-1' }),
@@ -243,6 +244,33 @@ function usualAnswers(main: FakeMain): {
     'daily/open': () => fail({ kind: 'not-now', message: 'Daily notes need a real device.' }),
     'tasks/list': () => ({ tasks: [], total: 0 }),
     'tasks/tick': () => ok(null),
+    'imports/add': ({ isFirst, parts }) => {
+      chosen = [...(isFirst ? [] : chosen), ...parts]
+      return ok(null)
+    },
+    'imports/preview': () => {
+      const refused = chosen
+        .filter(({ path }) => !path.endsWith('.md'))
+        .map(({ path }) => ({ path, reason: 'not Markdown' }))
+      const counts = {
+        notes: chosen.length - refused.length,
+        unchanged: 0,
+        trashed: 0,
+        notebooks: 0,
+        attachments: 0,
+      }
+      return ok({
+        formats: [{ format: 'markdown', label: 'Markdown' }],
+        ...counts,
+        refused,
+        warnings: [],
+        codePage: null,
+      })
+    },
+    'imports/start': () => ok(importAll(main, chosen)),
+    'imports/progress': () => ({ done: 0, total: chosen.length }),
+    'imports/cancel': () => null,
+    'imports/undo': () => fail({ kind: 'not-found', message: 'There is no such import.' }),
     'files/import': ({ files }) => ok(importAll(main, files)),
     'files/zip': () => fail({ kind: 'malformed', message: 'This is not a zip.' }),
     'files/attach': () => fail({ kind: 'stopped', message: 'There is no space on the disk.' }),

@@ -1,24 +1,17 @@
 import { expect, test } from 'vitest'
-import { chosen } from '../../../../src-renderer/notes/import/chosen-files.ts'
+import { type ChosenFile, chosen } from '../../../../src-renderer/notes/import/chosen-files.ts'
+import { createImports } from '../../../../src-renderer/notes/import/imports.ts'
 import {
-  batches,
-  type ChosenFile,
-  createImports,
+  batchesOf,
   importBatchBytes,
   importBatchFiles,
-  importFileBytesMax,
-} from '../../../../src-renderer/notes/import/imports.ts'
+} from '../../../../src-renderer/notes/import/sending.ts'
 import { fileName } from '../../../../src-renderer/notes/list/drag-out.ts'
-import { ok } from '../../../../src-shared/base/outcome.ts'
-import type { Calls } from '../../../../src-shared/ipc/calls.ts'
-import type { ImportReport } from '../../../../src-shared/ipc/contract.ts'
+import { fail, ok } from '../../../../src-shared/base/outcome.ts'
+import { fileBytesMax } from '../../../../src-shared/files/file.ts'
 
-const report: ImportReport = {
-  imported: 0,
-  unchanged: 0,
-  refused: [],
-  files: { created: [], changed: [], unchanged: [], attached: [] },
-}
+const preview = { formats: [{ format: 'markdown' }], refused: [], warnings: [] }
+const report = { id: 'the import', imported: 1, refused: [] }
 
 const file = (path: string, bytes: number | string = 1): ChosenFile => ({
   source: '',
@@ -26,54 +19,98 @@ const file = (path: string, bytes: number | string = 1): ChosenFile => ({
   file: new Blob([typeof bytes === 'string' ? bytes : new Uint8Array(bytes)]),
 })
 
-test('a batch holds at most so many files and so many bytes, and no file is left out', () => {
+/** A device that answers as told, and records the calls. */
+function importsWith(answers: Record<string, (ask: never) => unknown> = {}) {
+  const calls: [string, unknown][] = []
+  const usual: typeof answers = {
+    'imports/preview': () => ok(preview),
+    'imports/start': () => ok(report),
+  }
+  const call = async (name: string, ask: never) => {
+    if (name === 'imports/progress') return { done: 0, total: 0 }
+    calls.push([name, ask])
+    return (answers[name] ?? usual[name])?.(ask) ?? ok(null)
+  }
+  return {
+    imports: createImports({ call: call as never }),
+    calls,
+    names: () => calls.map(([name]) => name),
+  }
+}
+
+async function batches(files: readonly ChosenFile[]) {
+  const all = []
+  for await (const { parts } of batchesOf(files, () => undefined)) all.push(parts)
+  return all
+}
+
+test('a batch holds at most so many files and bytes, and a large file is split', async () => {
   const small = Array.from({ length: importBatchFiles + 1 }, (_, at) => file(`${at}.md`))
-  expect(batches(small).map((batch) => batch.length)).toEqual([importBatchFiles, 1])
+  expect((await batches(small)).map((batch) => batch.length)).toEqual([importBatchFiles, 1])
   const half = importBatchBytes / 2
-  const large = [file('a', half), file('b', half), file('c', 1), file('d', importBatchBytes + 1)]
-  expect(batches(large).map((batch) => batch.map(({ path }) => path))).toEqual([
-    ['a', 'b'],
-    ['c'],
-    ['d'],
-  ])
-  expect(batches([])).toEqual([])
-})
-
-test('the bytes arrive as they are, and what is too large is refused by name without being sent', async () => {
-  const asked: Calls['files/import']['ask'][] = []
-  const imports = createImports({
-    call: (async (_: string, ask: Calls['files/import']['ask']) => {
-      asked.push(ask)
-      return ok({ ...report, imported: ask.files.length })
-    }) as never,
-  })
-  await imports.take([file('a.md', '\ufeffä\r\n'), file('b.md', importFileBytesMax + 1)])
+  const large = [
+    file('a', half),
+    file('b', half),
+    file('c', 1),
+    file('d', importBatchBytes + 1),
+    file('e', 0),
+  ]
   expect(
-    asked.flatMap(({ files }) =>
-      files.map(({ bytes }) => Buffer.from(bytes, 'base64').toString('utf8')),
+    (await batches(large)).map((batch) =>
+      batch.map(({ path, isLast }) => path + (isLast ? '' : '…')),
     ),
-  ).toEqual(['\ufeffä\r\n'])
-  expect(imports.get()).toEqual({
-    kind: 'done',
-    stopped: null,
-    report: {
-      ...report,
-      imported: 1,
-      refused: [{ path: 'b.md', reason: 'It is longer than 32 MiB.' }],
-    },
+  ).toEqual([['a', 'b'], ['c'], ['d…'], ['d', 'e']])
+})
+
+test('bytes are sent as they are, and a file over the limit is named without being sent', async () => {
+  const { imports, calls } = importsWith()
+  await imports.take([
+    file('a.md', '\ufeffä\r\n'),
+    { ...file('b.enex'), file: { size: fileBytesMax + 1 } as Blob },
+  ])
+  expect(calls[0]?.[1]).toMatchObject({
+    parts: [{ path: 'a.md', bytes: Buffer.from('\ufeffä\r\n').toString('base64') }],
+  })
+  expect(imports.get()).toMatchObject({
+    kind: 'preview',
+    preview: { refused: [{ path: 'b.enex', reason: 'It is larger than 4 GiB.' }] },
   })
 })
 
-test('an import that is stopped keeps what is done and says so', async () => {
-  const imports = createImports({
-    call: (async () => {
-      imports.cancel()
-      return ok({ ...report, imported: importBatchFiles })
-    }) as never,
+test('one plain file is imported at once; several wait for the user', async () => {
+  const one = importsWith()
+  await one.imports.take([file('a.md')])
+  expect(one.imports.get()).toEqual({ kind: 'done', report })
+  const two = importsWith()
+  await two.imports.take([file('a.md'), file('b.md')])
+  two.imports.cancel()
+  expect(two.names()).toEqual(['imports/add', 'imports/preview', 'imports/cancel'])
+  expect(two.imports.get()).toEqual({ kind: 'idle' })
+})
+
+test('cancelling while files are sent stops sending; cancelling the import shows its report', async () => {
+  const sending = importsWith({ 'imports/add': () => sending.imports.cancel() })
+  await sending.imports.take([file('a.enex', 3 * importBatchBytes)])
+  expect(sending.names()).toEqual(['imports/add', 'imports/cancel'])
+  const importing = importsWith({ 'imports/start': () => ok({ ...report, isCancelled: true }) })
+  await importing.imports.take([file('a.enex')])
+  const started = importing.imports.start()
+  importing.imports.cancel()
+  await started
+  expect(importing.names()).toContain('imports/cancel')
+  expect(importing.imports.get()).toMatchObject({ kind: 'done', report: { isCancelled: true } })
+})
+
+test('a zip that unpacks to far more than its size is asked about, and not sent again', async () => {
+  const { imports, names } = importsWith({
+    'imports/preview': ({ confirmed }: { confirmed?: true }) =>
+      confirmed ? ok(preview) : fail({ kind: 'to-confirm', message: 'It is large.' }),
   })
-  await imports.take(Array.from({ length: importBatchFiles * 3 }, (_, at) => file(`${at}.md`)))
-  expect(imports.get()).toMatchObject({ kind: 'done', report: { imported: importBatchFiles } })
-  expect(imports.get()).toMatchObject({ stopped: expect.stringContaining('Stopped') })
+  await imports.take([file('a.zip')])
+  expect(imports.get()).toEqual({ kind: 'asking', question: 'It is large.' })
+  await imports.reread({ confirmed: true })
+  expect(imports.get().kind).toBe('preview')
+  expect(names()).toEqual(['imports/add', 'imports/preview', 'imports/preview'])
 })
 
 test('paths start below the folder that was chosen, which is their source; bins and settings are left out', () => {
@@ -84,63 +121,6 @@ test('paths start below the folder that was chosen, which is their source; bins 
     ['notes', 'sub/b.md'],
     ['', 'd.md'],
   ])
-})
-
-test('each folder is an import of its own, with what an export says of it first; a zip goes in pieces', async () => {
-  const asked: object[] = []
-  const imports = createImports({
-    call: (async (name: string, { run, ...ask }: { run: string; files?: { path: string }[] }) => {
-      const { files, ...rest } = ask
-      asked.push({
-        name,
-        run: runs.indexOf(run) < 0 ? runs.push(run) : runs.indexOf(run) + 1,
-        ...rest,
-        files: files?.map(({ path }) => path),
-      })
-      return ok(null)
-    }) as never,
-  })
-  const runs: string[] = []
-  const zip = { ...file('notes (2).zip', importBatchBytes + 1) }
-  await imports.take([
-    { ...file('a.md'), source: 'x' },
-    { ...file('b.md'), source: 'y' },
-    { ...file('quire.json'), source: 'x' },
-    zip,
-  ])
-  expect(asked).toMatchObject([
-    { name: 'files/import', run: 1, source: 'x', files: ['quire.json', 'a.md'] },
-    { name: 'files/import', run: 2, source: 'y', files: ['b.md'] },
-    { name: 'files/zip', run: 3, source: 'notes', isLast: false },
-    { name: 'files/zip', run: 3, source: 'notes', isLast: true },
-  ])
-})
-
-test('a zip that unpacks to far more than its size is asked about, and sent once more or left out', async () => {
-  for (const isWanted of [true, false]) {
-    const sent: boolean[] = []
-    const imports = createImports({
-      call: (async (_name: string, { confirmed }: { confirmed: boolean }) => {
-        sent.push(confirmed)
-        const error = { kind: 'to-confirm', message: 'It is large.' }
-        return confirmed ? ok({ ...report, imported: 1 }) : { ok: false, error }
-      }) as never,
-    })
-    imports.subscribe(() => {
-      const state = imports.get()
-      if (state.kind !== 'asking') return
-      expect(state.question).toBe('It is large.')
-      state.answer(isWanted)
-    })
-    await imports.take([file('a.zip')])
-    expect(sent).toEqual(isWanted ? [false, true] : [false])
-    const refused = isWanted ? [] : [{ path: 'a.zip', reason: 'It was left out.' }]
-    expect(imports.get()).toEqual({
-      kind: 'done',
-      stopped: null,
-      report: { ...report, imported: isWanted ? 1 : 0, refused },
-    })
-  }
 })
 
 test('a title becomes a file name on every system', () => {

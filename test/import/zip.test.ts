@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
+import { DiskFailed } from '../../src-main/disk/disk.ts'
+import type { ImportItem } from '../../src-main/import/importer.ts'
 import {
+  archiveEntriesMax,
+  archiveTextBytesMax,
   unaskedBytesMax,
   unaskedGrowthMax,
-  withZip,
-  type ZipMember,
-  zipBytesMax,
-  zipEntriesMax,
-  zipTextBytesMax,
-} from '../../../src-main/app/transfer/zip-in.ts'
-import { DiskFailed } from '../../../src-main/disk/disk.ts'
-import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { WatchedDisk } from '../../support/watched-disk.ts'
-import { type RawEntry, rawZip } from './raw-zip.ts'
+  uploadBytesMax,
+} from '../../src-main/import/limits.ts'
+import { mergedBodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
+import { type RawEntry, rawZip } from '../app/transfer/raw-zip.ts'
+import { WatchedDisk } from '../support/watched-disk.ts'
+import { withItems } from './items.ts'
 
 const name = 'import.zip'
 
@@ -19,10 +19,10 @@ async function* inPieces(bytes: Uint8Array, pieceBytes = 1_000): AsyncGenerator<
   for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes)
 }
 
-async function members(bytes: Uint8Array): Promise<ZipMember[]> {
+async function members(bytes: Uint8Array): Promise<ImportItem[]> {
   const disk = new WatchedDisk()
-  const found: ZipMember[] = []
-  const outcome = await withZip(disk, { name, bytes: inPieces(bytes, 60_000) }, async (each) => {
+  const found: ImportItem[] = []
+  const outcome = await withItems(disk, { name, bytes: inPieces(bytes, 60_000) }, async (each) => {
     for await (const member of each) found.push(member)
   })
   expect(disk.fileNames()).toEqual([])
@@ -33,11 +33,13 @@ async function members(bytes: Uint8Array): Promise<ZipMember[]> {
 /** Paths and texts of what was taken, paths and reasons of what was not. */
 async function told(entries: readonly RawEntry[]): Promise<[string, string][]> {
   const found = await members(rawZip(entries))
-  return found.map((each) => {
-    if (each.kind === 'refused') return [each.path, each.reason]
-    const text = each.kind === 'file' ? Buffer.from(each.file.bytes).toString() : 'not a note'
-    return [each.file.path, text]
-  })
+  return found
+    .filter((each) => each.kind !== 'warning' && each.kind !== 'note')
+    .map((each) => {
+      if (each.kind === 'refused') return [each.path, each.reason]
+      const text = each.kind === 'file' ? Buffer.from(each.file.bytes).toString() : 'not a note'
+      return [each.file.path, text]
+    })
 }
 
 test('files come out in the order of the zip, packed or not; folders are not told', async () => {
@@ -115,7 +117,7 @@ test.each<[string, RawEntry, string]>([
   ],
   ['packed with bzip2', { name: 'b.md', data: 'x', claims: { method: 12 } }, 'not supported'],
   ['a wrong checksum', { name: 'c.md', data: 'x', claims: { crc: 1 } }, 'checksum'],
-  ['a web page', { name: 'p.html', data: 'x' }, 'a web page'],
+  ['JSON of no known app', { name: 'p.json', data: '{}' }, 'It is JSON'],
   [
     'more than it claims',
     { name: 'm.md', data: 'x'.repeat(5_000_000), isPacked: true, claims: { size: 10 } },
@@ -153,7 +155,7 @@ async function refusal(
   isConfirmed = true,
 ) {
   let isUsed = false
-  const outcome = await withZip(disk, { name, bytes, isConfirmed }, async () => {
+  const outcome = await withItems(disk, { name, bytes, isConfirmed }, async () => {
     isUsed = true
   })
   expect(isUsed).toBe(outcome.ok)
@@ -163,15 +165,19 @@ async function refusal(
 
 test('a zip with too many entries is refused as a whole, one with as many as may be is not', async () => {
   const entry = { name: 'a.png' }
-  expect(await refusal(inPieces(rawZip([entry], zipEntriesMax), 1 << 20))).toBeNull()
-  const error = await refusal(inPieces(rawZip([entry], zipEntriesMax + 1), 1 << 20))
+  expect(await refusal(inPieces(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
+  const error = await refusal(inPieces(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
   expect(error).toEqual({ kind: 'too-large', message: 'The zip holds more than 100,000 files.' })
 })
 
 test('a bomb is refused by what it claims, before anything is unpacked', async () => {
   const entry = { name: 'a.md', isPacked: true, claims: { size: mergedBodyBytesMax } }
-  expect(await refusal(inPieces(rawZip([entry], zipTextBytesMax / mergedBodyBytesMax)))).toBeNull()
-  const error = await refusal(inPieces(rawZip([entry], zipTextBytesMax / mergedBodyBytesMax + 1)))
+  expect(
+    await refusal(inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
+  ).toBeNull()
+  const error = await refusal(
+    inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax + 1)),
+  )
   expect(error).toEqual({
     kind: 'too-large',
     message: 'The files in the zip come to more than 1024 MiB.',
@@ -202,8 +208,8 @@ test('what is taken from a zip in a folder is what was counted', async () => {
   const taken = async (source: string, entries: readonly RawEntry[]) => {
     const paths: string[] = []
     const zip = { name, source, bytes: inPieces(rawZip(entries)) }
-    const outcome = await withZip(new WatchedDisk(), zip, async (each) => {
-      for await (const member of each) if (member.kind !== 'refused') paths.push(member.file.path)
+    const outcome = await withItems(new WatchedDisk(), zip, async (each) => {
+      for await (const member of each) if ('file' in member) paths.push(member.file.path)
     })
     return outcome.ok ? paths : outcome.error.kind
   }
@@ -221,7 +227,7 @@ test('more bytes than a zip may have are not waited for', async () => {
     written = at + bytes.length
     return bytes.length
   }
-  const piece = new Uint8Array(1 << 20)
+  const piece = new Uint8Array(1 << 24)
   let isStopped = false
   async function* endless() {
     try {
@@ -231,8 +237,8 @@ test('more bytes than a zip may have are not waited for', async () => {
     }
   }
   const error = await refusal(endless(), disk)
-  expect(error).toEqual({ kind: 'too-large', message: 'The zip is larger than 512 MiB.' })
-  expect(written).toBe(zipBytesMax)
+  expect(error).toEqual({ kind: 'too-large', message: 'The file is larger than 4 GiB.' })
+  expect(written).toBe(uploadBytesMax)
   expect(isStopped).toBe(true)
 })
 
@@ -244,7 +250,7 @@ test('what is no zip, or half of one, is refused in words', async () => {
     whole.slice(0, -5),
     new Uint8Array(100),
   ]) {
-    expect(await refusal(inPieces(bytes))).toMatchObject({ kind: 'not-a-zip' })
+    expect(await refusal(inPieces(bytes))).toMatchObject({ kind: 'malformed' })
   }
 })
 
@@ -257,8 +263,8 @@ test('no damage to a zip does worse than to refuse it or a file of it', async ()
     const bytes = zip.slice()
     bytes[at] = (bytes[at] as number) ^ 0xff
     const disk = new WatchedDisk()
-    const found: ZipMember[] = []
-    const outcome = await withZip(disk, { name, bytes: inPieces(bytes) }, async (each) => {
+    const found: ImportItem[] = []
+    const outcome = await withItems(disk, { name, bytes: inPieces(bytes) }, async (each) => {
       for await (const member of each) found.push(member)
     })
     if (!outcome.ok) continue
@@ -274,12 +280,12 @@ test('a disk that fails is not taken for a bad zip', async () => {
   for (const verb of ['read', 'write'] as const) {
     const disk = new WatchedDisk()
     disk.fails = (called) => (called === verb ? 'broken' : null)
-    const using = withZip(disk, { name, bytes: inPieces(zip) }, async () => undefined)
+    const using = withItems(disk, { name, bytes: inPieces(zip) }, async () => undefined)
     await expect(using).rejects.toBeInstanceOf(DiskFailed)
   }
   const full = new WatchedDisk()
   full.freeBytes = 10
-  const using = withZip(full, { name, bytes: inPieces(zip) }, async () => undefined)
+  const using = withItems(full, { name, bytes: inPieces(zip) }, async () => undefined)
   await expect(using).rejects.toMatchObject({ failure: 'full' })
   expect(full.fileNames()).toEqual([])
 })
@@ -288,7 +294,7 @@ test('a disk that fails while a file is read ends the import, and is not that fi
   const disk = new WatchedDisk()
   // More than is read ahead.
   const zip = rawZip([{ name: 'a.md', data: 'text'.repeat(100_000) }])
-  const using = withZip(disk, { name, bytes: inPieces(zip) }, async (each) => {
+  const using = withItems(disk, { name, bytes: inPieces(zip) }, async (each) => {
     disk.fails = (called) => (called === 'read' ? 'broken' : null)
     for await (const _ of each);
   })
@@ -299,6 +305,6 @@ test('leavings of an import that was killed do no harm', async () => {
   const disk = new WatchedDisk()
   disk.put(name, new Uint8Array(100_000))
   const zip = rawZip([{ name: 'a.md', data: 'text' }])
-  const outcome = await withZip(disk, { name, bytes: inPieces(zip) }, async () => 'used')
+  const outcome = await withItems(disk, { name, bytes: inPieces(zip) }, async () => 'used')
   expect(outcome).toEqual({ ok: true, value: 'used' })
 })

@@ -1,0 +1,139 @@
+import { linkDestination, linkLabel } from '../../../src-shared/html/escape.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
+import { folderOf, joinPath, nameOf, stemOf } from '../file-path.ts'
+import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
+import { listed, warning } from '../refusal.ts'
+import { timeFromMs } from '../text/dates.ts'
+import { convertHtml } from '../text/html-note.ts'
+import { attachmentLink, entryPath, NotePaths } from '../text/note-paths.ts'
+import {
+  asObject,
+  asObjects,
+  asText,
+  isolated,
+  type JsonObject,
+  readJson,
+  sniff,
+} from '../text/reading.ts'
+import { Missing, withLineFeeds } from '../text/rewriting.ts'
+
+const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
+/** The keys may follow a long text. */
+const sniffedBytes = 1024 * 1024
+
+export const keep: Importer = {
+  format: 'keep',
+  label: 'Google Keep',
+  hasKeys: true,
+  async detect(source) {
+    const isNote = (head: string) =>
+      /^\s*\{/.test(head) &&
+      /"isTrashed"\s*:/.test(head) &&
+      /"userEditedTimestampUsec"\s*:/.test(head)
+    const notes = await sniff(source, /\.json$/i, isNote, sniffedBytes)
+    if (notes.length === 0) return []
+    const folders = new Set(notes.map(({ path }) => folderOf(path)))
+    const above = new Set([...folders].filter((folder) => folder !== '').map(folderOf))
+    // The names of the folder and of Takeout's overview page are translated.
+    return source.entries.filter(({ path }) =>
+      folders.has(folderOf(path))
+        ? !/\.(md|enex)$/i.test(path)
+        : above.has(folderOf(path)) && path.endsWith('.html'),
+    )
+  },
+
+  async *read(source) {
+    const isNote = ({ path }: SourceEntry) => source.isSingleFile || /\.json$/i.test(path)
+    const files = new Map<string, SourceEntry>()
+    const unused = new Set(
+      source.entries.filter((entry) => !isNote(entry) && !/\.(html|txt)$/i.test(entry.path)),
+    )
+    // The JSON says `.jpeg` where the file is `.jpg`.
+    for (const entry of unused) files.set(withoutExtension(entry.path), entry)
+    for (const entry of unused) files.set(entry.path, entry)
+    const paths = new NotePaths()
+    const decorated: string[] = []
+    for (const entry of source.entries.filter(isNote)) {
+      const json = yield* readJson(entry, source)
+      if (json === undefined) continue
+      const note = asObject(json)
+      const find = (name: string): SourceEntry | undefined => {
+        const path = joinPath(folderOf(entry.path), name)
+        const found = files.get(path) ?? files.get(withoutExtension(path))
+        if (found !== undefined) unused.delete(found)
+        return found
+      }
+      if ((note.color ?? 'DEFAULT') !== 'DEFAULT' || asObjects(note.sharees).length > 0)
+        decorated.push(stemOf(entry.path))
+      if (note.isTrashed === undefined)
+        yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+      else yield* isolated(entry.path, () => convert(note, stemOf(entry.path), paths, find))
+    }
+    for (const entry of unused)
+      yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+    if (decorated.length > 0)
+      yield warning(
+        'Google Keep',
+        `Colours and collaborators are not imported. They were set on ${listed(decorated)}.`,
+      )
+  },
+}
+
+function* convert(
+  note: JsonObject,
+  name: string,
+  paths: NotePaths,
+  find: (name: string) => SourceEntry | undefined,
+): Generator<ImportItem> {
+  const plain = withLineFeeds(asText(note.textContent))
+  const list = asObjects(note.listContent)
+    .map(
+      ({ text, isChecked }) =>
+        `- [${isChecked ? 'x' : ' '}] ${asText(text).replace(/\r?\n/g, '\n  ')}`,
+    )
+    .join('\n')
+  const title = asText(note.title).trim() || derivedTitle(plain || list) || name
+  const path = paths.add(note.isArchived ? 'Archive' : '', title)
+  const html = asText(note.textContentHtml)
+  const isFormatted = /font-weight: ?700|font-style: ?italic|underline|<h[1-6]/.test(html)
+  // Each line is a paragraph there.
+  const parts = [
+    isFormatted ? yield* convertHtml(html.replace(/<(\/?)p\b/g, '<$1div'), path) : plain,
+    list,
+  ]
+  const missing = new Missing()
+  for (const { filePath } of asObjects(note.attachments)) {
+    const entry = find(asText(filePath))
+    if (entry === undefined) missing.files.add(nameOf(asText(filePath)))
+    else {
+      yield { kind: 'attachment', file: { path: entryPath(entry, ''), bytes: entry.stream() } }
+      parts.push(attachmentLink(path, entryPath(entry, '')))
+    }
+  }
+  for (const { url, title } of asObjects(note.annotations)) {
+    const address = asText(url)
+    if (address !== '' && !plain.includes(address))
+      parts.push(`[${linkLabel(asText(title) || address)}](${linkDestination(address)})`)
+  }
+  const time = (microseconds: unknown) => timeFromMs(Math.floor(Number(microseconds) / 1000))
+  const [createdAt, updatedAt] = [
+    time(note.createdTimestampUsec),
+    time(note.userEditedTimestampUsec),
+  ]
+  yield {
+    kind: 'note',
+    note: {
+      path,
+      // Keep exports no ids.
+      key: createdAt === undefined ? `${name}\n${updatedAt}` : asText(note.createdTimestampUsec),
+      title,
+      text: parts.filter((part) => part !== '').join('\n\n'),
+      tags: asObjects(note.labels).map((label) => asText(label.name)),
+      createdAt,
+      updatedAt,
+      pinned: note.isPinned === true,
+      trashed: note.isTrashed === true,
+    },
+  }
+  yield* missing.report(path)
+}

@@ -1,0 +1,70 @@
+import { isNoteFile, manifestName } from '../../../src-shared/notes/file-names.ts'
+import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { isArchiveName } from '../containers/unpacking.ts'
+import { tooLong } from '../file-path.ts'
+import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
+import { documentBytesMax } from '../limits.ts'
+import { refusal, warning } from '../refusal.ts'
+import { headOf } from '../text/reading.ts'
+
+const bomBytes = 3
+
+/** A folder of Markdown, as Obsidian and many others keep it. Takes whatever no other importer has. */
+export const markdown: Importer = {
+  format: 'markdown',
+  label: 'Markdown',
+  hasKeys: false,
+  detect: async ({ entries, isSingleFile }) =>
+    isSingleFile ? entries.filter(({ path }) => isNoteFile(path)) : entries,
+
+  async *read({ entries }) {
+    for (const entry of entries) {
+      const { path } = entry
+      if (/\.json$/i.test(path))
+        yield refusal(path, 'It is JSON, but no export that Quire can read.')
+      else if (/\.enex$/i.test(path))
+        yield refusal(path, 'It does not start like an export of Evernote.')
+      else yield await asItIs(entry)
+      if (isArchiveName(path))
+        yield warning(
+          path,
+          'It is an archive, and was kept as an attachment. If it holds notes, import it by itself.',
+        )
+    }
+  },
+}
+
+/** Quire's own export. The manifest goes first, because it describes the other files. */
+export const quire: Importer = {
+  format: 'quire',
+  label: 'Quire',
+  hasKeys: false,
+  async detect({ entries }) {
+    const manifest = entries.find(
+      ({ path, size }) => path === manifestName && size <= documentBytesMax,
+    )
+    if (manifest === undefined || !/"quire"\s*:\s*\d/.test(await headOf(manifest))) return []
+    return [manifest, ...entries.filter((entry) => entry !== manifest)]
+  },
+
+  async *read({ entries }) {
+    for (const entry of entries)
+      yield await (entry === entries[0] ? wholeFile(entry) : asItIs(entry))
+  },
+}
+
+async function asItIs(entry: SourceEntry): Promise<ImportItem> {
+  const { path, size } = entry
+  if (!isNoteFile(path)) return { kind: 'attachment', file: { path, bytes: entry.stream() } }
+  return size > mergedBodyBytesMax + bomBytes ? refusal(path, tooLong) : wholeFile(entry)
+}
+
+async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
+  const { path, modifiedAt } = entry
+  try {
+    return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt } }
+  } catch (cause) {
+    if (cause instanceof Unreadable) return refusal(path, cause.message)
+    throw cause
+  }
+}

@@ -1,0 +1,195 @@
+import { headingsOf } from '../../../src-shared/markdown/structure.ts'
+import { folderOf, joinPath, nameOf, stemOf } from '../file-path.ts'
+import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
+import { refusal } from '../refusal.ts'
+import { timeFrom } from '../text/dates.ts'
+import { datesOf, factsIn } from '../text/front-matter-facts.ts'
+import { convertHtml } from '../text/html-note.ts'
+import { entryPath, NotePaths, notebookPath, relativeLink } from '../text/note-paths.ts'
+import {
+  asObject,
+  asText,
+  headOf,
+  isolated,
+  type JsonObject,
+  quietly,
+  readJson,
+  readText,
+} from '../text/reading.ts'
+import { Addresses, isWebAddress, Missing, percentDecoded, relink } from '../text/rewriting.ts'
+import { fromBear } from './bear-markup.ts'
+
+const bearKey = 'net.shinyfrog.bear'
+const textName = /^text\.(md|markdown|txt|text|html|fountain)$/i
+
+interface Bundle {
+  readonly folder: string
+  readonly text: SourceEntry
+  readonly info: SourceEntry | undefined
+  readonly assets: SourceEntry[]
+}
+
+function bundlesIn(entries: readonly SourceEntry[]): Bundle[] {
+  const infos = new Map(
+    entries
+      .filter(({ path }) => nameOf(path) === 'info.json')
+      .map((entry) => [folderOf(entry.path), entry]),
+  )
+  const bundles = new Map<string, Bundle>()
+  for (const text of entries.filter(({ path }) => textName.test(nameOf(path)))) {
+    const folder = folderOf(text.path)
+    const info = infos.get(folder)
+    if (info !== undefined || /\.textbundle$/i.test(folder))
+      bundles.set(folder, { folder, text, info, assets: [] })
+  }
+  for (const entry of bundles.size === 0 ? [] : entries) {
+    let folder = folderOf(entry.path)
+    while (folder !== '' && !bundles.has(folder)) folder = folderOf(folder)
+    const bundle = bundles.get(folder)
+    const isInside = folder !== '' || entry.path.startsWith('assets/')
+    if (isInside && entry !== bundle?.text && entry !== bundle?.info) bundle?.assets.push(entry)
+  }
+  return [...bundles.values()]
+}
+
+function entriesOf({ text, info, assets }: Bundle): SourceEntry[] {
+  return [text, ...(info === undefined ? [] : [info]), ...assets]
+}
+
+export const textBundle: Importer = {
+  format: 'textbundle',
+  label: 'TextBundle',
+  hasKeys: false,
+  detect: async ({ entries }) => bundlesIn(entries).flatMap(entriesOf),
+  read: (source) => readBundles(source, false),
+}
+
+/** A backup of Bear is a zip of text bundles. */
+export const bear: Importer = {
+  format: 'bear',
+  label: 'Bear',
+  hasKeys: true,
+  async detect({ entries }) {
+    const bundles: Bundle[] = []
+    for (const bundle of bundlesIn(entries))
+      if (bundle.info !== undefined && (await headOf(bundle.info)).includes(`"${bearKey}"`))
+        bundles.push(bundle)
+    // Bear's own lists, such as the icons of tags.
+    const lists = new Set(
+      bundles.flatMap(({ folder }) =>
+        ['tags.json', 'backup.json'].map((name) => joinPath(folderOf(folder), name)),
+      ),
+    )
+    return [...bundles.flatMap(entriesOf), ...entries.filter(({ path }) => lists.has(path))]
+  },
+  read: (source) => readBundles(source, true),
+}
+
+interface BundledNote {
+  readonly bundle: Bundle
+  readonly path: string
+  readonly title: string
+  /** Null unless Bear wrote it. */
+  readonly bear: JsonObject | null
+}
+
+async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerator<ImportItem> {
+  const paths = new NotePaths()
+  const notes: BundledNote[] = []
+  for (const bundle of bundlesIn(source.entries)) {
+    const info = asObject(bundle.info && (yield* readJson(bundle.info, source)))
+    const bear = isBear ? asObject(info[bearKey]) : null
+    const head = ((await quietly(readText(bundle.text, source))) ?? '').slice(0, 8192)
+    const { title: named, end } = factsIn(head)
+    const heading = /^\s*#{1,6}\s/.test(head.slice(end))
+      ? headingsOf(head.slice(end))[0]?.text
+      : undefined
+    const title = Buffer.from(named || heading || stemOf(bundle.folder) || 'Untitled').toString()
+    // Bear has no notebooks: the folder is the backup's.
+    const notebook =
+      bear === null ? notebookPath([folderOf(bundle.folder)]) : bear.archived ? 'Archive' : ''
+    notes.push({ bundle, bear, title, path: paths.add(notebook, title) })
+  }
+  const targets = new Map(
+    notes.flatMap(
+      ({ title, path, bear }) =>
+        [
+          [title, path],
+          [asText(bear?.uniqueIdentifier) || title, path],
+        ] as const,
+    ),
+  )
+  for (const note of notes) {
+    const { text: entry, folder } = note.bundle
+    if (note.bear?.encrypted || note.bear?.locked) {
+      yield refusal(
+        folder || note.title,
+        'It is encrypted. Remove its password in Bear, and export again.',
+      )
+      if (entry.size === 0) continue
+    }
+    const text = yield* readText(entry, source)
+    if (text !== null) yield* isolated(folder, () => convert(note, text, targets))
+  }
+}
+
+function* convert(
+  { bundle, bear, path, title }: BundledNote,
+  written: string,
+  targets: ReadonlyMap<string, string>,
+): Generator<ImportItem> {
+  const key =
+    bear === null ? undefined : asText(bear.uniqueIdentifier) || `${bear.creationDate}\n${title}`
+  const assets = new Addresses<string>()
+  for (const entry of bundle.assets) {
+    const file = {
+      path: entryPath(entry, `${key ?? path}${entry.path.slice(bundle.folder.length)}`),
+      bytes: entry.stream(),
+    }
+    assets.set(entry.path, file.path)
+    yield { kind: 'attachment', file }
+  }
+  const missing = new Missing()
+  const markdown = bundle.text.path.endsWith('.html') ? yield* convertHtml(written, path) : written
+  const converted = bear === null ? { text: markdown, tags: [] } : fromBear(markdown, targets)
+  const text = relink(converted.text, ({ kind, destination }) => {
+    const [, name] =
+      /^bear:\/\/x-callback-url\/open-note\?(?:id|title)=([^&]+)/.exec(destination) ?? []
+    if (
+      kind === 'wiki' ||
+      (name === undefined && (isWebAddress(destination) || destination.startsWith('#')))
+    )
+      return null
+    const find = (address: string) => assets.find(bundle.text.path, address)
+    const target =
+      name === undefined
+        ? (find(destination) ?? find(`assets/${destination}`))
+        : targets.get(percentDecoded(name))
+    if (target === undefined)
+      missing[destination.startsWith('assets/') ? 'files' : 'notes'].add(
+        percentDecoded(destination),
+      )
+    return target === undefined ? null : relativeLink(path, target)
+  })
+  const facts = factsIn(text)
+  const times = {
+    createdAt: timeFrom(bear?.creationDate) ?? facts.createdAt,
+    updatedAt: timeFrom(bear?.modificationDate) ?? facts.updatedAt,
+  }
+  const dates = datesOf(times, bundle.text, new Date().toISOString())
+  const tags = [...facts.tags, ...converted.tags]
+  yield {
+    kind: 'note',
+    note: {
+      path,
+      key,
+      title,
+      text,
+      tags,
+      ...dates,
+      pinned: Boolean(bear?.pinned),
+      trashed: Boolean(bear?.trashed),
+    },
+  }
+  yield* missing.report(path)
+}

@@ -1,0 +1,185 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.ts'
+import { isCodePage } from './containers/code-pages.ts'
+import { containerKind, ImportRefused, storedEntry } from './containers/listing.ts'
+import type { ByteRange, Scratch } from './containers/scratch.ts'
+import { exportPart, isArchiveName, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
+import { exportName, nameOf } from './file-path.ts'
+import type { ImportItem, SourceEntry } from './importer.ts'
+import { type Detected, detect } from './importers.ts'
+import { uploadBytesMax, uploadTooLarge } from './limits.ts'
+import { warning } from './refusal.ts'
+
+/** What the user has handed over. It is in the scratch file. */
+export type Upload =
+  /** `name` may be "". */
+  | {
+      readonly kind: 'file'
+      readonly source: string
+      readonly name: string
+      readonly range: ByteRange
+    }
+  | { readonly kind: 'folder'; readonly source: string; readonly entries: readonly SourceEntry[] }
+
+export interface OpenedImport {
+  readonly source: string
+  readonly formats: readonly ImportFormat[]
+  readonly codePage: CodePageGuess | null
+  /** May be called again, but not concurrently. */
+  items(): AsyncIterable<ImportItem>
+}
+
+/** Nothing was imported. */
+export interface NotOpened {
+  readonly kind: ImportRefused['kind']
+  /** One or two sentences for the user. */
+  readonly message: string
+}
+
+/** Copies an upload to the scratch file, because a zip is read from its end and several formats are read twice. */
+export async function spool(
+  scratch: Scratch,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<Outcome<ByteRange, NotOpened>> {
+  const start = scratch.size
+  for await (const chunk of chunks) {
+    if (scratch.size - start + chunk.length > uploadBytesMax)
+      return fail({ kind: 'too-large', message: uploadTooLarge })
+    await scratch.append(chunk)
+  }
+  return ok(scratch.since(start))
+}
+
+export interface ChosenFile {
+  /** The name of the folder that was chosen; "" for a file by itself. */
+  readonly source: string
+  readonly path: string
+  readonly range: ByteRange
+  readonly modifiedAt?: string | undefined
+}
+
+/** Each folder is an export, and so is each archive that was chosen by itself. The other single files are one together. */
+export function uploadsOf(files: readonly ChosenFile[]): Upload[] {
+  const archives: Upload[] = []
+  const folders = new Map<string, { kind: 'folder'; source: string; entries: SourceEntry[] }>()
+  const isPart = ({ source, path }: ChosenFile) => source === '' && exportPart.test(path)
+  const hasParts = files.filter(isPart).length > 1
+  for (const file of files) {
+    const { source, path, range, modifiedAt } = file
+    const key = hasParts && isPart(file) ? '/parts' : source
+    if (key === '' && isArchiveName(path))
+      archives.push({ kind: 'file', source: exportName(path), name: path, range })
+    else {
+      const folder = folders.get(key) ?? { kind: 'folder', source, entries: [] }
+      folder.entries.push(storedEntry(path, range, modifiedAt))
+      folders.set(key, folder)
+    }
+  }
+  return [...folders.values(), ...archives]
+}
+
+/** Checks the limits and tells the formats. Changes nothing but the scratch file. */
+export async function openImport(
+  scratch: Scratch,
+  upload: Upload,
+  options: UnpackOptions,
+): Promise<Outcome<OpenedImport, NotOpened>> {
+  if (options.codePage !== null && !isCodePage(options.codePage))
+    return fail({
+      kind: 'malformed',
+      message: 'codePage: not a code page that Quire knows, such as cp850 or gbk',
+    })
+  try {
+    return ok(await open(scratch, upload, options))
+  } catch (cause) {
+    if (cause instanceof ImportRefused) return fail({ kind: cause.kind, message: cause.message })
+    throw cause
+  }
+}
+
+async function open(
+  scratch: Scratch,
+  upload: Upload,
+  options: UnpackOptions,
+): Promise<OpenedImport> {
+  const size =
+    upload.kind === 'file'
+      ? upload.range.size
+      : upload.entries.reduce((sum, { size }) => sum + size, 0)
+  const unpacking = new Unpacking(scratch, options, size)
+  const find = (entries: readonly SourceEntry[], isSingleFile: boolean) =>
+    detect({
+      entries,
+      all: entries,
+      isSingleFile,
+      isVault: unpacking.isVault,
+      language: options.language,
+      scratch,
+    })
+  const name = upload.kind === 'file' ? nameOf(upload.name.replaceAll('\\', '/')) : upload.source
+  let detected: Detected[] = []
+  if (upload.kind === 'folder') {
+    const entries = await unpacking.folder(upload.entries)
+    if (upload.source === '' && entries.length === 1) detected = await find(entries, true)
+    if (detected.length === 0) detected = await find(entries, false)
+  } else {
+    const { range, source } = upload
+    const isArchive = isArchiveName(name) || containerKind(await range.read(0, 512)) !== null
+    if (containerKind(await range.read(0, 512)) === null)
+      detected = await find([storedEntry(name, range)], true)
+    // What is left may be a zip with something in front of it.
+    if (detected.length === 0) {
+      const entries = await unpacking.archive(name, range, source).catch((cause: unknown) => {
+        const isUnknown = !isArchive && cause instanceof ImportRefused && cause.kind === 'malformed'
+        throw isUnknown ? new ImportRefused('malformed', unknownFormat) : cause
+      })
+      detected = await find(entries, false)
+    }
+  }
+  const { codePage, refused } = unpacking
+  const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
+  return {
+    source: upload.source,
+    formats: detected.map(({ importer: { format, label } }) => ({ format, label })),
+    codePage,
+    items: () => itemsOf([...notices, ...refused], detected),
+  }
+}
+
+const unknownFormat =
+  'This is not a zip, and no other export that Quire can read: Markdown, HTML, or a file from Evernote, Joplin, Notion, Google Keep, Bear, Simplenote, Standard Notes, Logseq or Roam.'
+
+function aboutCodePage({ used, isSure, choices }: CodePageGuess): string {
+  const { label, sample } = choices.find(({ name }) => name === used) ?? { label: used, sample: '' }
+  const read = `The names in this zip are not Unicode. They were read in the code page ${used} (${label}), as in “${sample}”.`
+  return isSure
+    ? read
+    : `${read} That is a guess: if the names look wrong, choose another code page.`
+}
+
+/** Converting never waits, so the device's other work gets a turn after this long, in ms. */
+const turnMsMax = 15
+
+async function* itemsOf(
+  first: readonly ImportItem[],
+  detected: readonly Detected[],
+): AsyncGenerator<ImportItem> {
+  yield* first
+  let turnStart = performance.now()
+  for (const { importer, source } of detected) {
+    const attached = new Set<string>()
+    for await (const item of importer.read(source)) {
+      // The path of a converted attachment tells its content, and several notes may hold the same picture.
+      if (item.kind === 'attachment' && importer.format !== 'markdown') {
+        if (attached.has(item.file.path)) continue
+        attached.add(item.file.path)
+      }
+      const isStored = item.kind === 'note' || item.kind === 'attachment'
+      yield isStored && importer.hasKeys ? { ...item, source: importer.label } : item
+      if (performance.now() - turnStart < turnMsMax) continue
+      await nextTurn()
+      turnStart = performance.now()
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import type { ImportWarning } from './importer.ts'
+
+/** One sentence for the user, without the path. */
+export type Reason = string
+
+/** `path` is the original path, truncated for display. */
+export interface RefusedFile {
+  readonly kind: 'refused'
+  readonly path: string
+  readonly reason: Reason
+}
+
+/** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */
+export const shownPathLengthMax = 256
+
+export function refusal(path: string, reason: Reason): RefusedFile {
+  return { kind: 'refused', path: shownPath(path), reason }
+}
+
+export function warning(path: string, reason: Reason): ImportWarning {
+  return { kind: 'warning', path: shownPath(path), reason }
+}
+
+export function shownPath(path: string): string {
+  const shown = path.length <= shownPathLengthMax ? path : `${path.slice(0, shownPathLengthMax)}…`
+  return shown.replace(/\p{Surrogate}/gu, '\ufffd')
+}
+
+/** How many names one line of a report lists. */
+export const listedNamesMax = 20
+
+/** `“a”, “b” and 3 more`. */
+export function listed(names: readonly string[]): string {
+  const shown = names.slice(0, listedNamesMax).map((name) => `“${shownPath(name)}”`)
+  const rest = names.length - shown.length
+  return shown.join(', ') + (rest > 0 ? ` and ${rest.toLocaleString('en')} more` : '')
+}

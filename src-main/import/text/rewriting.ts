@@ -1,0 +1,110 @@
+/** Changes to the Markdown of other apps. */
+import { stringify } from 'yaml'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import { joinedPath } from '../../../src-shared/markdown/paths.ts'
+import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
+import { folderOf } from '../file-path.ts'
+import type { ImportItem } from '../importer.ts'
+import { listed, refusal, warning } from '../refusal.ts'
+
+/** Replaces the destinations of links and pictures. `change` returns null to keep one. */
+export function relink(text: string, change: (link: MarkdownLink) => string | null): string {
+  const edits = linksOf(text).flatMap((link) => {
+    const insert = change(link)
+    return insert === null ? [] : [{ ...link.destinationSpan, insert }]
+  })
+  return applyEdits(text, edits)
+}
+
+/** Applies `change` to the parts of the text that are not code or maths. */
+export function outsideCode(text: string, change: (part: string) => string): string {
+  if (!/[`$]|~~~|^(?: {4}|\t)/m.test(text)) return change(text)
+  let [changed, end] = ['', 0]
+  parseMarkdown(text).iterate({
+    enter: ({ name, from, to }) => {
+      if (!/^(InlineCode|FencedCode|CodeBlock|InlineMath|DisplayMath|MathBlock)$/.test(name))
+        return true
+      changed += change(text.slice(end, from)) + text.slice(from, to)
+      end = to
+      return false
+    },
+  })
+  return changed + change(text.slice(end))
+}
+
+/** Adds properties to the text's front matter. Empty values are left out. */
+export function withProperties(
+  text: string,
+  properties: Readonly<Record<string, unknown>>,
+): string {
+  const matter = frontMatterOf(text)
+  const added = Object.entries(properties).filter(([key, value]) => {
+    const isEmpty =
+      value === undefined || value === '' || (Array.isArray(value) && value.length === 0)
+    return !isEmpty && !matter?.fields.some((field) => field.key === key.toLowerCase())
+  })
+  if (added.length === 0) return text
+  const yaml = stringify(Object.fromEntries(added), { lineWidth: 0 })
+  return matter === null
+    ? `---\n${yaml}---\n${text}`
+    : text.replace(/\r\n?|\n/, (end) => end + yaml)
+}
+
+export function withLineFeeds(text: string): string {
+  return text.replace(/\r\n?/g, '\n')
+}
+
+/** Finds what a relative address in a file of an export means. */
+export class Addresses<T> {
+  readonly #byPath = new Map<string, T>()
+
+  set(path: string, value: T): void {
+    this.#byPath.set(path, value)
+    const key = path.normalize().toLowerCase()
+    if (!this.#byPath.has(key)) this.#byPath.set(key, value)
+  }
+
+  /** `address` is as written: it may be percent-encoded, or really hold a percent sign. */
+  find(from: string, address: string): T | undefined {
+    const bare = address.replace(/[?#].*/s, '')
+    for (const spelling of [percentDecoded(bare), bare, percentDecoded(address), address]) {
+      const path = joinedPath(folderOf(from), spelling.replaceAll('\\', '/'))
+      if (spelling === '' || path === null) continue
+      const found = this.#byPath.get(path) ?? this.#byPath.get(path.normalize().toLowerCase())
+      if (found !== undefined) return found
+    }
+    return undefined
+  }
+}
+
+export function percentDecoded(text: string): string {
+  return text.replace(/(%[0-9a-f]{2})+/gi, (run) =>
+    Buffer.from(run.replaceAll('%', ''), 'hex').toString(),
+  )
+}
+
+export function isWebAddress(address: string): boolean {
+  return /^([a-z][a-z0-9+.-]+:|\/\/)/i.test(address)
+}
+
+/** What the links of one note lead to and the export does not hold. */
+export class Missing {
+  readonly files = new Set<string>()
+  readonly notes = new Set<string>()
+
+  report(path: string): ImportItem[] {
+    const files = [...this.files].map((name) =>
+      refusal(name, `It is attached to ${listed([path])}, but is not in the export.`),
+    )
+    if (this.notes.size === 0) return files
+    return [
+      ...files,
+      warning(
+        path,
+        `It links to what could not be found in the export: ${listed([...this.notes])}.`,
+      ),
+    ]
+  }
+}

@@ -1,0 +1,68 @@
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
+import type { ChosenFile } from './chosen-files.ts'
+
+/** Size of one call: small enough to show progress, large enough to be fast. */
+export const importBatchBytes = 1024 * 1024
+export const importBatchFiles = 200
+
+export interface Batch {
+  readonly parts: Calls['imports/add']['ask']['parts']
+  readonly bytes: number
+}
+
+/** Small files share a batch, and a large one is split. `unreadable` is told of each file that cannot be read. */
+export async function* batchesOf(
+  files: readonly ChosenFile[],
+  unreadable: (path: string) => void,
+): AsyncGenerator<Batch> {
+  let chunks: { chosen: ChosenFile; from: number; blob: Blob }[] = []
+  let size = 0
+  const failed = new Set<ChosenFile>()
+  const flush = async (): Promise<Batch> => {
+    const read = await Promise.all(chunks.map(({ blob }) => base64Of(blob)))
+    const parts = chunks.flatMap(({ chosen, from, blob }, at) => {
+      const { source, path, file } = chosen
+      const bytes = read[at] ?? null
+      if (bytes === null && !failed.has(chosen)) unreadable(path)
+      if (bytes === null) failed.add(chosen)
+      if (bytes === null || failed.has(chosen)) return []
+      // The file's time is used for a note that has no dates of its own.
+      const time =
+        file instanceof File ? { modifiedAt: new Date(file.lastModified).toISOString() } : {}
+      return { source, path, ...time, from, bytes, isLast: from + blob.size >= file.size }
+    })
+    const batch = { parts, bytes: size }
+    chunks = []
+    size = 0
+    return batch
+  }
+  for (const chosen of files) {
+    for (
+      let from = 0;
+      (from === 0 || from < chosen.file.size) && !failed.has(chosen);
+      from += importBatchBytes
+    ) {
+      const blob = chosen.file.slice(from, from + importBatchBytes)
+      if (size + blob.size > importBatchBytes || chunks.length >= importBatchFiles)
+        yield await flush()
+      chunks.push({ chosen, from, blob })
+      size += blob.size
+    }
+  }
+  yield await flush()
+}
+
+/** Null: the file is gone, or may not be read. */
+export async function base64Of(file: Blob): Promise<string | null> {
+  try {
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    let binary = ''
+    for (let at = 0; at < bytes.length; at += 0x8000) {
+      binary += String.fromCharCode(...bytes.subarray(at, at + 0x8000))
+    }
+    return btoa(binary)
+  } catch (error) {
+    if (error instanceof DOMException) return null
+    throw error
+  }
+}

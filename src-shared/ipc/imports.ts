@@ -1,0 +1,53 @@
+/** What a device tells about an import before, while and after it runs. */
+
+export interface ImportFormat {
+  /** The name in the API, such as `enex`. */
+  readonly format: string
+  /** The name for users, such as `Evernote`. */
+  readonly label: string
+}
+
+export interface ReportLine {
+  readonly path: string
+  readonly reason: string
+}
+
+/** How the names in a zip were read that are not Unicode. */
+export interface CodePageGuess {
+  readonly used: string
+  readonly isSure: boolean
+  /** The most likely first. `sample` is one of the names in that code page. */
+  readonly choices: readonly {
+    readonly name: string
+    readonly label: string
+    readonly sample: string
+  }[]
+}
+
+/** What an import would bring. Nothing has changed yet. */
+export interface ImportPreview {
+  readonly formats: readonly ImportFormat[]
+  /** Without those that go to the trash. */
+  readonly notes: number
+  /** Those of `notes` that an earlier import has brought, and that have not changed. */
+  readonly unchanged: number
+  readonly trashed: number
+  readonly notebooks: number
+  readonly attachments: number
+  readonly refused: readonly ReportLine[]
+  readonly warnings: readonly ReportLine[]
+  readonly codePage: CodePageGuess | null
+}
+
+/** Notes and attachments that the running step has handled, and how many the preview has found. */
+export interface ImportProgress {
+  readonly done: number
+  readonly total: number
+}
+
+export interface ImportUndone {
+  readonly trashed: number
+  readonly reverted: number
+  /** The paths of notes that were left as they are, with the reason. */
+  readonly kept: readonly ReportLine[]
+}
