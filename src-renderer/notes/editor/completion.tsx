@@ -1,7 +1,12 @@
 /** The one completion menu. Sources register themselves through language data. */
-import { acceptCompletion, autocompletion, type Completion } from '@codemirror/autocomplete'
+import {
+  acceptCompletion,
+  autocompletion,
+  type Completion,
+  completionStatus,
+} from '@codemirror/autocomplete'
 import { type Extension, Prec } from '@codemirror/state'
-import { keymap } from '@codemirror/view'
+import { EditorView, keymap } from '@codemirror/view'
 import type { LucideIcon } from 'lucide-react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -33,6 +38,11 @@ export function completion(): Extension {
       interactionDelay: 0,
       maxRenderedOptions: 50,
       addToOptions: [{ render: iconOf, position: 20 }],
+    }),
+    // Whatever scrolls must be able to take the focus.
+    EditorView.updateListener.of(({ view, state }) => {
+      if (completionStatus(state) === null) return
+      view.dom.querySelector('.cm-tooltip-autocomplete > ul')?.setAttribute('tabindex', '0')
     }),
     Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
   ]

@@ -46,7 +46,10 @@ export function linkCompletion(ports: Ports): Extension {
       return null
     })
   const data = [{ autocomplete }]
-  return EditorState.languageData.of(() => data)
+  // A source that is always there would cost every key a second update.
+  return EditorState.languageData.of((state, at) =>
+    /\[\[[^\]\n]*$|#\S*$/.test(state.sliceDoc(Math.max(0, at - 250), at)) ? data : [],
+  )
 }
 
 async function completeLink(ports: Ports, context: CompletionContext) {

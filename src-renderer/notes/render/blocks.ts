@@ -123,8 +123,10 @@ const table: Block = (rendering, node) => {
     })
     return element('tr', '', made)
   }
+  const isBlockId = (row: SyntaxNode) => row.firstChild?.getChild('BlockId')?.from === row.from
+  const rows = node.getChildren('TableRow').filter((row) => !isBlockId(row))
   const head = element('thead', '', node.getChildren('TableHeader').map(renderRow))
-  const body = element('tbody', '', node.getChildren('TableRow').map(renderRow))
+  const body = element('tbody', '', rows.map(renderRow))
   return element('div', 'rendered-table', [element('table', '', [head, body])])
 }
 

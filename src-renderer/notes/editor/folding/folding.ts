@@ -2,6 +2,7 @@
 import { codeFolding, syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import { Direction, type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { foldMemory } from './fold-memory.ts'
 import { foldableOn, foldBehind, toggleFoldAt } from './fold-ranges.ts'
 import './folding.css'
 
@@ -98,5 +99,5 @@ function placeholderDOM(_view: EditorView, unfold: (event: Event) => void): HTML
 }
 
 export function folding(): Extension {
-  return [codeFolding({ placeholderDOM }), ViewPlugin.fromClass(FoldArrow)]
+  return [codeFolding({ placeholderDOM }), ViewPlugin.fromClass(FoldArrow), foldMemory]
 }

@@ -141,11 +141,13 @@ function isMeant({ label, also = '' }: Entry, typed: string): boolean {
   return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
 }
 
+const command = /(?<=^|\s)\/(?:[a-z][a-z\d ]{0,20})?$/i
+
 export function slashMenu(chooseFiles: () => void): Extension {
   const all = entries(chooseFiles).map((entry) => ({ entry, completion: completionOf(entry) }))
   const autocomplete: CompletionSource = (context) => {
     const { state, pos } = context
-    const found = context.matchBefore(/(?<=^|\s)\/(?:[a-z][a-z\d ]{0,20})?/i)
+    const found = context.matchBefore(command)
     if (found === null || isWithin(state, pos, literalNodes)) return null
     const typed = found.text.slice(1).toLowerCase()
     const isInCell = activeCell(state) !== null
@@ -155,5 +157,8 @@ export function slashMenu(chooseFiles: () => void): Extension {
     return options.length === 0 ? null : { from: found.from, options, filter: false }
   }
   const data = [{ autocomplete }]
-  return EditorState.languageData.of(() => data)
+  // A source that is always there would cost every key a second update.
+  return EditorState.languageData.of((state, at) =>
+    command.test(state.sliceDoc(Math.max(0, at - 24), at)) ? data : [],
+  )
 }

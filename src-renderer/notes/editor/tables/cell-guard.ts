@@ -67,12 +67,12 @@ export function cursorPlace(table: Table, at: number, before: number): number {
   if (nearest === at || at === before || !wasInRow) return nearest
   if (isForward) {
     const next = cells.find(({ start }) => start >= at)?.start
-    if (next !== undefined) return next
+    if (next !== undefined || before < nearest) return next ?? nearest
     if (index + 1 < table.rowCount) return firstOf(index + 1)
     return table.to < doc.length ? table.to + 1 : nearest
   }
   const previous = cells.findLast(({ end }) => end <= at)?.end
-  if (previous !== undefined) return previous
+  if (previous !== undefined || before > nearest) return previous ?? nearest
   if (index > 0) return lastOf(index - 1)
   return table.from > 0 ? table.from - 1 : nearest
 }

@@ -1,4 +1,4 @@
-import { syntaxTree } from '@codemirror/language'
+import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { type EditorState, StateField, type Transaction } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { modeOf } from '../preview/mode.ts'
@@ -11,12 +11,20 @@ import {
   type Table,
 } from './table-model.ts'
 
+const parseMsMax = 50
+
 /** The table on the line of a position. */
 export function tableAt(state: EditorState, at: number): Table | null {
   const line = state.doc.lineAt(at)
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(line.to, -1)
+  let tree = syntaxTree(state)
+  // On a busy machine the parser may not have come this far since the last key.
+  if (tree.length < line.to && line.text.includes('|')) {
+    tree = ensureSyntaxTree(state, line.to, parseMsMax) ?? tree
+  }
+  let node: SyntaxNode | null = tree.resolveInner(line.to, -1)
   while (node !== null && node.name !== 'Table') node = node.parent
-  return node === null ? null : readTable(state.doc, node.from, node.to)
+  const table = node === null ? null : readTable(state.doc, node.from, node.to)
+  return table !== null && at <= table.to ? table : null
 }
 
 /**
@@ -28,7 +36,8 @@ export const isTypingSource = StateField.define<boolean>({
   update: (before, transaction) => {
     if (isTyping(transaction)) {
       const { startState } = transaction
-      return before || tableAt(startState, startState.selection.main.head) === null
+      const { head } = startState.selection.main
+      return before || (syntaxTree(startState).length >= head && tableAt(startState, head) === null)
     }
     if (transaction.isUserEvent('delete') && transaction.docChanged) {
       return before && transaction.newDoc.lines === transaction.startState.doc.lines

@@ -69,8 +69,9 @@ class Grids {
 
   update(update: ViewUpdate): void {
     const { view, state, startState, changes } = update
-    if (view.composing) {
-      // Drawing the cell again would end the composition.
+    // Drawing a cell again would end a composition, and a table that is not parsed yet would flash as source.
+    const isUnparsed = syntaxTree(state).length < view.viewport.to && modeOf(state) !== 'source'
+    if (view.composing || isUnparsed) {
       this.wrappers = this.wrappers.map(changes)
       this.cells = this.cells.map(changes)
       this.lines = this.lines.map(changes)
@@ -114,7 +115,7 @@ function drawTable(
 ): void {
   const { doc } = state
   const table = readTable(doc, node.from, node.to)
-  if (!isGrid(state, table)) return
+  if (visible.from > table.to || !isGrid(state, table)) return
   const isBegun = drawing.lastLine >= table.firstLine
   if (!isBegun)
     drawing.wrappers.push(

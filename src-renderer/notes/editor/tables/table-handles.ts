@@ -24,6 +24,12 @@ function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][
     keys: keysOf(command),
     startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
   }))
+  // The frame stays, to show which cell the menu is about.
+  const handles = view.scrollDOM.querySelector('.grid-handles')
+  handles?.classList.add('has-menu')
+  view.contentDOM.addEventListener('focus', () => handles?.classList.remove('has-menu'), {
+    once: true,
+  })
   showMenu(view.dom, at, items, (label) => {
     view.focus()
     listed.find((command) => command.label === label)?.run(view)

@@ -44,7 +44,9 @@ export interface CellAddress {
 /** `from` is where the header begins, behind any quote or list marks. */
 export function readTable(doc: Text, from: number, to: number): Table {
   const first = doc.lineAt(from)
-  const last = doc.lineAt(to)
+  const end = doc.lineAt(to)
+  // A block id directly under a table names it, though the parser reads it as a row.
+  const last = /^[\s>]*\^[a-z\d-]+\s*$/i.test(end.text) ? doc.line(end.number - 1) : end
   const bare: Table = {
     doc,
     from: first.from,

@@ -1,0 +1,71 @@
+/** Remembers on this device what is folded in each note. A note that has changed elsewhere opens unfolded. */
+import { foldEffect, foldedRanges } from '@codemirror/language'
+import type { EditorState } from '@codemirror/state'
+import { ViewPlugin } from '@codemirror/view'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { tryToStore } from '../../../ui/storage.ts'
+import { noteOf } from '../../session/note-of.ts'
+
+interface Remembered {
+  readonly note: string
+  /** Of the text that the folds were in. */
+  readonly length: number
+  readonly folds: readonly Span[]
+}
+
+const key = 'quire.folds'
+/** The notes that were folded longest ago are forgotten. */
+const notesMax = 100
+const foldsMax = 200
+
+function readAll(): readonly Remembered[] {
+  try {
+    const all = JSON.parse(localStorage.getItem(key) ?? '[]') as Remembered[]
+    return all.filter(({ folds }) => Array.isArray(folds))
+  } catch {
+    return [] // corrupt value: nothing is folded
+  }
+}
+
+function remember(state: EditorState): void {
+  const note = noteOf(state)
+  if (note === null) return
+  const folds: Span[] = []
+  foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }))
+  const own = { note, length: state.doc.length, folds: folds.slice(0, foldsMax) }
+  const others = readAll().filter((each) => each.note !== note)
+  const all = folds.length === 0 ? others : [own, ...others]
+  tryToStore(localStorage, key, JSON.stringify(all.slice(0, notesMax)))
+}
+
+function rememberedFolds(state: EditorState): readonly Span[] {
+  const { doc, selection } = state
+  const own = readAll().find(({ note, length }) => note === noteOf(state) && length === doc.length)
+  const isLineEnd = (at: number) =>
+    at <= doc.length && /^[\r\n]?$/.test(doc.sliceString(at, at + 1))
+  const hidesCursor = ({ from, to }: Span) =>
+    selection.main.head > from && selection.main.head <= to
+  return own?.folds.filter((f) => isLineEnd(f.from) && isLineEnd(f.to) && !hidesCursor(f)) ?? []
+}
+
+export const foldMemory = ViewPlugin.define((view) => {
+  let isAlive = true
+  queueMicrotask(() => {
+    const folds = isAlive && foldedRanges(view.state).size === 0 ? rememberedFolds(view.state) : []
+    if (folds.length > 0) view.dispatch({ effects: folds.map((fold) => foldEffect.of(fold)) })
+  })
+  const leave = (): void => {
+    if (foldedRanges(view.state).size > 0) remember(view.state)
+  }
+  addEventListener('pagehide', leave)
+  return {
+    update: ({ state, startState }) => {
+      if (foldedRanges(state).size !== foldedRanges(startState).size) remember(state)
+    },
+    destroy: () => {
+      isAlive = false
+      removeEventListener('pagehide', leave)
+      leave()
+    },
+  }
+})
