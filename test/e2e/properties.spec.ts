@@ -1,0 +1,115 @@
+import { expect, type Page } from '@playwright/test'
+import { expectAccessible, press, test } from './support/open-note.ts'
+
+const film = `---
+# from the archive
+title:   'Blade Runner'   # the final cut
+cast:
+  - "[[Harrison Ford]]"
+tags: [film, noir]
+rating: 7
+seen: false
+last: 2023-09-14
+url: https://example.org/film
+crew:
+  music: Vangelis
+---
+Notes`
+
+const field = (page: Page, name: string) => page.getByLabel(name, { exact: true })
+
+test('each type of property is edited in its row, and only its value changes', async ({
+  page,
+  note,
+}) => {
+  await note.open(film)
+  await expect(page.locator('.property')).toHaveCount(8)
+  await expectAccessible(page)
+  expect(note.text()).toBe(film)
+  await field(page, 'title').click()
+  await press(page, 'End')
+  await page.keyboard.type(": it's")
+  await note.becomes(film.replace("Runner'", "Runner: it''s'"))
+  note.insertElsewhere('Blade', 'The ')
+  await expect(field(page, 'title')).toHaveValue("The Blade Runner: it's")
+  await page.keyboard.type(' ok')
+  await field(page, 'rating').fill('8.5')
+  await field(page, 'seen').click()
+  await field(page, 'last').fill('2024-02-29')
+  await field(page, 'Add to cast').click()
+  await page.keyboard.type('[[Sean Young]]\n')
+  await page.getByRole('button', { name: 'Remove film' }).click()
+  await page.keyboard.type('a, b\n')
+  const edited = film
+    .replace("Blade Runner'", "The Blade Runner: it''s ok'")
+    .replace('rating: 7', 'rating: 8.5')
+    .replace('false', 'true')
+    .replace('2023-09-14', '2024-02-29')
+    .replace('Ford]]"', 'Ford]]"\n  - "[[Sean Young]]"')
+    .replace('[film, noir]', '[noir, "a, b"]')
+  await note.becomes(edited)
+  await press(page, 'Control+z')
+  await note.becomes(edited.replace(', "a, b"', ''))
+  await page.getByRole('button', { name: 'https://example.org/film' }).click()
+  await expect(page.getByRole('dialog')).toContainText('example.org')
+})
+
+test('properties are added, renamed, retyped and removed by keyboard and menu', async ({
+  page,
+  note,
+}) => {
+  await note.open('Notes')
+  await press(page, 'Control+;')
+  await page.keyboard.type('status\nto do: soon')
+  await note.becomes('---\nstatus: "to do: soon"\n---\nNotes')
+  await press(page, 'Enter', 'Enter')
+  await page.keyboard.type('status\n')
+  await expect(page.getByRole('alert')).toContainText('“status” already')
+  await page.keyboard.type('2\n5')
+  await field(page, 'Name of status2').fill('stars')
+  await press(page, 'Enter', 'End', '0')
+  await note.becomes('---\nstatus: "to do: soon"\nstars: 50\n---\nNotes')
+  const choose = async (name: string, item: string) => {
+    await field(page, `Options for ${name}`).click()
+    await page.getByRole('menuitem', { name: item }).click()
+  }
+  await choose('status', 'Number')
+  await expect(page.getByRole('alert')).toContainText('isn’t a number')
+  await choose('status', 'List')
+  await choose('stars', 'Remove property')
+  await note.becomes('---\nstatus:\n  - "to do: soon"\n---\nNotes')
+  await choose('status', 'Remove property')
+  await note.becomes('Notes')
+})
+
+test('the text’s keys stay out of the panel, which folds', async ({ page, note }) => {
+  await note.open('---\nrating: 7\n---')
+  await page.keyboard.type('One')
+  await press(page, 'Control+Home', 'Backspace', 'ArrowLeft', 'Alt+ArrowUp', '>')
+  await note.becomes('---\nrating: 7\n---\n>One')
+  await press(page, 'Backspace', 'ArrowUp', 'ArrowUp')
+  await expect(field(page, 'rating')).toBeFocused()
+  await press(page, 'ArrowUp', 'Enter')
+  await expect(page.locator('.property')).toHaveCount(0)
+  await press(page, 'ArrowDown', '!')
+  await note.becomes('---\nrating: 7\n---\n!One')
+  await page.reload()
+  await expect(page.getByRole('button', { name: 'Properties' })).toHaveAttribute(
+    'aria-expanded',
+    'false',
+  )
+})
+
+test('invalid YAML stays source until it is mended and left', async ({ page, note }) => {
+  await note.open('---\nup: [one\n---\nNotes')
+  await expect(page.locator('[data-problem]')).toHaveAttribute('data-problem', /not valid YAML/)
+  await page.locator('.cm-line', { hasText: 'up: [one' }).click()
+  await press(page, 'End', ']')
+  await expect(page.locator('.cm-line', { hasText: 'up: [one]' })).toBeVisible()
+  await press(page, 'Control+End')
+  await expect(page.locator('.property-chip')).toHaveText('one')
+  await note.open('')
+  await page.keyboard.type('---\nby: hand\n---\nText')
+  await expect(field(page, 'by')).toHaveValue('hand')
+  await note.becomes('---\nby: hand\n---\nText')
+})
