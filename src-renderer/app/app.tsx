@@ -1,6 +1,7 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { BackupDialog } from '../backup/backup-dialog.tsx'
 import type { WindowBridge } from '../bridge.ts'
 import { DevicesScreen } from '../devices/devices-screen.tsx'
 import { type Devices, DevicesContext } from '../devices/devices-store.ts'
@@ -12,7 +13,12 @@ import { type Notes, NotesContext } from '../notes/notes.ts'
 import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
 import { Details } from '../status/details.tsx'
 import { Locked } from '../status/locked.tsx'
-import { StatusContext, type StatusModel, useStatusModel } from '../status/status-store.ts'
+import {
+  StatusContext,
+  type StatusModel,
+  useStatus,
+  useStatusModel,
+} from '../status/status-store.ts'
 import { TroubleStrip } from '../status/trouble-strip.tsx'
 import { IconButton } from '../ui/button.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
@@ -139,6 +145,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
           onNote={showNote}
         />
       ) : null}
+      {what === 'backups' ? <Backups bridge={bridge} onClose={close} /> : null}
       {what === 'details' ? <Details onClose={close} /> : null}
       {what === 'appearance' ? (
         <AppearanceDialog
@@ -234,4 +241,9 @@ function Back({ label, layout }: { readonly label: string; readonly layout: Layo
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
   )
+}
+
+function Backups(props: { readonly bridge: WindowBridge; readonly onClose: () => void }) {
+  const status = useStatus()?.backup
+  return status === undefined ? null : <BackupDialog {...props} status={status} />
 }

@@ -22,7 +22,7 @@ import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
 import { writingActs } from './writing-acts.ts'
 
 /** The overlay that is open above the panes. */
-export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | null
+export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | 'backups' | null
 
 export interface WindowParts {
   readonly bridge: WindowBridge
@@ -141,6 +141,7 @@ export function createActs(parts: WindowParts): Acts {
     'show.all': show('all'),
     'show.pinned': show('pinned'),
     'show.trash': show('trash'),
+    'backups.open': () => over.set('backups'),
     'look.appearance': () => over.set('appearance'),
     'devices.open': () => layout.show('devices'),
     'devices.add': () => {

@@ -1,9 +1,19 @@
-import { Download, FileInput, FolderInput, Palette, PanelLeftClose, Upload } from 'lucide-react'
+import {
+  Archive,
+  Download,
+  FileInput,
+  FolderInput,
+  Palette,
+  PanelLeftClose,
+  Upload,
+} from 'lucide-react'
 import { useId, useRef } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { BackupLine } from '../backup/backup-line.tsx'
 import { PlacesNav } from '../notes/list/places-nav.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { GroupPanel } from '../status/group-panel.tsx'
+import { useStatus } from '../status/status-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import type { Layout } from './layout-store.ts'
@@ -48,10 +58,14 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
           }}
         />
       </section>
+      <SidebarBackup run={run} />
       <footer className="sidebar-foot">
         <ImportButton run={run} />
         <IconButton label="Export all notes" onClick={() => run('files.export')}>
           <Download size={17} aria-hidden />
+        </IconButton>
+        <IconButton label="Backups" onClick={() => run('backups.open')}>
+          <Archive size={17} aria-hidden />
         </IconButton>
         <IconButton label="Appearance" onClick={() => run('look.appearance')}>
           <Palette size={17} aria-hidden />
@@ -86,4 +100,9 @@ function ImportButton({ run }: { readonly run: (command: CommandId) => void }) {
       </div>
     </>
   )
+}
+
+/** By itself, so that a new status does not draw the whole sidebar again. */
+function SidebarBackup({ run }: Pick<SidebarProps, 'run'>) {
+  return <BackupLine status={useStatus()?.backup} onOpen={() => run('backups.open')} />
 }

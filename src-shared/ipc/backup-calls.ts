@@ -1,4 +1,4 @@
-/** The window's calls for backups, and their responses. */
+/** The window's calls for backups and the mirror, and their responses. */
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../base/ids.ts'
 import { call } from './call.ts'
@@ -29,6 +29,15 @@ export interface BackupStatus {
   /** Why the last attempt failed; null: it succeeded. */
   readonly error: string | null
   readonly isOverdue: boolean
+}
+
+export interface MirrorStatus {
+  readonly folder: string
+  readonly isUpToDate: boolean
+  /** Why the folder cannot be updated now. Quire keeps trying. */
+  readonly error: string | null
+  /** The first files that could not be read or written. */
+  readonly skipped: readonly { readonly path: string; readonly reason: string }[]
 }
 
 export interface BackedUpNote {

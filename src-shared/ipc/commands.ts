@@ -64,6 +64,7 @@ export const commands = [
   ofNote('file', 'note.pdf', 'Save as PDF…'),
   ofNote('file', 'note.html', 'Save as HTML…'),
   ofNote('file', 'note.print', 'Print…', 'CmdOrCtrl+Alt+P'),
+  entry('file', 'backups.open', 'Backups…'),
   entry('file', 'files.list', 'Pictures and files…'),
 
   ofNote('edit', 'edit.undo', 'Undo', 'CmdOrCtrl+Z', { keys: 'editor' }),
