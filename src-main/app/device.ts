@@ -59,6 +59,8 @@ export interface DeviceOptions {
   readonly isKeyLost?: boolean
   /** A backup, or a folder of backups, from which an empty directory starts a new group. */
   readonly restoreFrom?: string | null
+  /** A folder to mirror the notes to from now on. */
+  readonly mirror?: string
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
   readonly caution?: string | null
   /**
@@ -106,8 +108,14 @@ export async function openDevice(options: DeviceOptions): Promise<Outcome<Device
   try {
     const real = { ...options, clock, offload: options.offload ?? threads(clock, log) }
     const opened = await openLocked({ options: real, disk, log, release })
-    if (opened.ok) await opened.value.backup.backups.start()
-    else await release()
+    if (!opened.ok) {
+      await release()
+      return opened
+    }
+    await Promise.all([
+      opened.value.backup.backups.start(),
+      opened.value.mirror.start(options.mirror),
+    ])
     return opened
   } catch (error) {
     await release()

@@ -20,6 +20,7 @@ import type { DeviceEvent } from './api/device-api.ts'
 import { DeviceEvents } from './api/device-events.ts'
 import { GroupApi } from './api/group-api.ts'
 import { LinksApi } from './api/links-api.ts'
+import { MirrorApi } from './api/mirror-api.ts'
 import { NotesApi } from './api/notes-api.ts'
 import { PairingApi } from './api/pairing-api.ts'
 import { TransferApi } from './api/transfer-api.ts'
@@ -81,6 +82,7 @@ export class Install {
   readonly daily: DailyApi
   readonly versions: VersionsApi
   readonly backup: BackupApi
+  readonly mirror: MirrorApi
   readonly transfer: TransferApi
   readonly files: FileApi
   readonly windows: WindowsApi
@@ -128,6 +130,8 @@ export class Install {
     const { install } = ports.settings
     const changed = () => this.#events.status()
     this.backup = new BackupApi(access, { dataDir, disk, random, log, install, name, changed })
+    const subscribe = this.hear.bind(this)
+    this.mirror = new MirrorApi({ ...access, dataDir, disk, install, subscribe, changed })
     this.versions = new VersionsApi(access)
     this.transfer = new TransferApi(access, disk)
     this.windows = new WindowsApi({
@@ -240,7 +244,7 @@ export class Install {
     if (this.#isClosed) return
     this.#isClosed = true
     this.pairing.stop()
-    await this.backup.backups.close()
+    await Promise.all([this.backup.backups.close(), this.mirror.close()])
     await this.#neighbourhood.close()
     await this.#memberships.close()
     await this.pairing.closePort()
@@ -343,7 +347,7 @@ export class Install {
       upgrade: this.#memberships.upgrade,
       isApart: this.#neighbourhood.isApart,
     })
-    return { ...status, backup: this.backup.backups.status }
+    return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
   }
 
   #statusMoved(): void {

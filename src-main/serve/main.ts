@@ -44,6 +44,7 @@ export async function serveMain({ args, from, assets }: ServeMain): Promise<void
     listen: { host: peerHost, port: peerPort },
     discovery,
     restoreFrom: options.value.restoreFrom,
+    mirror: options.value.mirror,
     early: (device) => void serve(device),
   })
   if (!opened.ok) {

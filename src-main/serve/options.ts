@@ -18,11 +18,14 @@ export interface ServeOptions {
   readonly quietToken: boolean
   /** A backup to start from; absent: none. */
   readonly restoreFrom?: string
+  /** A folder to mirror the notes to; absent: the one that the device remembers, if any. */
+  readonly mirror?: string
 }
 
 export const usage = [
   'npm run serve -- [--data-dir DIR] [--name NAME] [--api-port N] [--peer-port N]',
-  '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token] [--restore BACKUP]',
+  '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token]',
+  '                 [--mirror DIR] [--restore BACKUP]',
 ].join('\n')
 
 /** `from`: base directory for relative paths. */
@@ -48,6 +51,7 @@ export function parseServeOptions(
   const dataDir = values['data-dir']
   // An unset shell variable must not turn the working directory into a data directory.
   if (dataDir === '') return fail(`--data-dir takes a folder\n${usage}`)
+  if (values.mirror === '') return fail(`--mirror takes a folder\n${usage}`)
   return ok({
     dataDir:
       dataDir === undefined ? platformDataDir(process.platform, env) : resolve(from, dataDir),
@@ -58,6 +62,7 @@ export function parseServeOptions(
     discovery: !values['no-discovery'],
     quietToken: values['quiet-token'],
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
+    ...(values.mirror === undefined ? {} : { mirror: resolve(from, values.mirror) }),
   })
 }
 
@@ -76,6 +81,7 @@ export function platformDataDir(
 export const serveFlags = {
   'data-dir': { type: 'string' },
   name: { type: 'string' },
+  mirror: { type: 'string' },
   restore: { type: 'string' },
   'api-port': { type: 'string' },
   'peer-port': { type: 'string' },

@@ -18,7 +18,7 @@ export async function openWithWays(
   settings: SettingsFile,
   early: (device: Device) => void,
 ): Promise<Device | 'again' | null> {
-  const { dataDir, name, peerHost, peerPort, discovery, restoreFrom } = options
+  const { dataDir, name, peerHost, peerPort, discovery, restoreFrom, mirror } = options
   for (let isKeyLost = false; ; ) {
     const { vault, caution } = await keyRing(safeStorage, process.platform)
     const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
@@ -39,6 +39,7 @@ export async function openWithWays(
       listen: { host: peerHost, port: peerPort },
       discovery,
       restoreFrom,
+      mirror,
       early: (device) => {
         isShown = true
         early(device)

@@ -2,6 +2,7 @@ import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { BackupDialog } from '../backup/backup-dialog.tsx'
+import { MirrorDialog } from '../backup/mirror-dialog.tsx'
 import type { WindowBridge } from '../bridge.ts'
 import { DevicesScreen } from '../devices/devices-screen.tsx'
 import { type Devices, DevicesContext } from '../devices/devices-store.ts'
@@ -146,6 +147,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
         />
       ) : null}
       {what === 'backups' ? <Backups bridge={bridge} onClose={close} /> : null}
+      {what === 'mirror' ? <Mirror bridge={bridge} onClose={close} /> : null}
       {what === 'details' ? <Details onClose={close} /> : null}
       {what === 'appearance' ? (
         <AppearanceDialog
@@ -246,4 +248,8 @@ function Back({ label, layout }: { readonly label: string; readonly layout: Layo
 function Backups(props: { readonly bridge: WindowBridge; readonly onClose: () => void }) {
   const status = useStatus()?.backup
   return status === undefined ? null : <BackupDialog {...props} status={status} />
+}
+
+function Mirror(props: { readonly bridge: WindowBridge; readonly onClose: () => void }) {
+  return <MirrorDialog {...props} status={useStatus()?.mirror ?? null} />
 }

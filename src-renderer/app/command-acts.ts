@@ -22,7 +22,7 @@ import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
 import { writingActs } from './writing-acts.ts'
 
 /** The overlay that is open above the panes. */
-export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | 'backups' | null
+export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | 'backups' | 'mirror' | null
 
 export interface WindowParts {
   readonly bridge: WindowBridge
@@ -142,6 +142,7 @@ export function createActs(parts: WindowParts): Acts {
     'show.pinned': show('pinned'),
     'show.trash': show('trash'),
     'backups.open': () => over.set('backups'),
+    'mirror.open': () => over.set('mirror'),
     'look.appearance': () => over.set('appearance'),
     'devices.open': () => layout.show('devices'),
     'devices.add': () => {

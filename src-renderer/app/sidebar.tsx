@@ -9,7 +9,7 @@ import {
 } from 'lucide-react'
 import { useId, useRef } from 'react'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { BackupLine } from '../backup/backup-line.tsx'
+import { BackupLine, MirrorLine } from '../backup/backup-line.tsx'
 import { PlacesNav } from '../notes/list/places-nav.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { GroupPanel } from '../status/group-panel.tsx'
@@ -104,5 +104,11 @@ function ImportButton({ run }: { readonly run: (command: CommandId) => void }) {
 
 /** By itself, so that a new status does not draw the whole sidebar again. */
 function SidebarBackup({ run }: Pick<SidebarProps, 'run'>) {
-  return <BackupLine status={useStatus()?.backup} onOpen={() => run('backups.open')} />
+  const status = useStatus()
+  return (
+    <>
+      <MirrorLine status={status?.mirror} onOpen={() => run('mirror.open')} />
+      <BackupLine status={status?.backup} onOpen={() => run('backups.open')} />
+    </>
+  )
 }

@@ -72,4 +72,5 @@ export const backupCalls = {
   'backups/verify': call(oneBackup).tries<BackupInfo>(),
   'backups/notes': call(oneBackup).tries<readonly BackedUpNote[]>(),
   'backups/restore': call(notesToRestore).tries<readonly RestoredNote[]>(),
+  'mirror/choose': call(backupSchedule).tries<MirrorStatus | null>(),
 } as const

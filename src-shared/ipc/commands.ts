@@ -65,6 +65,7 @@ export const commands = [
   ofNote('file', 'note.html', 'Save as HTML…'),
   ofNote('file', 'note.print', 'Print…', 'CmdOrCtrl+Alt+P'),
   entry('file', 'backups.open', 'Backups…'),
+  entry('file', 'mirror.open', 'Mirror to a folder…'),
   entry('file', 'files.list', 'Pictures and files…'),
 
   ofNote('edit', 'edit.undo', 'Undo', 'CmdOrCtrl+Z', { keys: 'editor' }),

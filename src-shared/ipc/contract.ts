@@ -9,7 +9,7 @@ import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
 import type { FieldValues } from '../notes/fields.ts'
-import type { BackupStatus } from './backup-calls.ts'
+import type { BackupStatus, MirrorStatus } from './backup-calls.ts'
 import type { CodePageGuess, ImportFormat, ReportLine } from './imports.ts'
 import type { LinksChanged } from './links.ts'
 
@@ -335,6 +335,7 @@ export interface Status {
   readonly details: readonly { readonly label: string; readonly value: string }[]
   readonly diagnostics: Diagnostics
   readonly backup?: BackupStatus
+  readonly mirror?: MirrorStatus | null
 }
 
 /** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */

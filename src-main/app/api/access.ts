@@ -4,6 +4,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { withFormerName } from '../links/text-edits.ts'
 import type { Member } from '../member/member.ts'
 import { rejectionOf } from '../member/trouble.ts'
+import type { NoteSource } from '../transfer/note-outlines.ts'
 import { Writes, woken } from '../writing/writes.ts'
 import type { Refused } from './device-api.ts'
 
@@ -56,4 +57,17 @@ export function writesOf(member: Member, clock: Clock, by?: WindowId): Writes {
 export function awakened(member: Member, id: NoteId): Promise<Refused | null> | null {
   const wake = (wanted: NoteId) => member.texts.wake(wanted)
   return woken({ wake, refusal: () => refusalOf(member) }, id)
+}
+
+/** All notes with their pending edits, to be read one at a time. */
+export function noteSourceOf({ machine, documents, texts }: Member): NoteSource {
+  return {
+    ids: () => [
+      ...machine.state.notes.keys(),
+      ...Array.from(documents.uncreated(), ({ noteId }) => noteId),
+    ],
+    note: (id) => machine.state.notes.get(id),
+    pending: (id) => documents.get(id)?.pending,
+    whole: (note) => texts.whole(note),
+  }
 }

@@ -66,6 +66,7 @@ function answersOf(device: Device): Answers {
     'notes/resolve': ({ id, ...ask }, window) =>
       quietly(device.versions.resolve(id, ask, saved, window)),
     'notes/search': (ask) => device.notes.search(ask),
+    'mirror/choose': ({ folder }) => device.mirror.choose(folder),
     'backups/list': ({ folder }) => device.backup.list(folder),
     'backups/create': ({ folder }) => device.backup.create(folder),
     'backups/schedule': ({ folder }) => device.backup.schedule(folder),

@@ -4,9 +4,10 @@ import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/
 import type { Disk } from '../../disk/disk.ts'
 import { filesShownIn } from '../transfer/export-files.ts'
 import type { Importing, UploadFrom } from '../transfer/import.ts'
+import { outlinesOf } from '../transfer/note-outlines.ts'
 import { Uploads } from '../transfer/uploads.ts'
 import { zipOfNotes } from '../transfer/zip-out.ts'
-import type { Access } from './access.ts'
+import { type Access, noteSourceOf } from './access.ts'
 import type { ImportedFile, ImportPiece, Refused } from './device-api.ts'
 
 type AttachedPiece = ImportPiece & { readonly path: string }
@@ -45,11 +46,16 @@ export class TransferApi {
 
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
-    const { texts, view, attachments } = await this.#access.member()
+    const member = await this.#access.member()
+    const { texts, view, attachments } = member
     const { out } = attachments
     if (named === null) {
-      await texts.wakeAll()
-      return yield* zipOfNotes(view.exported(), out)
+      const { outlines, whole } = await outlinesOf(
+        noteSourceOf(member),
+        out.records,
+        this.#access.clock,
+      )
+      return yield* zipOfNotes(outlines, out, whole)
     }
     for (const id of named) await texts.wake(id)
     const notes = [...view.exported(named)]

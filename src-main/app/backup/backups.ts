@@ -1,12 +1,14 @@
 /** A device's backups: made on request or daily, one at a time, and reported only after a trial restore. */
+
 import { mkdir, rm, stat } from 'node:fs/promises'
-import { isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { isAbsolute, join, resolve } from 'node:path'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backup-calls.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { syncDirOrFail } from '../../disk/durable.ts'
 import { withDisk } from '../../host/node-disk.ts'
+import { isWithin } from '../../host/paths.ts'
 import type { Log } from '../../replica/ports.ts'
 import { BackupError, explained } from './errors.ts'
 import {
@@ -132,8 +134,7 @@ export class Backups {
   async #prepare(given: string): Promise<string> {
     if (!isAbsolute(given)) throw new BackupError('Give the full path of the backup folder.')
     const folder = resolve(given)
-    const way = relative(resolve(this.#ports.dataDir), folder)
-    if (way.split(sep)[0] !== '..' && !isAbsolute(way)) {
+    if (isWithin(folder, this.#ports.dataDir)) {
       throw new BackupError('Choose a backup folder outside Quire’s data directory.')
     }
     await mkdir(setOf(folder, this.#ports.install), { recursive: true, mode: 0o700 }).catch(

@@ -9,6 +9,7 @@ import {
 } from '../../disk/durable.ts'
 import { setAsideDir } from '../../journal/mend.ts'
 import { withRoom } from '../../journal/reserve.ts'
+import { mirrorDir } from '../mirror/records.ts'
 import { litterIn } from './litter.ts'
 
 /**
@@ -58,7 +59,7 @@ interface Intent {
 export const inboxDir = 'inbox'
 
 /** Other directories that may hold user text. Listed explicitly, because Quire must not delete files that it did not write. */
-const wipedDirs = [oldDir, setAsideDir, inboxDir] as const
+const wipedDirs = [oldDir, setAsideDir, inboxDir, mirrorDir] as const
 
 /** Call before opening anything else. Completes an interrupted switch, or discards a join that has no invitation. */
 export async function settleLayout(disk: HostDisk): Promise<void> {

@@ -72,12 +72,12 @@ export function isAsBrought(path: string, note: ExportedNote, file: FileRecord):
   return originPath(note) === path && file.source === source && isBrought(file)
 }
 
-type Linking = Pick<ExportedNote, 'body' | 'origin'>
+type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>
 
 function filesIn(note: Linking, names: FileNames): readonly FileMatch[] {
-  if (!names.mayBeLinkedFrom(note.body)) return []
+  const links = note.fileLinks ?? (names.mayBeLinkedFrom(note.body) ? linksIn(note.body) : [])
   const home = homeOfNote(note.origin)
-  return linksIn(note.body).flatMap((link) => names.match(link, home) ?? [])
+  return links.flatMap((link) => names.match(link, home) ?? [])
 }
 
 /** The paths assigned so far in the export. */

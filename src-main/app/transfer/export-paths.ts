@@ -22,6 +22,8 @@ export type ExportedNote = Pick<
   FieldValues & {
     /** The fields that renames have left; see note-names.ts. */
     readonly names?: FieldMap
+    /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
+    readonly fileLinks?: readonly string[]
   }
 
 /** The note with its pending edits; null if it is trashed or purged. */

@@ -31,33 +31,43 @@ const noFiles: FilesOut = {
 export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
   files: FilesOut = noFiles,
+  whole: Filling['whole'] = async (note) => note,
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = Readable.from(zip.outputStream)
   zip.on('error', (cause: Error) => output.destroy(cause))
   const isOver = () => output.destroyed
-  fill(zip, { notes, files, isOver }).catch((cause: Error) => output.destroy(cause))
+  fill(zip, { notes, files, whole, isOver }).catch((cause: Error) => output.destroy(cause))
   yield* output
 }
 
 interface Filling {
   readonly notes: Iterable<ExportedNote>
   readonly files: FilesOut
+  /** Loads the note that an outline stands for. */
+  whole(note: ExportedNote): Promise<ExportedNote>
   /** The consumer has stopped reading. */
   isOver(): boolean
 }
 
-async function fill(zip: ZipFile, { notes, files, isOver }: Filling): Promise<void> {
+async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Promise<void> {
   const entries: ManifestEntry[] = []
   const paths = exportPaths(notes)
   const placed = exportFiles(paths, files.records)
   const linking = new ExportLinks(paths, placed)
-  for (const { path, note } of paths) {
-    const mtime = timeOf(note.updatedAt)
-    zip.addReadStreamLazy(path, { mtime, mode: 0o100644 }, (ready) => {
+  for (const { path, note: outline } of paths) {
+    const mtime = timeOf(outline.updatedAt)
+    const bytes = async (): Promise<Uint8Array> => {
+      const note = await whole(outline)
       const { text, links } = linking.textOf({ path, note })
       entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
-      ready(null, Readable.from([encodedMarkdown(text, note.origin?.bom ?? false)]))
+      return encodedMarkdown(text, note.origin?.bom ?? false)
+    }
+    zip.addReadStreamLazy(path, { mtime, mode: 0o100644 }, (ready) => {
+      bytes().then(
+        (all) => ready(null, Readable.from([all])),
+        (cause) => zip.emit('error', cause),
+      )
     })
   }
   const told: ManifestFile[] = []

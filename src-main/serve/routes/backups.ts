@@ -10,7 +10,14 @@ import { problemResponse } from '../problem.ts'
 const needsFullPath = 'the full path is needed'
 const fullPath = folderPath.refine(isAbsolute, needsFullPath)
 
-export function backupRoutes(app: Api, { backup }: Device): void {
+export function backupRoutes(app: Api, { backup, mirror }: Device): void {
+  app.put('/v1/mirror', async (c) => {
+    const request = await readJson(c.env.incoming, z.strictObject({ folder: fullPath.nullable() }))
+    if (!request.ok) return request.error
+    const chosen = await mirror.choose(request.value.folder)
+    return chosen.ok ? json({ mirror: chosen.value }) : refusal(chosen.error)
+  })
+
   app.get('/v1/backups', async (c) => {
     const folder = c.req.query('folder') ?? null
     if (folder !== null && !isAbsolute(folder))

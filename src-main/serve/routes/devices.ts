@@ -179,6 +179,7 @@ export function statusOf(status: Status) {
     trouble: trouble ?? diagnostics.store.failure ?? null,
     loss,
     backup: status.backup,
+    mirror: status.mirror,
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
     notice: keptNotesMessage(status.keptNotes ?? []),
     keptNotes: status.keptNotes ?? [],
