@@ -140,6 +140,12 @@ export class FileNames {
     return this.find(fileLinkOf(link), home)
   }
 
+  /** The files that a text links to. */
+  usedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
+    const links = this.mayBeLinkedFrom(text) ? linksIn(text) : []
+    return new Set(links.flatMap((link) => this.find(link, home) ?? []))
+  }
+
   /** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */
   match(link: string, home: LinkHome): FileMatch | null {
     const readings = readingsOf(link).filter(

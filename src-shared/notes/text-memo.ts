@@ -53,7 +53,7 @@ function letterRun(run: string): LetterRun {
   const units = [...run]
   if (/\p{M}/u.test(run)) return { whole, ends: [] }
   // Hidden markup that follows a letter, or ends with one of these.
-  const before = String.raw`(?:(?:[0-9a-z\x80-\u{10ffff}]${sign}|[)>|%\]\u{1f534}-\u{1f7e3}])${sign}{0,40})`
+  const before = String.raw`(?:(?:(?<!^|[\s!-/:-@[-\x60{-~])${sign}|[)>|%\]\u{1f534}-\u{1f7e3}])${sign}{0,40})`
   const [first = '', ...next] = units.slice(0, endLetters).map(patternOf)
   const [last = '', ...previous] = units.toReversed().slice(0, endLetters).map(patternOf)
   // The first letters up to a mark, and the last letters from one.

@@ -146,6 +146,9 @@ test('a wiki link tries the root first, a Markdown link its folder, and both pre
     'Garden/a.png',
   ])
   const below = ['Car/attachments/image.png', 'Garden/attachments/image.png']
+  expect(new FileNames([record('', 'a.pdf')]).find('[[a.pdf#page=3]]', homeOf('', ''))?.path).toBe(
+    'a.pdf',
+  )
   expect(used('![[image.png]]', below)).toEqual([below[1]])
 })
 

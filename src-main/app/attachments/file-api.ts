@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord, pathFault } from '../../../src-shared/files/file.ts'
-import { type LinkHome, linksIn } from '../../../src-shared/files/links.ts'
+import { FileNames, type LinkHome, linksIn } from '../../../src-shared/files/links.ts'
 import type {
   AddedFile,
   FileFacts,
@@ -85,7 +85,11 @@ export class FileApi {
 
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
-    const found = await this.look(note, linksIn(text))
+    const { attachments } = await this.#ports.member()
+    const found = await this.look(
+      note,
+      attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : [],
+    )
     const files = found.filter((each) => each !== null)
     return [...new Map(files.map((each) => [each.path, each])).values()]
   }
@@ -101,8 +105,7 @@ export class FileApi {
     const { attachments } = member
     const notesOf = await mentions(member)
     const listed: ListedFile[] = []
-    for (const record of attachments.records()) {
-      const notes = notesOf.get(record) ?? []
+    for (const [record, notes] of notesOf) {
       const isWanted = note === null || notes.includes(note)
       if (!isWanted) continue
       if (unused !== null && unused !== (notes.length === 0)) continue
@@ -121,9 +124,8 @@ export class FileApi {
       if (note === undefined || !isAwake(note) || note.rev === 1) continue
       const home = homeIn(member, id)
       for (const text of textsBefore(await history.read(note))) {
-        const found = new Set(linksIn(text).map((link) => attachments.names.find(link, home)))
-        for (const record of found) {
-          const path = record === null ? '' : addressOf(record)
+        for (const record of attachments.names.usedBy(text, home)) {
+          const path = addressOf(record)
           const count = unused.get(path)
           if (count !== undefined) unused.set(path, count + 1)
         }
@@ -221,18 +223,26 @@ function shownNote({ documents, machine }: Member, id: NoteId): Pick<NoteDraft, 
 async function mentions(member: Member): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
   const { texts, documents, machine, attachments, view } = member
   await texts.wakeAll()
-  const notesOf = new Map<FileRecord, NoteId[]>()
+  // The files as they are now, so that one that is added meanwhile does not look unused.
+  const notesOf = new Map<FileRecord, NoteId[]>(
+    Array.from(attachments.records(), (record) => [record, []]),
+  )
+  const names = new FileNames(notesOf.keys())
+  let units = 0
   for (const { id } of view.all()) {
     const note = machine.state.notes.get(id)
     const text = documents.get(id)?.text ?? (typeof note?.body === 'string' ? note.body : '')
-    const home = homeIn(member, id)
-    const found = new Set(linksIn(text).map((link) => attachments.names.find(link, home)))
-    for (const record of found) {
-      if (record !== null) notesOf.set(record, [...(notesOf.get(record) ?? []), id])
-    }
+    for (const record of names.usedBy(text, homeIn(member, id))) notesOf.get(record)?.push(id)
+    units += text.length
+    if (units < turnUnits) continue
+    units = 0
+    await turn()
   }
   return notesOf
 }
+
+/** Other calls get a turn after this much text is read, in UTF-16 units. */
+const turnUnits = 65_536
 
 const givenUp: Refused = {
   kind: 'not-now',

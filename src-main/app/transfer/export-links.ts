@@ -11,13 +11,14 @@ import {
   targetOf,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink, noteScheme } from '../../../src-shared/ipc/note-link.ts'
-import { encodeDestination } from '../../../src-shared/markdown/destination.ts'
+import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { homeOfNote } from '../attachments/note-home.ts'
 import { type ExportedFile, isAsBrought } from './export-files.ts'
+import { ExportNames } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
 /** One link, as the export writes it and as the note has it: its target, or the whole link if the note has `<quire-note:ID>`. */
@@ -29,28 +30,41 @@ const noteAddress = new RegExp(`${noteScheme}:`, 'i')
 export class ExportLinks {
   readonly #inQuire: FileNames
   readonly #inExport: FileNames
+  readonly #notes: readonly ExportPath<ExportedNote>[]
+  #knownNames: ExportNames | undefined
   readonly #filePaths: ReadonlyMap<FileRecord, string>
   readonly #notePaths: ReadonlyMap<NoteId, string>
 
   constructor(notes: readonly ExportPath<ExportedNote>[], files: readonly ExportedFile[]) {
     this.#notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
+    this.#notes = notes
     this.#filePaths = new Map(files.map(({ path, file }) => [file, path]))
     this.#inQuire = new FileNames(this.#filePaths.keys())
     this.#inExport = new FileNames(files.map(({ path, file }) => ({ ...file, source: '', path })))
+  }
+
+  /** Made at the first link, because it reads every note. */
+  get #names(): ExportNames {
+    this.#knownNames ??= new ExportNames(this.#notes)
+    return this.#knownNames
   }
 
   /** The text to export, and what `withOriginalLinks` needs to undo the changes. */
   textOf(exported: ExportPath<ExportedNote>): { text: string; links: ChangedLink[] } {
     const { body } = exported.note
     const hasAddress = noteAddress.test(body)
-    if (!hasAddress && !this.#inQuire.mayBeLinkedFrom(body)) return { text: body, links: [] }
+    const mayChange =
+      hasAddress ||
+      (body.includes('[') && this.#names.isAnyDiffering) ||
+      this.#inQuire.mayBeLinkedFrom(body)
+    if (!mayChange) return { text: body, links: [] }
     const edits: Edit[] = []
     const all: { readonly from: number; readonly pair: ChangedLink }[] = []
     for (const link of linksByTarget(body)) {
       const { from, text } = targetOf(link)
       const written = link.isExternal
         ? this.#toNote(link, exported.path)
-        : this.#toFile(link, exported)
+        : (this.#toFile(link, exported) ?? this.#toName(link, exported))
       const edit = written === null ? [] : [targetEdit(link, written)]
       edits.push(...edit)
       all.push({ from, pair: [written ?? text, text] })
@@ -82,6 +96,14 @@ export class ExportLinks {
     if (path === null) return null
     const target = kind === 'html' ? quotable(path) : encodeDestination(path, isAngled)
     return [target.replaceAll('|', '%7C'), ...fragment].join('#')
+  }
+
+  #toName(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
+    const path = this.#names.missedPath(link, exported)
+    if (path === null) return null
+    if (link.kind === 'wiki') return /[[\]#]/.test(path) ? null : path.replace(/\.md$/, '')
+    const fragment = link.destination.slice(fragmentStart(`${link.destination}#`))
+    return encodeDestination(relativePath(exported.path, path), link.isAngled) + fragment
   }
 
   /** Relative to the note at `from`. Null if the address names no note of this export. */

@@ -8,6 +8,7 @@ import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.t
 export interface FoundLink {
   readonly from: number
   readonly to: number
+  /** An address or a destination. That of a wiki link keeps its brackets, because it finds its file by other rules. */
   readonly link: string
   readonly alt: string
   /** The requested width in CSS pixels; null: natural size. */
@@ -28,7 +29,7 @@ export function foundLink(link: MarkdownLink): FoundLink {
   return {
     from,
     to,
-    link: isExternal ? path : destination,
+    link: isExternal ? path : kind === 'wiki' ? `[[${destination}]]` : destination,
     alt: label.slice(0, sized?.index),
     width: sized === null ? null : Number(sized[1]),
     isShown: isEmbed,

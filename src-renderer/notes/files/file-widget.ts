@@ -182,7 +182,7 @@ function whereWords({ on, addedOn }: FileFacts): string {
 }
 
 function nameIn(link: string): string {
-  return nameOf({ path: decodePercents(link.replace(/#.*/, '')) })
+  return nameOf({ path: decodePercents(link.replace(/^\[\[|#.*|\]\]$/g, '')) })
 }
 
 export function sizeWords(bytes: number): string {

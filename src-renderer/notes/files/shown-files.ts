@@ -1,18 +1,20 @@
 /** Gives the editor the files that its links name, and their widgets. */
+
+import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Extension, Facet } from '@codemirror/state'
 import { type EditorView, ViewPlugin, type WidgetType } from '@codemirror/view'
+import type { SyntaxNode } from '@lezer/common'
+import { fileLinkOf } from '../../../src-shared/files/links.ts'
+import { shownAs } from '../../../src-shared/files/media.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { syntaxTree } from '@codemirror/language'
-import type { SyntaxNode } from '@lezer/common'
-import { shownAs } from '../../../src-shared/files/media.ts'
 import { linkOf } from '../editor/preview/link-targets.ts'
-import { preloadSize } from './picture-sizes.ts'
 import { isRedrawRequested, requestRedraw } from '../editor/preview/revealing.ts'
 import { noteOf } from '../session/note-of.ts'
 import type { FoundLink } from './file-links.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
+import { preloadSize } from './picture-sizes.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 
 export interface ShownFilesPorts extends FilePorts {
@@ -51,7 +53,8 @@ function preloadAbove({ state, viewport }: EditorView, { store }: ShownFilesPort
   for (const embed of embeds.slice(-preloadedMax)) {
     const link = linkOf(state, embed)
     const file = link === null ? null : fileOf(state, link)
-    const url = file?.isHere && !file.isTrashed && shownAs(file.type) === 'picture' && store.url(file)
+    const url =
+      file?.isHere && !file.isTrashed && shownAs(file.type) === 'picture' && store.url(file)
     if (url) preloadSize(url)
   }
 }
@@ -76,7 +79,7 @@ function lookUp(
 export function fileOf(state: EditorState, link: MarkdownLink): FileFacts | null | undefined {
   const isPlainName = link.kind === 'wiki' && !link.isEmbed && !link.path.includes('.')
   if (isPlainName || link.isExternal || /^$|\.md$/i.test(link.path)) return null
-  return lookUp(state, link.destination)
+  return lookUp(state, fileLinkOf(link))
 }
 
 /** In another program if that is safe; otherwise a copy is saved. */

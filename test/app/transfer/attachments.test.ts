@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
+import { filesShownIn } from '../../../src-main/app/transfer/export-files.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import { withItems } from '../../import/items.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -169,4 +170,45 @@ test('names that Windows does not take are changed in the export, with their lin
     'img/a_b_.png': 'b',
     'aux_/CON_.png': 'c',
   })
+})
+
+test('links as other editors write them go out byte for byte, with their files', async () => {
+  const files = {
+    'Garden/Beds.md':
+      '| a |\n|-|\n| ![[cell.png\\|120]] |\n\n<a href="lease.pdf">a</a> <img src="q&amp;a.png">\n![](img/two words.png) ![](img\\back.png) ![](my%20scan.png) ![[image.png]]',
+    ...Object.fromEntries(
+      [
+        'cell.png',
+        'lease.pdf',
+        'q&a.png',
+        'Garden/img/two words.png',
+        'img/back.png',
+        'my%20scan.png',
+        'Garden/attachments/image.png',
+        'Car/attachments/image.png',
+      ].map((path) => [path, path]),
+    ),
+  }
+  const shelf = await Shelf.open()
+  await shelf.take(files, 'Vault')
+  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
+  const shown = filesShownIn(shelf.notes(), shelf.desk.machine.state.files.values())
+  expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
+})
+
+test('an address of a note goes out as a path, and comes back as an address', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
+  const body = `See [the plan](quire-note:${shelf.note('My plan').id}).`
+  await shelf.write(shelf.note('Monday').id, body)
+  expect(await unpacked(shelf.zip())).toMatchObject(
+    hashed({ 'Journal/Monday.md': 'See [the plan](../Work/My%20plan.md).' }),
+  )
+  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
+  const other = await Shelf.open()
+  await other.takeZip(shelf.zip(), 'Quire')
+  expect([other.note('Monday').body, other.note('My plan').id]).toEqual([
+    body,
+    shelf.note('My plan').id,
+  ])
 })

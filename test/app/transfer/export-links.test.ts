@@ -8,12 +8,29 @@ import { noteId } from '../../notes/commands.ts'
 const address = `quire-note:${noteId}`
 
 /** The text of `Journal/Monday.md` in an export, after checking that an import changes it back. */
-function exported(body: string, path = 'Work/Café plan (1).md', files: FileRecord[] = []) {
+function exported(
+  body: string,
+  path = 'Work/Café plan (1).md',
+  files: FileRecord[] = [],
+  title = 'Plan',
+) {
   const monday = {
     path: 'Journal/Monday.md',
-    note: { id: 'b', body, origin: null } as ExportedNote,
+    note: { id: 'b', body, origin: null, title: 'Monday', notebook: 'Journal' } as ExportedNote,
   }
-  const notes = [monday, { path, note: { id: noteId, body: '', origin: null } as ExportedNote }]
+  const notes = [
+    monday,
+    {
+      path,
+      note: {
+        id: noteId,
+        body: '',
+        origin: null,
+        title,
+        notebook: path.split('/').at(-2) ?? null,
+      } as ExportedNote,
+    },
+  ]
   const { text, links } = new ExportLinks(notes, exportFiles(notes, files)).textOf(monday)
   expect(withOriginalLinks(text, links)).toBe(body)
   expect(withOriginalLinks(`New words.\n\n${text}`, links)).toBe(`New words.\n\n${body}`)
@@ -46,5 +63,13 @@ test('a copied link to an imported picture gets its path, and code is left alone
   const file = { source: 'Vault', path: 'img/a.png', hash: 'a', state: 'kept' } as FileRecord
   expect(exported('![](../../x/a.png) `![](../../x/a.png)`', 'Plan.md', [file])).toBe(
     '![](../img/a.png) `![](../../x/a.png)`',
+  )
+})
+
+test('a link to a note whose title is no file name gets the name of the file', () => {
+  const body =
+    '[[Plan: May?#Costs|plan]] [a](../Work/Plan:%20May?.md#Costs) [[Plan May]] [[Nothing]]'
+  expect(exported(body, 'Work/Plan May.md', [], 'Plan: May?')).toBe(
+    '[[Work/Plan May#Costs|plan]] [a](../Work/Plan%20May.md#Costs) [[Plan May]] [[Nothing]]',
   )
 })

@@ -27,7 +27,9 @@ test('a width in a table keeps its bar escaped', () => {
 test('another file takes the place of one wherever the text shows it, and nowhere in code', () => {
   const doc =
     '![a.png](a.png) and ![[a.png|300]]\n`![](a.png)` [other](b.png) ![][1] ![][1]\n\n[1]: a.png'
-  const changes = relinking(doc, (link) => (link === 'a.png' ? 'new%20one.png' : null))
+  const changes = relinking(doc, (link) =>
+    ['a.png', '[[a.png]]'].includes(link) ? 'new%20one.png' : null,
+  )
   expect(
     ChangeSet.of([...changes], doc.length)
       .apply(Text.of(doc.split('\n')))
