@@ -1,9 +1,14 @@
+import { flushSync } from 'react-dom'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { openToday } from '../notes/daily/daily-acts.ts'
 import type { Notes } from '../notes/notes.ts'
 import { activePane, activeTab, allTabs, type Tab } from '../notes/workspace/tabs.ts'
 import type { Layout } from './layout-store.ts'
 
-type NavigationCommand = Extract<CommandId, `${'go' | 'tab' | 'sort' | 'search'}.${string}`>
+type NavigationCommand = Extract<
+  CommandId,
+  `${'go' | 'tab' | 'sort' | 'search' | 'template'}.${string}`
+>
 
 /** The commands that change what the panes and the list show. */
 export function navigationActs(
@@ -11,9 +16,12 @@ export function navigationActs(
   layout: Layout,
 ): Record<NavigationCommand, () => void> {
   const { workspace } = notes
-  const inMain = (act: (tab: Tab) => void) => (): void => {
+  const showMain = (): void => {
     layout.show('notes')
     layout.reveal('main')
+  }
+  const inMain = (act: (tab: Tab) => void) => (): void => {
+    showMain()
     act(activeTab(activePane(workspace.get())))
     workspace.focus()
   }
@@ -27,6 +35,28 @@ export function navigationActs(
     'go.back': () =>
       inMain(layout.get().screen === 'notes' ? () => workspace.go(-1) : () => undefined)(),
     'go.forward': inMain(() => workspace.go(1)),
+    'go.today': () => {
+      showMain()
+      void openToday(notes)
+    },
+    'go.tasks': inMain(() => workspace.open({ kind: 'tasks' })),
+    'go.graph': inMain(() => workspace.open({ kind: 'graph', around: null })),
+    'go.neighbours': inMain(() =>
+      workspace.open({ kind: 'graph', around: notes.browse.get().current }, { where: 'beside' }),
+    ),
+    'go.backlinks': () => {
+      showMain()
+      const isOpening = notes.backlinks.get() === 'closed'
+      flushSync(() => notes.backlinks.set(isOpening ? 'open' : 'closed'))
+      const panel = document.querySelector<HTMLElement>('.is-active .backlinks')
+      if (panel === null) workspace.focus()
+      else panel.focus()
+    },
+    'template.insert': () => notes.asked.set('template'),
+    'template.new': () => {
+      showMain()
+      notes.asked.set('from-template')
+    },
     'tab.new': inMain(() => notes.newNote('', 'tab')),
     'tab.close': inMain(({ key }) => workspace.close(key)),
     'tab.close-others': inMain((tab) => {
@@ -76,6 +106,11 @@ export function whyNoNavigation(command: CommandId, notes: Notes, layout: Layout
     case 'search.rename':
     case 'search.remove':
       return notes.searches.shown() ? null : 'Choose a saved search in the sidebar first.'
+    case 'template.insert': {
+      const view = layout.get().screen === 'notes' ? notes.editor.get() : null
+      if (view === null) return 'There is no note open.'
+      return view.state.readOnly ? 'This note cannot be edited now.' : null
+    }
     default:
       return null
   }

@@ -1,6 +1,7 @@
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 import { useNoteChoices } from '../notes/list/switcher.tsx'
 import { useNotes } from '../notes/notes.ts'
+import { whereFor } from '../notes/workspace/open-options.ts'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 
 /** Only a few notes are listed below the commands; the switcher lists more. */
@@ -32,11 +33,11 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
       }))
     return typed.trim() === '' ? found : [...found, ...named(typed)]
   }
-  const choose = (key: string): void => {
+  const choose = (key: string, _typed: string, event: Parameters<typeof whereFor>[0]): void => {
     const command = commands.find(({ id }) => id === key)
     if (command !== undefined) return run(command.id)
     onNote()
-    notes.open(key, 'text')
+    notes.openAt(key, { where: whereFor(event) })
   }
   return (
     <Picker

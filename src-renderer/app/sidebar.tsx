@@ -17,6 +17,7 @@ import { useStatus } from '../status/status-store.ts'
 import { IconButton } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import type { Layout } from './layout-store.ts'
+import { PagePlaces } from './page-places.tsx'
 import './sidebar.css'
 
 interface SidebarProps {
@@ -56,7 +57,9 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
             layout.show('notes')
             layout.reveal('list')
           }}
-        />
+        >
+          <PagePlaces run={run} />
+        </PlacesNav>
       </section>
       <SidebarBackup run={run} />
       <footer className="sidebar-foot">

@@ -4,6 +4,7 @@ import type { ListedFile } from '../../src-shared/ipc/contract.ts'
 import { Confirm } from '../ui/confirm.tsx'
 import { count, plainly } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
+import { TemplateDialogs } from './daily/template-picker.tsx'
 import { destination, safeLink } from './editor/links.ts'
 import { nameOf } from './files/file-store.ts'
 import { FilesDialog } from './files/files-dialog.tsx'
@@ -28,6 +29,7 @@ export function NoteDialogs() {
       {asked === 'notebook' ? <NotebookPicker /> : null}
       {asked === 'tags' && picked.size > 1 ? <TagPicker /> : null}
       <NameDialog />
+      <TemplateDialogs />
       {asked === 'files' ? <FilesDialog onClose={() => notes.asked.set(null)} /> : null}
       {asked === 'empty-trash' ? <EmptyTrashDialog notes={notes} /> : null}
       {link === null ? null : <LinkDialog notes={notes} address={link} />}

@@ -1,4 +1,7 @@
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
+import { useStore } from '../ui/store.ts'
+import { BacklinksButtons, BacklinksPanel } from './backlinks/backlinks.tsx'
+import { useNotes } from './notes.ts'
 import { TextFigures } from './outline/text-figures.tsx'
 import type { NoteSession } from './session/session.ts'
 
@@ -9,13 +12,20 @@ interface NoteFooterProps {
 }
 
 /** The quiet bar under the editor. */
-export function NoteFooter(_props: NoteFooterProps) {
+export function NoteFooter({ note }: NoteFooterProps) {
+  const isOpen = useStore(useNotes().backlinks) === 'open'
+  const id = note === undefined || note.trashed ? null : note.id
   return (
-    <div className="note-footer">
-      <div className="note-footer-start" />
-      <div className="note-footer-end">
-        <TextFigures />
+    <>
+      {id !== null && isOpen ? <BacklinksPanel key={id} id={id} /> : null}
+      <div className="note-footer">
+        <div className="note-footer-start">
+          {id === null ? null : <BacklinksButtons key={id} id={id} />}
+        </div>
+        <div className="note-footer-end">
+          <TextFigures />
+        </div>
       </div>
-    </div>
+    </>
   )
 }

@@ -6,6 +6,7 @@ import type { WhyNot, WindowBridge } from '../bridge.ts'
 import type { Notices } from '../ui/announce.ts'
 import { count } from '../ui/number-format.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
+import { createStoredChoice, type StoredChoice } from '../ui/stored-choice.ts'
 import { createStoredFlag } from '../ui/stored-flag.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
 import { markFound } from './editor/found-marks.ts'
@@ -38,6 +39,9 @@ export type NoteDialog =
   | 'rename-notebook'
   | 'rename-tag'
   | 'save-search'
+  | 'template'
+  | 'from-template'
+  | 'template-title'
   | 'notebook'
   | 'title'
   | 'tags'
@@ -70,7 +74,11 @@ export interface Notes {
   readonly notices: Notices
   readonly usesVimKeys: Store<boolean>
   readonly showsOutline: Store<boolean>
+  /** For views that request their own data. */
+  readonly device: Pick<WindowBridge, 'call' | 'hear' | 'connection'>
   readonly workspace: Workspace
+  /** Whether the backlinks are shown under each note. */
+  readonly backlinks: StoredChoice<'closed' | 'open'>
   /** The note or draft in the active pane; for a component inside a pane, in that pane. */
   readonly session: Readable<NoteSession | null>
   /** That pane's editor while it is on the screen. */
@@ -177,7 +185,9 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     browse,
     sessions,
     notices,
+    device: bridge,
     workspace,
+    backlinks: createStoredChoice('quire.backlinks', ['closed', 'open']),
     session,
     unconfirmed: followUnconfirmed({ bridge, sessions, status, additions: files.additions }),
     keeping: keepWords({

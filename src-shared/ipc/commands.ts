@@ -45,6 +45,8 @@ function ofNote<const Id extends string>(
 /** In the order of the menus. */
 export const commands = [
   entry('file', 'note.new', 'New note', 'CmdOrCtrl+N', { inBrowser: 'Alt+N' }),
+  entry('file', 'template.new', 'New note from a template…'),
+  entry('file', 'go.today', 'Today’s note', 'CmdOrCtrl+Shift+D'),
   entry('file', 'tab.new', 'New tab', 'CmdOrCtrl+T', { inBrowser: 'Alt+T' }),
   entry('file', 'tab.close', 'Close tab', 'CmdOrCtrl+W', {
     inBrowser: 'Alt+W',
@@ -83,6 +85,7 @@ export const commands = [
   ofNote('note', 'note.tags', 'Edit tags'),
   ofNote('note', 'note.property', 'Add property', 'CmdOrCtrl+;'),
   ofNote('note', 'note.notebook', 'Move to a notebook…'),
+  entry('note', 'template.insert', 'Insert a template…'),
   ofNote('note', 'note.attach', 'Add files to this note…'),
   ofNote('note', 'note.link', 'Copy link to this note'),
   ofNote('note', 'tab.detach', 'Open in a new tab'),
@@ -136,6 +139,10 @@ export const commands = [
   entry('view', 'tab.previous', 'Previous tab', 'CmdOrCtrl+PageUp', { inBrowser: 'Alt+PageUp' }),
   entry('view', 'tab.split', 'Split the view', 'CmdOrCtrl+\\'),
   entry('view', 'tab.move', 'Move tab to the other pane'),
+  ofNote('view', 'go.backlinks', 'Show or hide backlinks', 'CmdOrCtrl+Shift+B'),
+  ofNote('view', 'go.neighbours', 'Graph of this note'),
+  entry('view', 'go.graph', 'Graph of all notes'),
+  entry('view', 'go.tasks', 'Show tasks'),
   entry('view', 'show.all', 'Show all notes'),
   entry('view', 'show.pinned', 'Show pinned notes'),
   entry('view', 'show.trash', 'Show the trash'),

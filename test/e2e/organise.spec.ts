@@ -209,6 +209,7 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
   await choose(/^Icon/, '')
   await expect.poll(() => notes()[0]?.icon).toBe(null)
   await expect(page.getByRole('button', { name: 'Add an icon' })).toBeFocused()
+  await expect(page.getByText('Removed the icon.')).toBeVisible()
   await page.keyboard.press('Control+z')
   await expect.poll(() => notes()[0]?.icon).toBe('א')
 })

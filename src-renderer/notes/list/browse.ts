@@ -44,7 +44,7 @@ export function notesNamed(
 ): readonly NoteSummary[] {
   const conditions = readQuery(typed)
   const all = rowsOf(byId, { kind: 'all' }, '', []).map(({ note }) => note)
-  return all.filter((note) => isFound({ ...note, text: '' }, conditions))
+  return all.filter((note) => isFound({ ...note, tags: tagsOf(note), text: '' }, conditions))
 }
 
 const plainRows = new WeakMap<NoteSummary, Row<NoteSummary>>()

@@ -76,7 +76,7 @@ function cleanPath(typed: string): string {
     .join('/')
 }
 
-function NameField({ naming }: { readonly naming: Naming }) {
+export function NameField({ naming }: { readonly naming: Naming }) {
   const notes = useNotes()
   const { title, label, act, fault, done } = naming
   const [typed, setTyped] = useState(naming.name)

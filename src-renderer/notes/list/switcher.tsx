@@ -1,46 +1,87 @@
+import { useEffect, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { pathRank } from '../../../src-shared/links/name-ranking.ts'
+import { unlessLost } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
+import { shownTitle } from '../workspace/open-button.tsx'
+import { whereFor } from '../workspace/open-options.ts'
 import { notesNamed } from './browse.ts'
+import { type RankedNote, rankNotes } from './note-ranking.ts'
 
 const shownMax = 50
-const makeKey = 'new'
+const createKey = 'new'
 
-/** The notes that match the typed text, in list order. */
-export function useNoteChoices(max = shownMax): (typed: string) => readonly PickerItem[] {
-  const { byId } = useStore(useNotes().store)
-  const now = useNow()
-  return (typed) =>
-    notesNamed(byId, typed)
-      .slice(0, max)
-      .map((note) => ({
-        key: note.id,
-        label: note.title === '' ? 'Empty note' : plainly(note.title),
-        aside: relativeTime(note.updatedAt, now),
-      }))
+type Aliases = ReadonlyMap<NoteId, readonly string[]>
+
+/** The aliases as of the last time that a picker opened; they stand in until the current ones arrive. */
+let lastAliases: Aliases = new Map()
+
+function useAliases(): Aliases {
+  const { device } = useNotes()
+  const [aliases, setAliases] = useState(lastAliases)
+  useEffect(() => {
+    device.call('links/aliases', null).then((notes) => {
+      lastAliases = new Map(notes.map(({ id, names }) => [id, names]))
+      setAliases(lastAliases)
+    }, unlessLost)
+  }, [device])
+  return aliases
 }
 
-/** Opens a note by part of its title, or creates a note with that title. */
-export function Switcher({
-  onClose,
-  onChosen,
-}: {
+/** The notes that match the typed text, best first. */
+export function useNoteChoices(max = shownMax): (typed: string) => readonly PickerItem[] {
+  const { byId } = useStore(useNotes().store)
+  const aliases = useAliases()
+  const now = useNow()
+  return (typed) =>
+    matches(byId, aliases, typed, max).map(({ note, alias }) => {
+      const title = shownTitle(note.title)
+      const time = relativeTime(note.updatedAt, now)
+      return {
+        key: note.id,
+        label: alias === null ? title : `${plainly(alias)} → ${title}`,
+        aside: note.notebook === null ? time : `${plainly(note.notebook)} · ${time}`,
+      }
+    })
+}
+
+/** Notes that match by a tag or a notebook come after those whose name holds the words, and before looser matches. */
+function matches(
+  byId: ReadonlyMap<NoteId, NoteSummary>,
+  aliases: Aliases,
+  typed: string,
+  max: number,
+): readonly Omit<RankedNote, 'rank'>[] {
+  const ranked = typed.trim() === '' ? [] : rankNotes(byId.values(), aliases, typed, max)
+  const close = ranked.filter(({ rank }) => rank < pathRank)
+  if (close.length === max) return close
+  const filed = notesNamed(byId, typed)
+    .slice(0, max)
+    .map((note) => ({ note, alias: null }))
+  const all = [...close, ...filed, ...ranked.slice(close.length)]
+  return all
+    .filter(({ note }, at) => all.findIndex((each) => each.note === note) === at)
+    .slice(0, max)
+}
+
+interface SwitcherProps {
   readonly onClose: () => void
   readonly onChosen: () => void
-}) {
+}
+
+/** Opens a note by part of its title or of an alias, or creates a note with that title. */
+export function Switcher({ onClose, onChosen }: SwitcherProps) {
   const notes = useNotes()
   const named = useNoteChoices()
   const choices = (typed: string): readonly PickerItem[] => {
     const found = named(typed)
     if (typed.trim() === '') return found
-    return [...found, { key: makeKey, label: `New note “${typed.trim()}”`, aside: 'Create' }]
-  }
-  const choose = (key: string, typed: string): void => {
-    onChosen()
-    if (key === makeKey) notes.newNote(`# ${typed.trim()}\n\n`)
-    else notes.open(key, 'text')
+    return [...found, { key: createKey, label: `New note “${typed.trim()}”`, aside: 'Create' }]
   }
   return (
     <Picker
@@ -48,7 +89,11 @@ export function Switcher({
       placeholder="Go to note…"
       choices={choices}
       nothing={() => 'No notes yet.'}
-      onChoose={choose}
+      onChoose={(key, typed, event) => {
+        onChosen()
+        if (key === createKey) notes.newNote(`# ${typed.trim()}\n\n`, whereFor(event))
+        else notes.openAt(key, { where: whereFor(event) })
+      }}
       onClose={onClose}
     />
   )

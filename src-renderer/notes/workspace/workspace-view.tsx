@@ -1,13 +1,14 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { classes } from '../../ui/button.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { tryToStore } from '../../ui/storage.ts'
 import { createStore, useStore } from '../../ui/store.ts'
 import { NotePane, type NotePaneProps } from '../note-pane.tsx'
 import { type NoteDialog, type Notes, NotesContext, useNotes } from '../notes.ts'
+import { TasksPage } from '../tasks/tasks-page.tsx'
 import { HistoryButtons } from './history-buttons.tsx'
 import { TabBar, tabId } from './tab-bar.tsx'
-import { activeTab, allTabs, type Pane } from './tabs.ts'
+import { activeTab, allTabs, type Page, type Pane } from './tabs.ts'
 import './workspace.css'
 
 /** The main area: one or two panes, each with its tabs. */
@@ -67,10 +68,25 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
           className="workspace-page"
           {...(hasTabs ? { role: 'tabpanel', 'aria-labelledby': tabId(tab) } : {})}
         >
-          <NotePane {...props} before={before} />
+          <PageView {...props} page={tab.page} before={before} />
         </div>
       </section>
     </NotesContext>
+  )
+}
+
+const GraphPage = lazy(async () => ({
+  default: (await import('../graph/graph-page.tsx')).GraphPage,
+}))
+
+function PageView({ page, ...props }: NotePaneProps & { readonly page: Page }) {
+  const { before, closed } = props
+  if (page.kind === 'tasks') return <TasksPage before={before} closed={closed} />
+  if (page.kind !== 'graph') return <NotePane {...props} />
+  return (
+    <Suspense fallback={<header className="pane-bar page-bar">{before}</header>}>
+      <GraphPage key={page.around} around={page.around} before={before} />
+    </Suspense>
   )
 }
 

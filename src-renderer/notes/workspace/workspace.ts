@@ -57,6 +57,8 @@ export interface Workspace extends Readable<Tabs> {
   closeMissing(evenVisible: boolean): void
   /** Moves the keyboard focus into the active pane. */
   focus(): void
+  /** For a page that loads late: takes the focus if `focus` was called for it. */
+  focusIfWanted(): void
 }
 
 interface WorkspacePorts {
@@ -78,6 +80,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   )
   const notebooks = new Map<number, string>()
   let drafts = 0
+  let isFocusWanted = false
   let closed: readonly Tab[] = []
   const editors = createPaneEditors(sessions, (draft, id) => {
     const became = (tab: Tab): Tab =>
@@ -88,6 +91,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     if (notebook !== undefined) file(id, notebook)
   })
   const commit = (next: Tabs): void => {
+    isFocusWanted = false
     editors.follow(next)
     store.set(next)
     saveTabs(next)
@@ -126,7 +130,13 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
       editors.whenShown(state.active, (view) => {
         if (store.get().active === state.active) focusWhenVisible(view)
       })
-    } else requestAnimationFrame(focusPage)
+    } else {
+      isFocusWanted = true
+      requestAnimationFrame(focusIfWanted)
+    }
+  }
+  const focusIfWanted = (): void => {
+    if (isFocusWanted) isFocusWanted = !focusPage()
   }
   const reveal = (target: Target): void =>
     editors.whenShown(store.get().active, (view) => {
@@ -152,6 +162,7 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     avoided,
     open,
     focus,
+    focusIfWanted,
     openDraft: (notebook, where) => {
       drafts += 1
       if (notebook !== null) notebooks.set(drafts, notebook)
@@ -234,7 +245,10 @@ function focusWhenVisible(view: EditorView, frames = uncoverFramesMax): void {
   else if (frames > 0) requestAnimationFrame(() => focusWhenVisible(view, frames - 1))
 }
 
-function focusPage(): void {
+/** False: the page has nothing to focus yet. */
+function focusPage(): boolean {
   const pane = document.querySelector('.workspace-pane.is-active')
-  pane?.querySelector<HTMLElement>('[data-page-focus], .no-note button')?.focus()
+  const first = pane?.querySelector<HTMLElement>('[data-page-focus], .no-note button')
+  first?.focus()
+  return first instanceof HTMLElement
 }

@@ -1,0 +1,151 @@
+import { ChevronRight, Link2, Waypoints } from 'lucide-react'
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
+import { refusalOf } from '../../bridge.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { count, inFigures, plainly } from '../../ui/number-format.ts'
+import { useStore } from '../../ui/store.ts'
+import { useLiveQuery } from '../live-query.ts'
+import { useNotes } from '../notes.ts'
+import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
+import './backlinks.css'
+
+/** How many notes are listed at first, and added by "Show more". */
+const pageSize = 50
+/** Finding mentions reads every text, so it is repeated less often. In ms. */
+const mentionsGapMs = 3_000
+
+/** The footer's buttons: the number of backlinks, which opens their panel, and the note's graph. */
+export function BacklinksButtons({ id }: { readonly id: NoteId }) {
+  const { backlinks, workspace } = useNotes()
+  const isOpen = useStore(backlinks) === 'open'
+  const { data } = useLiveQuery('links/backlinks', { id, limit: 0 }, { ignoring: id })
+  return (
+    <>
+      <button
+        type="button"
+        className="backlinks-toggle"
+        aria-expanded={isOpen}
+        onClick={() => backlinks.set(isOpen ? 'closed' : 'open')}
+      >
+        <Link2 size={14} aria-hidden />
+        {data === null || data.total === 0 ? 'Backlinks' : count(data.total, 'backlink')}
+      </button>
+      <IconButton
+        label="Graph of this note"
+        onClick={() => workspace.open({ kind: 'graph', around: id }, { where: 'beside' })}
+      >
+        <Waypoints size={14} aria-hidden />
+      </IconButton>
+    </>
+  )
+}
+
+/** The notes that link to this one, and those that only mention its name. */
+export function BacklinksPanel({ id }: { readonly id: NoteId }) {
+  const notes = useNotes()
+  const [limit, setLimit] = useState(pageSize)
+  const { data, refresh } = useLiveQuery('links/backlinks', { id, limit }, { ignoring: id })
+  const leave = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') notes.focusText()
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: Escape returns to the text from any button inside.
+    <div className="backlinks" tabIndex={-1} aria-busy={data === null} onKeyDown={leave}>
+      <h2>Linked mentions</h2>
+      <LinkingList
+        found={data}
+        nothing="No note links to this one yet."
+        onMore={() => setLimit(limit + pageSize)}
+      />
+      <Mentions id={id} onLinked={refresh} />
+    </div>
+  )
+}
+
+function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: () => void }) {
+  const { device, notices } = useNotes()
+  const [isOpen, setOpen] = useState(false)
+  const [limit, setLimit] = useState(pageSize)
+  const { data, refresh } = useLiveQuery('links/mentions', isOpen ? { id, limit } : null, {
+    ignoring: id,
+    gapMs: mentionsGapMs,
+  })
+  const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
+    const refused = await refusalOf(
+      device.call('links/link-mention', { id, note, from, to, match }),
+    )
+    if (refused !== null) notices.say(refused)
+    onLinked()
+    await refresh()
+  }
+  return (
+    <>
+      <h2>
+        <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          Unlinked mentions <ChevronRight size={13} aria-hidden />
+        </button>
+      </h2>
+      {isOpen ? (
+        <LinkingList
+          found={data}
+          nothing="No other note mentions this one without a link."
+          onMore={() => setLimit(limit + pageSize)}
+          action={(note, title, context) => (
+            <Button
+              aria-label={`Link the mention in ${title}`}
+              onClick={() => void link(note, context)}
+            >
+              Link
+            </Button>
+          )}
+        />
+      ) : null}
+    </>
+  )
+}
+
+interface LinkingListProps {
+  readonly found: LinkingNotes | null
+  readonly nothing: string
+  readonly onMore: () => void
+  readonly action?: (note: NoteId, title: string, context: LinkContext) => ReactNode
+}
+
+function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
+  if (found === null) return <p className="backlinks-note">Searching…</p>
+  if (found.total === 0) return <p className="backlinks-note">{nothing}</p>
+  const more = found.total - found.notes.length
+  return (
+    <>
+      <ul>
+        {found.notes.map(({ id, title, contexts, count: all }) => (
+          <li key={id}>
+            <OpenButton id={id} className="backlink-title">
+              {shownTitle(title)}
+            </OpenButton>
+            {contexts.map((context) => (
+              <div key={context.from} className="backlink-context">
+                <OpenButton id={id} at={{ offset: context.from }} className="backlink-sentence">
+                  {plainly(context.before)}
+                  <mark>{plainly(context.match)}</mark>
+                  {plainly(context.after)}
+                </OpenButton>
+                {action?.(id, shownTitle(title), context)}
+              </div>
+            ))}
+            {all > contexts.length ? (
+              <p className="backlinks-note">and {inFigures(all - contexts.length)} more</p>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+      {more > 0 ? (
+        <Button look="quiet" onClick={onMore}>
+          Show more ({inFigures(more)})
+        </Button>
+      ) : null}
+    </>
+  )
+}

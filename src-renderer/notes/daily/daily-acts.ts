@@ -1,0 +1,79 @@
+/** Opens daily notes, and applies templates. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { fillTemplate, insertTemplate } from '../../../src-shared/daily/templates.ts'
+import { inWords } from '../../bridge.ts'
+import type { Notes } from '../notes.ts'
+
+/** The offset is cut down to the length of the text. */
+const atEnd = { offset: Number.MAX_SAFE_INTEGER }
+
+export function openToday(notes: Notes): Promise<void> {
+  return reporting(notes, async () => {
+    // Until the note is open, keys must not go into the previous one.
+    const { current } = notes.browse.get()
+    const left = notes.editor.get()?.hasFocus === true ? notes.editor.get() : null
+    left?.contentDOM.blur()
+    const opened = await notes.device
+      .call('daily/open', localTimeOf(new Date()))
+      .finally(() => left?.focus())
+    if (!opened.ok) return notes.notices.say(opened.error.message)
+    const { id, state } = opened.value
+    notes.openAt(id, id === current ? {} : { at: atEnd })
+    if (state === 'restored') notes.notices.say('Restored today’s note from the trash.')
+  })
+}
+
+/** Inserts the template at the cursor of the open note. */
+export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
+  const session = notes.session.get()
+  return reporting(notes, async () => {
+    const { byId } = notes.store.get()
+    const text = await filled(notes, template, byId.get(session?.id ?? '')?.title ?? '')
+    if (session === null) return
+    session.change((state) => {
+      const { edits, cursor } = insertTemplate(state.doc.toString(), state.selection.main.to, text)
+      const selection = { anchor: cursor }
+      return state.update({
+        changes: edits,
+        selection,
+        scrollIntoView: true,
+        userEvent: 'input.paste',
+      })
+    })
+    notes.focusText()
+    const add = byId.get(template)?.tags ?? []
+    if (add.length === 0) return
+    const id = await session.ensureNote()
+    const refused = await notes.store.edit({ id, tags: { add, remove: [] } })
+    if (refused !== null) notes.notices.say(refused)
+  })
+}
+
+export function createFromTemplate(
+  notes: Notes,
+  template: NoteId,
+  place: { readonly title: string; readonly notebook: string | null },
+): Promise<void> {
+  return reporting(notes, async () => {
+    const body = await filled(notes, template, place.title)
+    const tags = notes.store.get().byId.get(template)?.tags ?? []
+    const created = await notes.device.call('notes/create', { ...place, body, tags })
+    if (created.ok) notes.openAt(created.value.id, { at: atEnd })
+    else notes.notices.say(created.error.message)
+  })
+}
+
+async function filled({ device }: Notes, id: NoteId, title: string): Promise<string> {
+  const text = await device.call('links/text', { id })
+  if (text === null) throw new Error('This template was deleted.')
+  return fillTemplate(text, { ...localTimeOf(new Date()), title })
+}
+
+async function reporting({ notices }: Notes, act: () => Promise<void>): Promise<void> {
+  try {
+    await act()
+  } catch (error) {
+    notices.say(inWords(error))
+  }
+}

@@ -1,0 +1,73 @@
+import { useState } from 'react'
+import { isTemplate } from '../../../src-shared/daily/templates.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { Picker } from '../../ui/picker.tsx'
+import { useStore } from '../../ui/store.ts'
+import { byName } from '../list/list-sort.ts'
+import { NameField } from '../list/name-dialog.tsx'
+import { rankNotes } from '../list/note-ranking.ts'
+import { useNotes } from '../notes.ts'
+import { shownTitle } from '../workspace/open-button.tsx'
+import { applyTemplate, createFromTemplate } from './daily-acts.ts'
+
+const shownMax = 200
+
+/** Asks which template to insert; for a new note, also for its title. */
+export function TemplateDialogs() {
+  const notes = useNotes()
+  const asked = useStore(notes.asked)
+  const [chosen, setChosen] = useState('')
+  if (asked === 'template')
+    return (
+      <TemplatePicker title="Insert a template" onChoose={(id) => void applyTemplate(notes, id)} />
+    )
+  if (asked === 'from-template') {
+    const choose = (id: string): void => {
+      setChosen(id)
+      notes.asked.set('template-title')
+    }
+    return <TemplatePicker title="New note from a template" onChoose={choose} />
+  }
+  if (asked !== 'template-title') return null
+  const done = (title: string): void => {
+    const { filter } = notes.browse.get()
+    const listed = filter.kind === 'notebook' ? filter.notebook : null
+    const notebook = isTemplate({ notebook: listed, trashed: false }) ? null : listed
+    void createFromTemplate(notes, chosen, { title, notebook })
+  }
+  const fault = ({ length }: string): string | null =>
+    length > titleLengthMax ? `A title has at most ${titleLengthMax} characters.` : null
+  const words = { title: 'New note from a template', label: 'Title of the note', act: 'Create' }
+  return <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), fault, done }} />
+}
+
+interface TemplatePickerProps {
+  readonly title: string
+  readonly onChoose: (id: string) => void
+}
+
+function TemplatePicker({ title, onChoose }: TemplatePickerProps) {
+  const { store, asked } = useNotes()
+  const templates = [...useStore(store).byId.values()].filter(isTemplate)
+  const matching = (typed: string): readonly NoteSummary[] =>
+    typed.trim() === ''
+      ? templates.toSorted((a, b) => byName(a.title, b.title))
+      : rankNotes(templates, new Map(), typed, shownMax).map(({ note }) => note)
+  return (
+    <Picker
+      title={title}
+      placeholder="Choose a template…"
+      choices={(typed) =>
+        matching(typed).map((note) => ({ key: note.id, label: shownTitle(note.title) }))
+      }
+      nothing={(typed) =>
+        templates.length === 0
+          ? 'No templates yet. Every note in a notebook called Templates is one.'
+          : `No template is called “${typed.trim()}”.`
+      }
+      onChoose={onChoose}
+      onClose={() => asked.set(null)}
+    />
+  )
+}

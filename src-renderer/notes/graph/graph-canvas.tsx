@@ -1,0 +1,51 @@
+import { Maximize, Minus, Plus } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { IconButton } from '../../ui/button.tsx'
+import { useNotes } from '../notes.ts'
+import { whereFor } from '../workspace/open-options.ts'
+import type { GraphModel } from './graph-model.ts'
+import { GraphSurface, zoomStep } from './graph-surface.ts'
+
+export interface GraphProps {
+  readonly model: GraphModel
+  /** The nodes that match the filter; null without one. */
+  readonly matches: ReadonlySet<number> | null
+}
+
+export function GraphCanvas({ model, matches }: GraphProps) {
+  const { openAt } = useNotes()
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const [surface, setSurface] = useState<GraphSurface | null>(null)
+  useEffect(() => {
+    if (canvas.current === null) return
+    const started = new GraphSurface(canvas.current, (id, event) =>
+      openAt(id, { where: whereFor(event) }),
+    )
+    setSurface(started)
+    return () => started.stop()
+  }, [openAt])
+  useEffect(() => surface?.show(model, matches), [surface, model, matches])
+  return (
+    <div className="graph">
+      <canvas
+        ref={canvas}
+        role="img"
+        aria-label="Graph of the links between notes. The List button shows the same as text."
+        aria-description="Arrow keys move the graph, plus and minus zoom, 0 shows all of it."
+        tabIndex={0}
+        data-page-focus
+      />
+      <div className="graph-zoom">
+        <IconButton label="Zoom in" keys="+" onClick={() => surface?.zoom(zoomStep)}>
+          <Plus size={15} aria-hidden />
+        </IconButton>
+        <IconButton label="Zoom out" keys="-" onClick={() => surface?.zoom(1 / zoomStep)}>
+          <Minus size={15} aria-hidden />
+        </IconButton>
+        <IconButton label="Zoom to fit" keys="0" onClick={() => surface?.fit()}>
+          <Maximize size={14} aria-hidden />
+        </IconButton>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,91 @@
+import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { count, inFigures, plainly } from '../../ui/number-format.ts'
+import { Segments } from '../../ui/segments.tsx'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { createStoredChoice } from '../../ui/stored-choice.ts'
+import { useLiveQuery } from '../live-query.ts'
+import { useNotes } from '../notes.ts'
+import { pageTitle } from '../workspace/tab-bar.tsx'
+import { GraphCanvas } from './graph-canvas.tsx'
+import { GraphList } from './graph-list.tsx'
+import { matchingNodes, modelOf } from './graph-model.ts'
+import './graph.css'
+
+const form = createStoredChoice('quire.graph-form', ['graph', 'list'])
+const depth = createStoredChoice('quire.graph-depth', ['1', '2', '3'])
+/** The graph of all notes is large, so it follows edits less often. In ms. */
+const wholeGapMs = 3_000
+
+interface GraphPageProps {
+  /** Null: all notes. */
+  readonly around: NoteId | null
+  readonly before: ReactNode
+}
+
+export function GraphPage({ around, before }: GraphPageProps) {
+  const { store } = useNotes()
+  const title = useSelected(store, (shown) => pageTitle({ kind: 'graph', around }, shown))
+  const [shownAs, steps] = [useStore(form), useStore(depth)]
+  const [typed, setTyped] = useState('')
+  const filter = useDeferredValue(typed)
+  const { data } = useLiveQuery(
+    'links/graph',
+    { id: around, depth: around === null ? 1 : Number(steps) },
+    around === null ? { gapMs: wholeGapMs } : {},
+  )
+  const model = useMemo(() => modelOf(data ?? { nodes: [], edges: [] }, around), [data, around])
+  const matches = useMemo(() => matchingNodes(model, filter), [model, filter])
+  useFocusOnArrival()
+  const notes = count(model.nodes.length, 'note')
+  const figures =
+    matches === null
+      ? `${notes}, ${count(model.edges.length / 2, 'link')}`
+      : `${inFigures(matches.size)} of ${notes}`
+  const View = shownAs === 'graph' ? GraphCanvas : GraphList
+  return (
+    <>
+      <header className="pane-bar page-bar">
+        {before}
+        <div className="page-title">
+          <h2 dir="auto">{plainly(title)}</h2>
+          <span role="status">{data === null ? 'Reading the links…' : figures}</span>
+        </div>
+        <Segments
+          label="Show as"
+          options={{ graph: 'Graph', list: 'List' }}
+          value={shownAs}
+          onChange={form.set}
+        />
+      </header>
+      <div className="graph-tools">
+        <input
+          type="search"
+          placeholder="Filter"
+          aria-label="Filter the graph by title"
+          spellCheck={false}
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+        {around === null ? null : (
+          <>
+            <span aria-hidden>Depth</span>
+            <Segments
+              label="Depth"
+              options={{ 1: '1', 2: '2', 3: '3' }}
+              value={steps}
+              onChange={depth.set}
+            />
+          </>
+        )}
+      </div>
+      <View model={model} matches={matches} />
+    </>
+  )
+}
+
+/** The page's code is loaded on first use, so it may arrive after the workspace has tried to focus it. */
+function useFocusOnArrival(): void {
+  const { workspace } = useNotes()
+  useEffect(() => workspace.focusIfWanted(), [workspace])
+}

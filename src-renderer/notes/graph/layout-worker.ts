@@ -1,0 +1,20 @@
+/** Runs one layout off the main thread: a step for 10,000 notes takes longer than a frame. The window ends the worker. */
+import { type LayoutRequest, startLayout } from './layout.ts'
+
+export interface LayoutProgress {
+  readonly positions: Float32Array
+  readonly isSettled: boolean
+}
+
+/** How often positions are reported, in ms. A small graph has settled before the first report. */
+const reportMs = 150
+
+addEventListener('message', ({ data }: MessageEvent<LayoutRequest>) => {
+  const layout = startLayout(data)
+  for (let isSettled = false; !isSettled; ) {
+    const began = performance.now()
+    do isSettled = layout.step()
+    while (!isSettled && performance.now() - began < reportMs)
+    postMessage({ positions: layout.positions(), isSettled } satisfies LayoutProgress)
+  }
+})

@@ -1,0 +1,69 @@
+import { useEffect, useRef, useState } from 'react'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
+import { unlessLost } from '../bridge.ts'
+import { useNotes } from './notes.ts'
+
+interface LiveQuery<T> {
+  /** Null until the first response. The previous response stays while a changed request is under way. */
+  readonly data: T | null
+  /** Resolves when a response that was requested after this call has arrived. */
+  refresh(): Promise<void>
+}
+
+interface LiveOptions {
+  /** Edits of this note cannot change the response. */
+  readonly ignoring?: NoteId
+  /** The least time between two refreshes after changes, in ms. */
+  readonly gapMs?: number
+}
+
+/** The response to a call, renewed when the links or texts of notes change. `request` null: nothing is requested. */
+export function useLiveQuery<N extends CallName>(
+  name: N,
+  request: Calls[N]['ask'] | null,
+  { ignoring, gapMs = 300 }: LiveOptions = {},
+): LiveQuery<Calls[N]['answer']> {
+  const { device } = useNotes()
+  const [data, setData] = useState<Calls[N]['answer'] | null>(null)
+  const refresh = useRef(() => Promise.resolve())
+  const serialised = JSON.stringify(request)
+  useEffect(() => {
+    if (serialised === 'null') return
+    let isStopped = false
+    let timer: ReturnType<typeof setTimeout> | undefined
+    let running = Promise.resolve()
+    let queued: Promise<void> | null = null
+    const fetchOnce = async (): Promise<void> => {
+      queued = null
+      const response = isStopped ? null : await device.call(name, JSON.parse(serialised))
+      if (!isStopped) setData(response)
+    }
+    // One call at a time, and at most one behind it.
+    const load = (): Promise<void> => {
+      queued ??= running.then(fetchOnce, fetchOnce).catch(unlessLost)
+      running = queued
+      return queued
+    }
+    const loadSoon = (): void => {
+      timer ??= setTimeout(() => {
+        timer = undefined
+        void load()
+      }, gapMs)
+    }
+    const stops = [
+      device.hear('links', ({ names, notes }) => {
+        if (names || notes.some((id) => id !== ignoring)) loadSoon()
+      }),
+      device.connection.subscribe(() => device.connection.get().kind === 'open' && load()),
+    ]
+    refresh.current = load
+    void load()
+    return () => {
+      isStopped = true
+      clearTimeout(timer)
+      for (const stop of stops) stop()
+    }
+  }, [device, name, serialised, ignoring, gapMs])
+  return { data, refresh: () => refresh.current() }
+}

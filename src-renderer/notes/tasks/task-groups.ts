@@ -1,0 +1,55 @@
+/** Arranges the rows of the Tasks view. */
+import { addDays } from '../../../src-shared/daily/local-time.ts'
+import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
+
+export interface TaskGroup {
+  /** A note's id, or the name of a period. */
+  readonly key: string
+  readonly tasks: readonly ListedTask[]
+}
+
+export function taskId({ noteId, key }: ListedTask): string {
+  return `${noteId} ${key}`
+}
+
+/** `open`, plus the tasks of `before` that `stays` keeps, each behind the task that it followed. */
+export function withKeptRows(
+  open: readonly ListedTask[],
+  before: readonly ListedTask[],
+  stays: (id: string) => boolean,
+): readonly ListedTask[] {
+  const openIds = new Set(open.map(taskId))
+  const behind = new Map<string, ListedTask[]>()
+  let anchor = ''
+  for (const task of before) {
+    const id = taskId(task)
+    if (openIds.has(id)) anchor = id
+    else if (stays(id)) behind.set(anchor, [...(behind.get(anchor) ?? []), task])
+  }
+  const rest = open.flatMap((task) => [task, ...(behind.get(taskId(task)) ?? [])])
+  return [...(behind.get('') ?? []), ...rest]
+}
+
+const periods = ['Overdue', 'Today', 'Tomorrow', 'Next 7 days', 'Later', 'No date'] as const
+
+export function periodOf(due: string | null, today: string): (typeof periods)[number] {
+  if (due === null) return 'No date'
+  if (due <= today) return due === today ? 'Today' : 'Overdue'
+  if (due === addDays(today, 1)) return 'Tomorrow'
+  return due <= addDays(today, 7) ? 'Next 7 days' : 'Later'
+}
+
+export function groupTasks(
+  tasks: readonly ListedTask[],
+  by: TasksRequest['by'],
+  today: string,
+): readonly TaskGroup[] {
+  const groups = new Map<string, ListedTask[]>(by === 'due' ? periods.map((key) => [key, []]) : [])
+  for (const task of tasks) {
+    const key = by === 'note' ? task.noteId : periodOf(task.due, today)
+    const group = groups.get(key) ?? []
+    groups.set(key, group)
+    group.push(task)
+  }
+  return [...groups].flatMap(([key, own]) => (own.length === 0 ? [] : { key, tasks: own }))
+}
