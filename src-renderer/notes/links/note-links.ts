@@ -10,6 +10,7 @@ import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { inWords, unlessLost, type WindowBridge } from '../../bridge.ts'
 import { linkPorts } from '../editor/preview/link-ports.ts'
 import { requestRedraw } from '../editor/preview/revealing.ts'
+import { suggester } from '../editor/properties/suggestions.tsx'
 import { noteOf } from '../session/note-of.ts'
 import type { Sessions } from '../session/sessions.ts'
 import { createFollowing, type FollowingPorts } from './following.ts'
@@ -17,6 +18,7 @@ import { hoverPreview } from './hover-preview.ts'
 import { isIn, linkCompletion } from './link-completion.ts'
 import { createLinkStore } from './link-store.ts'
 import { NoteEmbed } from './note-embed.ts'
+import { propertySuggester } from './property-suggester.ts'
 import { announceRename } from './rename-notice.ts'
 import { titleLine } from './title-line.ts'
 import './links.css'
@@ -75,6 +77,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
     }),
     ViewPlugin.define((view) => ({ destroy: store.subscribe(() => requestRedraw(view)) })),
     linkCompletion({ bridge, store, notices }),
+    suggester.of(propertySuggester(bridge)),
     hoverPreview(content),
     // If the connection is lost, the device ends the rename itself.
     titleLine((id) => void titleLeft(id).catch(unlessLost)),

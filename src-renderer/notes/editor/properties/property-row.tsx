@@ -19,6 +19,7 @@ import { setPanel } from './properties-state.ts'
 import { convert, removeProperty, textsOf } from './property-edits.ts'
 import { type Property, type PropertyType, typeOf } from './property-model.ts'
 import { CheckboxField, DateField, type FieldProps, TextField } from './scalar-fields.tsx'
+import { SuggestingBox } from './suggestions.tsx'
 import { isLink } from './value-link.tsx'
 
 interface TypeEntry {
@@ -106,11 +107,10 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
         <Icon size={15} aria-hidden />
       </button>
       <NameField key={name} name={name} isReadOnly={view.state.readOnly} onDone={rename} />
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: it only follows the focus of its fields */}
-      <div
-        className="property-value"
-        onFocus={() => setTypingIn(type)}
-        onBlur={() => setTypingIn(null)}
+      <SuggestingBox
+        view={view}
+        isTags={name.toLowerCase() === 'tags'}
+        onFocusChange={(hasFocus) => setTypingIn(hasFocus ? type : null)}
       >
         {Field === null || type === null ? (
           <button
@@ -126,7 +126,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
         ) : (
           <Field {...{ view, property, type, edit }} />
         )}
-      </div>
+      </SuggestingBox>
     </div>
   )
 }

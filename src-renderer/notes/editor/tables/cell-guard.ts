@@ -123,7 +123,13 @@ function mend(state: EditorState, change: Change): Mended | null {
     const row = rowIndexAt(table, change.from)
     if (row === null || rowOf(table, row).hasLeadingPipe) return null
   }
-  const [home, ...others] = touchedCells(table, change)
+  // Deleting a word or to the end of the line stops at the edge of the cursor's cell.
+  const { empty, head } = state.selection.main
+  const isAtCursor = empty && (head === change.from || head === change.to)
+  const [home, ...others] = touchedCells(
+    table,
+    isAtCursor ? { ...change, from: head, to: head } : change,
+  )
   if (home === undefined) return null
   const own = inCell(state, home, change)
   const cleared = others.flatMap((each) => inCell(state, each, { ...change, insert: '' }).changes)
