@@ -1,0 +1,90 @@
+import { expect, type Page } from '@playwright/test'
+import { press, test } from './support/open-note.ts'
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+
+async function paste(page: Page, parts: Record<string, string>, keys = 'Control+v'): Promise<void> {
+  await page.evaluate(async (all) => {
+    const blobs = Object.entries(all).map(([type, text]) => [type, new Blob([text], { type })])
+    await navigator.clipboard.write([new ClipboardItem(Object.fromEntries(blobs))])
+  }, parts)
+  await page.keyboard.press(keys)
+}
+
+const article = {
+  'text/html':
+    '<h2>Plan</h2><p>A <b>bold</b> <a href="https://example.org/a">step</a></p><ul><li>one</li></ul>',
+  'text/plain': 'Plan\nA bold step\none',
+}
+
+test('formatted text is pasted as Markdown, and as plain text with Shift or into code', async ({
+  page,
+  note,
+}) => {
+  await note.open('Intro')
+  await press(page, 'End')
+  await paste(page, article)
+  await note.becomes('Intro\n\n## Plan\n\nA **bold** [step](https://example.org/a)\n\n- one')
+  await press(page, 'Control+z')
+  await paste(page, article, 'Control+Shift+V')
+  await note.becomes(`Intro${article['text/plain']}`)
+  await note.open('```\n\n```')
+  await press(page, 'ArrowDown')
+  await paste(page, article)
+  await note.becomes(`\`\`\`\n${article['text/plain']}\n\`\`\``)
+  await note.open('')
+  await paste(page, {
+    'text/html': '<div><span class="red">**source**</span></div>',
+    'text/plain': '**source**',
+  })
+  await note.becomes('**source**')
+  // Not through the system's clipboard: writing styles to it violates the page's policy.
+  await page.locator('.cm-content').evaluate((target) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', ' styled')
+    clipboardData.setData(
+      'text/html',
+      '<style>p{margin:0}</style><span style="font-style:italic"> styled</span>',
+    )
+    target.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+    )
+  })
+  await note.becomes('**source** *styled*')
+})
+
+test('cells become a table or fill one, and an address over words a link', async ({
+  page,
+  note,
+}) => {
+  await note.open('see the map')
+  await press(page, 'End', 'Control+Shift+ArrowLeft')
+  await paste(page, { 'text/plain': 'https://example.org/a_(b)' })
+  const linked = 'see the [map](https://example.org/a_%28b%29)'
+  await note.becomes(linked)
+  await paste(page, { 'text/plain': 'Name\tNote\r\nAda\t"a|b\nc"\r\n' })
+  await note.becomes(`${linked}\n\n| Name | Note |\n| --- | --- |\n| Ada | a\\|b<br>c |`)
+  await page.getByRole('cell').last().click()
+  await paste(page, { 'text/plain': '1\t2\n3\t4' })
+  await note.becomes(
+    `${linked}\n\n| Name | Note |  |\n| --- | --- | --- |\n| Ada | 1 | 2 |\n|  | 3 | 4 |`,
+  )
+})
+
+test('a copy has Markdown and HTML, and is pasted back unchanged', async ({ page, note }) => {
+  const source = '# Plan\n\n* __bold__ [[Note|words]] %%secret%%\n* <script>alert(1)</script>\n'
+  await note.open(source)
+  await press(page, 'Control+a', 'Control+x')
+  await note.becomes('')
+  const [plain, html] = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read()
+    return Promise.all(
+      ['text/plain', 'text/html'].map(async (type) => (await item!.getType(type)).text()),
+    )
+  })
+  expect(plain).toBe(source)
+  expect(html).toMatch(/<h1[^>]*>Plan<\/h1><ul[^>]*><li[^>]*><strong>bold<\/strong> <a>words<\/a>/)
+  expect(html).not.toMatch(/secret|<script/)
+  await press(page, 'Control+v')
+  await note.becomes(source)
+})
