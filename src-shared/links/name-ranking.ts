@@ -15,18 +15,23 @@ export function nameRanker(typed: string): (name: string) => number | null {
   const letters = [...words.join('')]
   return (name) => {
     if (!hasInOrder(name, letters)) {
-      return words.length > 1 && words.every((word) => name.includes(word)) ? 4 : null
+      return words.length > 1 && hasAll(name, words) ? 4 : null
     }
     if (name === query) return exactRank
     const at = name.indexOf(query)
     if (at === 0) return 1
     if (at > 0) return /[\p{L}\p{N}]/u.test(name[at - 1] ?? '') ? 3 : 2
-    return words.every((word) => name.includes(word)) ? 4 : 6
+    return hasAll(name, words) ? 4 : 6
   }
 }
 
 /** Ranks behind every name that holds all words, and before those that only hold the letters. */
 export const pathRank = 5
+
+function hasAll(name: string, words: readonly string[]): boolean {
+  for (const word of words) if (!name.includes(word)) return false
+  return true
+}
 
 function hasInOrder(name: string, letters: readonly string[]): boolean {
   let at = 0

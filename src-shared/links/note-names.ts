@@ -6,8 +6,8 @@ import type { NoteId } from '../base/ids.ts'
 import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
 import { shownFields } from '../notes/fields.ts'
-import { noteEndings } from '../notes/file-names.ts'
-import type { FieldMap, FieldSetting } from '../notes/replicated/field-map.ts'
+import { notebookOfPath, noteEndings } from '../notes/file-names.ts'
+import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
 import { textHash } from '../notes/replicated/forgetting.ts'
 import type { Note } from '../notes/replicated/note.ts'
 import { folded } from '../notes/scope.ts'
@@ -29,7 +29,7 @@ export interface NoteNames extends NotePath {
   readonly source: string
   readonly ending: string
   readonly title: string
-  /** The note has the name of the file that it was imported from, and no other note had it then. */
+  /** The note has the path that it was imported with, which an export leaves to it. */
   readonly isOriginal: boolean
   /** Since when the note has its path. Of two notes with one path, links find the earlier. */
   readonly since: string
@@ -69,7 +69,7 @@ export function namesOf(note: NamedFacts, aliases: readonly string[] = none): No
     name: path.name,
     ending: file?.ending || '.md',
     title,
-    isOriginal: isFileNamed && since === createdAt,
+    isOriginal: isFileNamed && (notebookOfPath(origin?.path ?? '') ?? '') === path.folder,
     since,
     formerNames,
     aliases,
@@ -126,6 +126,15 @@ export function remembering(
     ...dropped.map((field) => ({ field, value: null })),
     ...Array.from(added, ([field, value]) => ({ field, value })),
   ]
+}
+
+/** The fields of a note that is imported from `file`, with the record that it has its path only since then. */
+export function namedSince(fields: FieldMap, file: string, since: string): FieldMap {
+  const path = {
+    folder: shownFields(fields).notebook ?? '',
+    name: splitEnding(lastSegment(file)).stem,
+  }
+  return remembering(fields, [{ ...path, since }]).reduce(withField, fields)
 }
 
 /** The fields that this module keeps, for an export's manifest. */

@@ -176,10 +176,10 @@ export class LinkIndex implements NoteObserver {
 
   #schedule(ms: number, since = this.#ports.clock.now()): void {
     if (this.#emit === null || this.#stopTimer !== null || this.#isClosed) return
-    const { clock, failed } = this.#ports
+    const { clock } = this.#ports
     this.#stopTimer = clock.after(ms, () => {
       const isBusy = clock.now() - this.#changedAt < quietMs && clock.now() - since < busyMsMax
-      if (!isBusy) return void this.#work().catch(failed)
+      if (!isBusy) return void this.#work()
       this.#stopTimer = null
       this.#schedule(quietMs, since)
     })
@@ -190,7 +190,7 @@ export class LinkIndex implements NoteObserver {
     const pause = () => new Promise<void>((resume) => this.#ports.clock.after(sliceMs, resume))
     const { notes } = this.#event
     this.#event.notes = new Set()
-    await this.#drain([this.#unnamed, this.#unread], pause)
+    await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)
     const { names } = this.#event
     this.#event.names = false
     this.#stopTimer = null

@@ -116,16 +116,23 @@ export async function matchNames(
   const best: Ranked[] = []
   for (const note of index.all()) {
     if (note.trashed) continue
-    let [rank, at] = [query === '' ? pathRank : Number.POSITIVE_INFINITY, 0]
-    for (let each = 0; query !== '' && each < note.searchNames.length; each++) {
-      const name = note.searchNames[each] ?? ''
-      const own = each === 1 && name === note.searchNames[0] ? null : rankOf(name)
-      if (own !== null && own < rank) [rank, at] = [own, each]
+    // This runs for every note at every key, so it allocates nothing for a note that is not among the best.
+    const { searchNames } = note
+    let rank = query === '' ? pathRank : Number.POSITIVE_INFINITY
+    let at = 0
+    for (let each = 0; query !== '' && each < searchNames.length; each++) {
+      const name = searchNames[each] ?? ''
+      const own = each === 1 && name === searchNames[0] ? null : rankOf(name)
+      if (own === null || own >= rank) continue
+      rank = own
+      at = each
     }
     if (path !== null && rank > pathRank && searchForm(pathOf(note.names)).includes(path)) {
-      ;[rank, at] = [pathRank, 0]
+      rank = pathRank
+      at = 0
     }
-    if (Number.isFinite(rank)) keepBest(best, { note, rank, at }, request.limit, compare)
+    const isInReach = rank <= (best[request.limit - 1]?.rank ?? Number.MAX_VALUE)
+    if (isInReach) keepBest(best, { note, rank, at }, request.limit, compare)
   }
   const base = baseOf(index, request.from ?? null)
   return best.map(({ note: { names }, rank, at }) => ({

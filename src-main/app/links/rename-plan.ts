@@ -127,8 +127,7 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
   const names = namesOf({ ...note, title, fields }, before.aliases)
   const isMoved = !isSameName(pathOf(before), pathOf(names))
   const since = request.since ?? (isMoved ? ports.now() : before.since)
-  const isOriginal = names.isOriginal && since === note.createdAt
-  return { note, request, before, after: { ...names, since, isOriginal }, settings }
+  return { note, request, before, after: { ...names, since }, settings }
 }
 
 function changeOf(step: Step, names: NameTable, isFew: boolean): NameChange {

@@ -85,8 +85,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   const late: { wanted: string; note: N }[] = []
   for (const note of sorted) {
     const wanted = wantedPath(note)
-    const isOriginal = wanted === keptPath(note) && sinceOf(note) === note.createdAt
-    const isOwn = isOriginal && !folders.has(folded(wanted))
+    const isOwn = wanted === keptPath(note) && !folders.has(folded(wanted))
     if (isOwn && taken.add(wanted)) paths.push({ path: wanted, note })
     else late.push({ wanted, note })
   }

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { linkKey } from '../../../src-shared/links/name-table.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin, Taken } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -31,10 +32,12 @@ export class KnownFiles {
   readonly #byName = new Map<string, KnownNote[]>()
   readonly #byPath = new Map<string, KnownNote[]>()
   readonly #own = new Map<string, KnownNote>()
+  readonly #linkKeys = new Set<string>()
 
   constructor(notes: Iterable<KnownNote>) {
     for (const note of notes) {
       this.#notes.set(note.id, note)
+      this.#linkKeys.add(linkKey(note.path))
       if (note.path !== note.origin?.path) this.#own.set(composed(note.path), note)
       if (note.origin === null) continue
       const { path, taken } = note.origin
@@ -45,6 +48,11 @@ export class KnownFiles {
 
   has(id: NoteId): boolean {
     return this.#notes.has(id)
+  }
+
+  /** Whether a note in any notebook has this file's name, so that links by that name may mean it. */
+  hasNameOf(path: string): boolean {
+    return this.#linkKeys.has(linkKey(path))
   }
 
   /**

@@ -5,13 +5,16 @@
  * changes since that import are applied, merged with the edits made in Quire. For a Quire export, the manifest identifies the
  * notes, and for an app with ids of its own, the note's id is derived from that id.
  */
+
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
+import { namedSince } from '../../../src-shared/links/note-names.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { isLeftOut, manifestName, notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
@@ -254,7 +257,7 @@ export class NoteIntake {
       const { id, title, tags, createdAt, updatedAt } = entry
       // A note that was written in Quire gets no origin, except to record a byte order mark.
       const origin = entry.origin === null && !bom ? null : from(entry.origin ?? { source, path })
-      const fields = keptFields(entry)
+      const fields = inOrder({ ...entry.names, ...keptFields(entry) })
       const note = { title, body: text, tags, fields, origin, createdAt, updatedAt }
       return this.#ports.writes.create(note, this.#wait(), id)
     }
@@ -279,7 +282,11 @@ export class NoteIntake {
       origin: from({ source, path }),
       ...datesOf({ createdAt, updatedAt }, file, this.#ports.clock.wall()),
     }
-    return this.#ports.writes.create(note, this.#wait(), file.keyedId ?? null)
+    // A file may be older than the note that has its name here, but that note keeps the links.
+    const fields = this.#known.hasNameOf(path)
+      ? namedSince(note.fields, path, this.#ports.clock.wall())
+      : note.fields
+    return this.#ports.writes.create({ ...note, fields }, this.#wait(), file.keyedId ?? null)
   }
 
   #wait(): { readonly ms: number } {
