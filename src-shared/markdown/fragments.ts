@@ -1,9 +1,12 @@
 import { type Input, TreeFragment } from '@lezer/common'
 import { pairedBlockUnitsMax } from './syntax/paired-blocks.ts'
 
+/** How far behind a change the next line is looked for, in UTF-16 units. */
+const nextLineUnitsMax = 512
+
 /**
- * Whether a line opens front matter, maths or a comment depends on a later line, which an incremental parse does not expect.
- * This cuts such lines out of the reusable fragments, so that they are parsed again after a change below them.
+ * Whether a line opens front matter, maths, a comment or a callout depends on other lines, which an incremental parse does not
+ * expect. This cuts such lines out of the reusable fragments, so that they are parsed again after a change near them.
  */
 export function withoutOpeningLines(
   input: Input,
@@ -11,23 +14,32 @@ export function withoutOpeningLines(
 ): readonly TreeFragment[] {
   const hasRule = input.read(0, Math.min(3, input.length)) === '---'
   return fragments.flatMap((fragment) => {
-    const cuts = hasRule && fragment.from === 0 ? [0] : []
-    if (fragment.to < input.length || fragment.openEnd) {
-      const to = Math.min(fragment.to, input.length)
-      const from = Math.min(to, Math.max(fragment.from, to - pairedBlockUnitsMax))
-      const text = input.read(from, to)
-      for (const mark of ['$$', '%%']) {
-        // Only the last mark can be waiting for its partner.
-        const at = text.includes(mark) ? text.lastIndexOf(mark) : -1
-        if (at >= 0) cuts.push(from + at)
-      }
-    }
-    return cuts.length === 0
-      ? [fragment]
-      : cutAt(
-          fragment,
-          cuts.toSorted((a, b) => a - b),
-        )
+    const to = Math.min(fragment.to, input.length)
+    const from = Math.min(fragment.from, to)
+    const cuts = [
+      ...(hasRule && from === 0 ? [0] : []),
+      ...(fragment.openStart ? calloutAfterChange(input, from, to) : []),
+      ...(to < input.length || fragment.openEnd ? marksBeforeChange(input, from, to) : []),
+    ].sort((a, b) => a - b)
+    return cuts.length === 0 ? [fragment] : cutAt(fragment, cuts)
+  })
+}
+
+/** The change may have put a line of the same quote above it. */
+function calloutAfterChange(input: Input, from: number, to: number): number[] {
+  const at = input.read(from, Math.min(to, from + nextLineUnitsMax)).indexOf('[!')
+  return at < 0 ? [] : [from + at]
+}
+
+/** The last mark may be waiting for its partner, or may be the changed partner of the one before. */
+function marksBeforeChange(input: Input, start: number, to: number): number[] {
+  const from = Math.max(start, to - pairedBlockUnitsMax)
+  const text = input.read(from, to)
+  return ['$$', '%%'].flatMap((mark) => {
+    if (!text.includes(mark)) return []
+    const last = text.lastIndexOf(mark)
+    const before = last < 2 ? -1 : text.lastIndexOf(mark, last - 2)
+    return before < 0 ? [from + last] : [from + before, from + last]
   })
 }
 

@@ -83,3 +83,18 @@ test('an answer stays true while notes come and go, and half a condition asks fo
   main.notes.purge([id])
   await expect(page.getByText('1 note', { exact: true })).toBeVisible()
 })
+
+test('a phrase is found and marked across hidden marks, also beside OR', async ({ page }) => {
+  main.notes.add({
+    body: `Farm\n${'line\n'.repeat(400)}the **big** [red](https://example.org) barn`,
+  })
+  main.notes.add({ body: 'Shed\nbig, but not red' })
+  await page.goto(main.open)
+  await field(page).fill('"big red barn" OR [status:done]')
+  await expect(page.getByRole('option')).toHaveCount(1)
+  await expect(page.locator('.note-row mark')).toHaveText('big red barn')
+  await page.getByRole('option').click()
+  const marks = page.locator('.cm-content .found-mark')
+  await expect(marks.last()).toBeInViewport()
+  await expect.poll(async () => (await marks.allInnerTexts()).join('')).toBe('big red barn')
+})

@@ -79,30 +79,22 @@ test('the innermost brackets make the wiki link', () => {
   ])
 })
 
+const filler = 'more: words\n\n'.repeat(60)
+
 test.each([
-  ['$$\n\n', '$$'],
-  ['%%\n\n', '%%'],
-  ['---\nkey: value\n\n', '---'],
-])('typing the line that closes %j parses the opening line again', (opening, closing) => {
-  const before = `${opening}${'more: words\n\n'.repeat(60)}`
-  const after = before + closing
-  const change = {
-    fromA: before.length,
-    toA: before.length,
-    fromB: before.length,
-    toB: after.length,
-  }
-  const fragments = TreeFragment.applyChanges(TreeFragment.addTree(editorParser.parse(before)), [
-    change,
-  ])
-  const read = (from: number, to: number) => after.slice(from, to)
-  const input = {
-    length: after.length,
-    lineChunks: false,
-    chunk: (from: number) => after.slice(from),
-    read,
-  }
+  ['closes maths', `$$\n\n${filler}`, '$$', ''],
+  ['closes a comment', `%%\n\n${filler}`, '%%', ''],
+  ['closes front matter', `---\nkey: value\n\n${filler}`, '---', ''],
+  ['spoils the end of maths', `a\n$$\n${filler}$$`, 'x', '\n'],
+  ['puts a quote above a callout', filler, '> a\n', `> [!tip] b\n\n${filler}`],
+])('after typing that %s, the incremental parse equals a whole one', (_what, head, typed, tail) => {
+  const [before, after, at] = [head + tail, head + typed + tail, head.length]
+  const change = { fromA: at, toA: at, fromB: at, toB: at + typed.length }
+  const old = editorParser.parse(before)
+  const fragments = TreeFragment.applyChanges(TreeFragment.addTree(old), [change])
+  const read = (from: number, to?: number) => after.slice(from, to)
+  const input = { length: after.length, lineChunks: false, chunk: read, read }
   const tree = editorParser.parse(after, withoutOpeningLines(input, fragments))
   expect(String(tree)).toBe(String(editorParser.parse(after)))
-  expect(tree.topNode.firstChild?.to).toBe(after.length)
+  expect(String(tree)).not.toBe(String(old))
 })
