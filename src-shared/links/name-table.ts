@@ -1,6 +1,7 @@
 /** Finds the note that a link means. The rules are in README.md. */
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
+import { pathRanking } from '../markdown/paths.ts'
 import { folded } from '../notes/scope.ts'
 import {
   fileSpelling,
@@ -196,17 +197,8 @@ function ranking(
 ): (entry: Entry) => number | null {
   const slash = written.lastIndexOf('/') + 1
   const path = foldedFolder(written.slice(0, slash)) + written.slice(slash)
-  const [fromRoot, fromFolder] = [joined('', path), joined(folder, path)]
-  if (/^\.{0,2}\//.test(path)) return (entry) => (entry.path === fromFolder ? 0 : null)
-  const [first, second] = form === 'wiki' ? [fromRoot, fromFolder] : [fromFolder, fromRoot]
-  const [end, below] = [`/${path}`, folder === '' ? '' : `${folder}/`]
-  return (entry) => {
-    if (path.length < entry.nameLength && slash === 0) return null
-    if (entry.path === first) return 0
-    if (entry.path === second) return 1
-    if (!entry.path.endsWith(end)) return null
-    return entry.path.startsWith(below) ? 2 : 3
-  }
+  const rankOf = pathRanking(path, folder, form === 'wiki' ? 'root-first' : 'folder-first')
+  return (entry) => (path.length < entry.nameLength && slash === 0 ? null : rankOf(entry.path))
 }
 
 function byPath(a: Entry, b: Entry): number {
@@ -218,18 +210,6 @@ function byPath(a: Entry, b: Entry): number {
 function bySeniority(a: Entry, b: Entry): number {
   if (a.since === b.since) return a.note.id < b.note.id ? -1 : 1
   return a.since < b.since === (a.kind !== 'former') ? -1 : 1
-}
-
-/** Null if the path leads above the root. */
-function joined(folder: string, path: string): string | null {
-  if (!path.includes('/')) return folder === '' ? path : `${folder}/${path}`
-  const names = path.startsWith('/') || folder === '' ? [] : folder.split('/')
-  for (const name of path.split('/')) {
-    if (name === '' || name === '.') continue
-    if (name !== '..') names.push(name)
-    else if (names.pop() === undefined) return null
-  }
-  return names.join('/')
 }
 
 /** An import tidies the white space in folder names when it makes notebooks of them. */

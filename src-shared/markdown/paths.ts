@@ -40,6 +40,31 @@ export function joinedPath(folder: string, path: string): string | null {
   return names.length === 0 ? null : names.join('/')
 }
 
+/**
+ * How well a path fits a link that is written in `folder`: lower is better, null is not at all. Among equals the shortest path wins.
+ * The caller folds the case of all paths.
+ */
+export function pathRanking(
+  link: string,
+  folder: string,
+  order: SearchOrder,
+): (path: string) => number | null {
+  // Most links are bare names, and there may be a hundred thousand.
+  const isName = !link.includes('/')
+  const below = folder === '' ? '' : `${folder}/`
+  const fromFolder = isName ? below + link : joinedPath(folder, link)
+  if (/^\.{0,2}\//.test(link)) return (path) => (path === fromFolder ? 0 : null)
+  const fromRoot = isName ? link : joinedPath('', link)
+  const [first, second] = order === 'root-first' ? [fromRoot, fromFolder] : [fromFolder, fromRoot]
+  const end = `/${link}`
+  return (path) => {
+    if (path === first) return 0
+    if (path === second) return 1
+    if (!path.endsWith(end)) return null
+    return path.startsWith(below) ? 2 : 3
+  }
+}
+
 interface Entry<T> extends Placed<T> {
   readonly key: string
 }
@@ -123,20 +148,15 @@ function choose<T>(
   folder: string,
   order: SearchOrder,
 ): Entry<T> | undefined {
-  const at = (start: string): Entry<T> | undefined => {
-    const whole = joinedPath(start, path)
-    if (whole === null) return undefined
-    const key = nameKey(whole)
-    // Two names may differ only in case.
-    return (
-      entries.find((entry) => entry.path === whole) ?? entries.find((entry) => entry.key === key)
-    )
+  const rankOf = pathRanking(nameKey(path), nameKey(folder), order)
+  let best: { readonly entry: Entry<T>; readonly rank: number } | undefined
+  for (const entry of entries) {
+    const rank = rankOf(entry.key)
+    if (rank !== null && (best === undefined || rank < best.rank)) best = { entry, rank }
   }
-  if (/^\.{0,2}\//.test(path)) return at(folder)
-  const exact = order === 'root-first' ? (at('') ?? at(folder)) : (at(folder) ?? at(''))
-  if (exact !== undefined) return exact
-  const end = `/${nameKey(path)}`
-  const below = `${nameKey(folder)}/`
-  const fitting = entries.filter((entry) => entry.key.endsWith(end))
-  return fitting.find((entry) => entry.key.startsWith(below)) ?? fitting[0]
+  // Two names may differ only in case.
+  const name = fileNameOf(path)
+  const isExact = (entry: Entry<T>): boolean =>
+    entry.key === best?.entry.key && fileNameOf(entry.path) === name
+  return entries.find(isExact) ?? best?.entry
 }

@@ -21,7 +21,9 @@ interface Case {
   links?: object[]
   tags?: string[]
 }
-const cases: Case[] = JSON.parse(readFileSync(new URL('link-cases.json', import.meta.url), 'utf8'))
+const cases: Case[] = JSON.parse(
+  readFileSync(new URL('../../links/cases.json', import.meta.url), 'utf8'),
+)
 
 const paths = (text: string) => linksOf(text).map((link) => link.path)
 
