@@ -11,7 +11,8 @@ import type { Member } from './member.ts'
 
 /** How long one attempt to catch up waits for a majority, in ticks. */
 const catchUpTicks = 30
-const answerMs = 2_000
+/** A member that takes longer counts as offline meanwhile. */
+const answerMs = 4_000
 /** A smaller difference between two clocks is the delay of the greeting that measured it. */
 const clockNoiseMs = 2_000
 

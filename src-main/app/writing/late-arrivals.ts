@@ -49,8 +49,6 @@ interface Arrival {
 
 /** A slower answer was probably held up on its way there, so it tells of the time of its arrival. */
 const promptAnswerMs = 200
-/** An older "not yet" says nothing about when the member caught up. */
-const recentAnswerMs = 1_000
 
 /**
  * In format 1 the log knows nothing of renames, so the device that renamed moves what arrives later under the old name. A command
@@ -61,8 +59,8 @@ export class LateArrivals {
   readonly #ports: LateArrivalsPorts
   readonly #jobs: StoredList<RenameJob>
   #arrivals: Arrival[] = []
-  /** For each member: the wall time (ms) at which it was last known to lack a rename. */
-  readonly #behindAt = new Map<DeviceId, number>()
+  /** For each member and rename (`keyOf`): the wall time (ms) when it last lacked the rename, if it has been reachable since. */
+  readonly #behindAt = new Map<string, number>()
   readonly #asking = new Set<DeviceId>()
   #isMoving = false
   #isMarking = false
@@ -126,7 +124,8 @@ export class LateArrivals {
     // Members that are linked now see the moves now, whenever the answer to the first question comes.
     const now = Date.parse(this.#ports.clock.wall())
     for (const { id } of currentMembers(this.#ports.state().members)) {
-      if (this.#ports.progress.isLinked(id)) this.#behindAt.set(id, now)
+      if (!this.#ports.progress.isLinked(id)) continue
+      for (const job of ids) this.#behindAt.set(keyOf(id, job), now)
     }
     this.#isMarking = true
     await this.#jobs.update((jobs) =>
@@ -153,22 +152,21 @@ export class LateArrivals {
     const isLinked = progress.isLinked(id)
     const index = isLinked ? await progress.applied(id) : progress.held(id)
     const answered = Date.parse(clock.wall())
-    const isPrompt = answered - asked <= promptAnswerMs
-    const at = isPrompt ? asked : answered
-    const seen = unseen.filter(({ visibleAt }) => index !== null && index >= (visibleAt ?? 0))
-    if (seen.length > 0) {
-      const behindAt = this.#behindAt.get(id) ?? 0
-      const isRecent = isPrompt && at - behindAt <= recentAnswerMs
-      const since = (isRecent ? behindAt : at) + progress.clockAheadMs(id)
-      const known = { [id]: new Date(since).toISOString() }
-      await this.#jobs.update((jobs) =>
-        jobs.map((job) =>
-          seen.some((each) => each.id === job.id)
-            ? { ...job, knownSince: { ...job.knownSince, ...known } }
-            : job,
-        ),
-      )
-    } else if (isLinked && index !== null) this.#behindAt.set(id, at)
+    const at = answered - asked <= promptAnswerMs ? asked : answered
+    const known = new Map<string, string>()
+    for (const job of unseen) {
+      const key = keyOf(id, job.id)
+      const hasSeen = index !== null && index >= (job.visibleAt ?? 0)
+      const since = (this.#behindAt.get(key) ?? at) + progress.clockAheadMs(id)
+      if (hasSeen) known.set(job.id, new Date(since).toISOString())
+      if (isLinked && index !== null && !hasSeen) this.#behindAt.set(key, at)
+      else this.#behindAt.delete(key)
+    }
+    const withKnown = (job: RenameJob): RenameJob => {
+      const since = known.get(job.id)
+      return since === undefined ? job : { ...job, knownSince: { ...job.knownSince, [id]: since } }
+    }
+    if (known.size > 0) await this.#jobs.update((jobs) => jobs.map(withKnown))
     this.#asking.delete(id)
   }
 
@@ -220,6 +218,10 @@ export class LateArrivals {
     const since = job.knownSince[client]
     return since === undefined || at < since
   }
+}
+
+function keyOf(member: DeviceId, job: string): string {
+  return `${member} ${job}`
 }
 
 function changesOf(

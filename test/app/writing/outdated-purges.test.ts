@@ -24,6 +24,7 @@ test('a purge that is on its way when the note changes is refused, and the calle
   const purging = desk.writes.wish(id, { kind: 'purge' }, { ms: 1_000 })
   await turns()
   await desk.commit(log)
+  desk.clock.advance(1_000)
   expect(refusal(await purging).kind).toBe('changed-meanwhile')
   await desk.commit(log)
   expect(desk.machine.state.notes.get(id)?.body).toBe('Chapter one')
