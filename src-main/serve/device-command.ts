@@ -17,6 +17,7 @@ import type {
 } from '../../src-shared/ipc/contract.ts'
 import { openDevice } from '../app/device.ts'
 import { type Call, reach } from './api-call.ts'
+import { importFile } from './import-command.ts'
 import { followJoining, joiningLines } from './joining-lines.ts'
 import { goOnWithNewKey } from './new-key.ts'
 
@@ -41,6 +42,8 @@ export const usage = `npm run device -- --data-dir DIR VERB
   voters 3|5|all             how many may vote: two of three are enough to agree, three of five
   doctor                     what stands between this device and the others
   outbox                     edits that only this device has
+  import FILE [--source NAME] [--code-page NAME] [--yes]
+                             an export of another app, or a zip of Markdown; --yes: however much it unpacks to
   recover [--confirm NAME]   the others are lost for ever: go on with this copy
   erase [--confirm NAME]     wipe a device that was removed`
 
@@ -78,6 +81,8 @@ export async function runDeviceCommand(command: CommandLine): Promise<number> {
   }
   const asked = { dir: resolve(from, dataDir), verb, names, options, say }
   const call = await reach(asked.dir)
+  if (call !== null && verb === 'import' && names.length === 1)
+    return told(await importFile(asked.dir, resolve(from, ...names), options), say)
   if (call !== null) return told(await act(asked, call), say)
   if (verb === 'recover') return told(await recoverStopped(asked), say)
   say(`Quire does not run on ${asked.dir}. Start it: npm run serve -- --data-dir ${dataDir}`)
@@ -96,6 +101,9 @@ function parse(args: readonly string[]) {
       bring: { type: 'boolean', default: false },
       wait: { type: 'boolean', default: false },
       by: { type: 'string' },
+      source: { type: 'string' },
+      'code-page': { type: 'string' },
+      yes: { type: 'boolean', default: false },
       confirm: { type: 'string' },
     },
   })

@@ -71,6 +71,7 @@ export function createActs(parts: WindowParts): Acts {
     'app.commands': () => over.set('palette'),
     'files.import-files': () => filePickers.current?.files(),
     'files.import-folder': () => filePickers.current?.folder(),
+    'files.undo-import': () => notes.imports.askUndo(),
     'files.export': () => void exportNotes(parts, null),
     'list.export': () => void exportList(parts),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),

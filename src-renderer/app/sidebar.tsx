@@ -5,6 +5,7 @@ import {
   FolderInput,
   Palette,
   PanelLeftClose,
+  Undo2,
   Upload,
 } from 'lucide-react'
 import { useId, useRef } from 'react'
@@ -99,6 +100,9 @@ function ImportButton({ run }: { readonly run: (command: CommandId) => void }) {
         </button>
         <button type="button" onClick={() => choose('files.import-files')}>
           <FileInput size={16} aria-hidden /> Import files…
+        </button>
+        <button type="button" onClick={() => choose('files.undo-import')}>
+          <Undo2 size={16} aria-hidden /> Undo last import…
         </button>
       </div>
     </>

@@ -6,6 +6,7 @@ export interface HtmlNode {
   readonly nodeName: string
   readonly parentNode: HtmlElement | null
   readonly firstChild: HtmlNode | null
+  readonly previousSibling: HtmlNode | null
   readonly nextSibling: HtmlNode | null
   readonly ownerDocument: HtmlDocument
   textContent: string | null
@@ -139,9 +140,10 @@ export function textWithLines(element: HtmlElement): string {
     for (let node = parent.firstChild; node; node = node.nextSibling) {
       if (node.nodeType === 3) {
         const text = node.textContent ?? ''
-        const isBetweenBlocks = /^\s*\n\s*$/.test(text) && lines.at(-1) === '' && lines.length > 1
-        if (!(isBetweenBlocks && lineElements.test(node.nextSibling?.nodeName ?? 'DIV')))
-          lines[lines.length - 1] += text
+        const neighbour = node.nextSibling ?? node.previousSibling
+        const isBetweenBlocks =
+          /^\s*\n\s*$/.test(text) && lineElements.test(neighbour?.nodeName ?? '')
+        if (!isBetweenBlocks) lines[lines.length - 1] += text
       } else if (node.nodeName === 'BR') lines.push('')
       else if (lineElements.test(node.nodeName)) {
         breakLine()

@@ -2,22 +2,37 @@
 
 const address = /(https?:\/\/[^\s<>]+)/
 
+const mayBeMarkup = /[\\`*_[<&~%=$#]|^(?:[-+>]|\d+[.)])/m
+
+/** Each pattern starts with the character that it escapes, which lets the engine skip ahead. */
+const markup = new RegExp(
+  [
+    /\\(?=[!-/:-@[-`{-~]|$)|`/,
+    /\*(?:(?<! \*)|(?! ))|_(?:(?<![\p{L}\p{N}]_)|(?![\p{L}\p{N}]))/u,
+    /\[(?:(?=\[|\^|[ xX]\]|[^[\]]{0,999}\][(:[])|(?<=\[\[))/,
+    /<(?=[a-zA-Z/!?])|&(?=#?\w{1,32};)|~(?=~)|%(?=%)|=(?:(?<! =)(?==)|(?==\S))/,
+    /\$(?=\$|[^\s$](?:[^$]{0,999}[^\s$])?\$(?!\d))/,
+    /#(?<=(?:^|\s)#)(?=\d*[\p{L}_/-])/u,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gu',
+)
+
 function escapeInline(text: string): string {
-  return text
-    .replace(/\\(?=[!-/:-@[-`{-~]|$)/g, '\\\\')
-    .replace(/`|(?<! )\*|\*(?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu, '\\$&')
-    .replace(/\[(?=\[|\^|[ xX]\]|[^[\]]{0,999}\][(:[])|(?<=\[)\[/g, '\\[')
-    .replace(/<(?=[a-zA-Z/!?])|&(?=#?\w{1,32};)|~(?=~)|%(?=%)|(?<! )=(?==)|=(?==\S)/g, '\\$&')
-    .replace(/\$(?=\$|[^\s$](?:[^$]{0,999}[^\s$])?\$(?!\d))/g, '\\$$')
-    .replace(/(?<=^|\s)#(?=\d*[\p{L}_/-])/gu, '\\#')
+  return text.replace(markup, '\\$&')
 }
 
 /** Escapes only what Markdown would read as markup, so that `snake_case`, `[1]` and `2 * 3` stay as they are. */
 export function escapeMarkdown(text: string): string {
-  return text
-    .split(address)
-    .map((part, index) => (index % 2 === 1 ? part : escapeInline(part)))
-    .join('')
+  if (!mayBeMarkup.test(text)) return text
+  const escaped = text.includes('://')
+    ? text
+        .split(address)
+        .map((part, index) => (index % 2 === 1 ? part : escapeInline(part)))
+        .join('')
+    : escapeInline(text)
+  return escaped
     .replace(/^(?=[-+](?: |$)|-+ *$|=+ *$|#{1,6}(?: |$)|>)/gm, '\\')
     .replace(/^(\d{1,9})([.)])(?= |$)/gm, '$1\\$2')
 }

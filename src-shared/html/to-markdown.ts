@@ -1,5 +1,13 @@
 import TurndownService from 'turndown'
-import { closest, type HtmlElement, markdownAttribute, parseHtml, styleOf } from './dom.ts'
+import {
+  closest,
+  type HtmlElement,
+  markdownAttribute,
+  parseHtml,
+  remove,
+  selectAll,
+  styleOf,
+} from './dom.ts'
 import {
   type Alignment,
   escapeMarkdown,
@@ -155,6 +163,7 @@ function createService(): TurndownService {
     (element) => element.hasAttribute(markdownAttribute),
     (_, element) => {
       const markdown = element.getAttribute(markdownAttribute) ?? ''
+      if (element.nodeName === 'DIV') return `\n${markdown}\n`
       // The empty lines of code must outlast the merging of empty lines.
       return element.nodeName === 'P'
         ? `\n\n${markdown.replace(/\n(?=\n)/g, '\n\ufdd1')}\n\n`
@@ -164,9 +173,34 @@ function createService(): TurndownService {
   return created
 }
 
+/** Most of a note from an editor is lines without markup. Converting each run of them at once halves the time. */
+function joinPlainLines(root: HtmlElement): void {
+  const runs = new Map<HtmlElement, string[]>()
+  for (const div of selectAll(root, 'div')) {
+    const child = div.firstChild
+    if (child === null || child.nextSibling !== null || closest(div, /^CODE$/)) continue
+    const text = child.nodeType === 3 ? (child.textContent ?? '') : ''
+    if (child.nodeName !== 'BR' && text.trim() === '') continue
+    const line =
+      escapeMarkdown(text.replace(/[ \r\n\t]{2,}|[\r\n\t]/g, ' ').replace(/^ | $/g, '')) ||
+      lineBreak
+    const run = runs.get(div.previousSibling as HtmlElement)
+    if (run === undefined) runs.set(div, [line])
+    else {
+      run.push(line)
+      remove(div)
+    }
+  }
+  for (const [div, lines] of runs) {
+    div.setAttribute(markdownAttribute, lines.join('\n'))
+    div.textContent = '.'
+  }
+}
+
 /** Converts an element of `parseHtml`, and changes it on the way. */
 export function elementToMarkdown(root: HtmlElement): string {
   normalize(root)
+  joinPlainLines(root)
   service ??= createService()
   return withoutBreaks(service.turndown(root as never))
     .replace(/^\u00a0+$/gm, '')

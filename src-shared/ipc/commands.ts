@@ -60,6 +60,7 @@ export const commands = [
   entry('file', 'app.commands', 'Commands…', 'CmdOrCtrl+K'),
   entry('file', 'files.import-files', 'Import files…'),
   entry('file', 'files.import-folder', 'Import a folder…'),
+  entry('file', 'files.undo-import', 'Undo last import…'),
   entry('file', 'files.export', 'Export all notes…'),
   entry('file', 'list.export', 'Export the notes of this list…'),
   ofNote('file', 'note.export', 'Export only this…'),

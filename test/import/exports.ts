@@ -7,7 +7,6 @@ import { buffer } from 'node:stream/consumers'
 import { pack } from 'tar-stream'
 import type { Device } from '../../src-main/app/device.ts'
 import type { UploadFrom } from '../../src-main/app/transfer/import.ts'
-import { value } from '../app/support/devices.ts'
 import { rawZip } from '../app/transfer/raw-zip.ts'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>
@@ -68,8 +67,9 @@ export function upload(
 /** With the trash, sorted by title. */
 export async function notesOn(device: Device) {
   const notes = (await device.notes.all()).map(async (summary) => {
-    const { draft, body } = value(await device.notes.read(summary.id, { linearizable: false }))
-    return { ...summary, text: draft ?? body }
+    const read = await device.notes.read(summary.id, { linearizable: false })
+    if (!read.ok) throw new Error(read.error.message)
+    return { ...summary, text: read.value.draft ?? read.value.body }
   })
   return (await Promise.all(notes)).sort((a, b) => (a.title < b.title ? -1 : 1))
 }

@@ -40,6 +40,12 @@ const writtenLengthMax = 100
 /** A time without a zone is local time, as its author most likely meant it. */
 export function readDate(written: string): ReadDate {
   if (written.length > writtenLengthMax) return unreadable
+  const standard = written.replace(
+    /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/,
+    '$1-$2-$3T$4:$5:$6.000Z',
+  )
+  if (/^[12].{22}Z$/.test(standard) && new Date(standard).toJSON() === standard)
+    return { kind: 'time', time: standard }
   const text = written
     .normalize('NFKC')
     .toLowerCase()

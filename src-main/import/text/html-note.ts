@@ -4,6 +4,7 @@ import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
 import { elementToMarkdown, htmlToText } from '../../../src-shared/html/to-markdown.ts'
 import type { ImportItem } from '../importer.ts'
 import { warning } from '../refusal.ts'
+import { parseWellFormed } from './light-dom.ts'
 import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
 import { percentDecoded } from './rewriting.ts'
 
@@ -21,7 +22,7 @@ export function* convertHtml(
   rules: HtmlRules = {},
 ): Generator<ImportItem, string> {
   try {
-    const root = parseHtml(html)
+    const root = parseWellFormed(html) ?? parseHtml(html)
     rules.prepare?.(root)
     for (const element of selectAll(root, 'a,img,video,audio,source,embed,iframe')) {
       const attribute = element.nodeName === 'A' ? 'href' : 'src'

@@ -12,6 +12,7 @@ test.each([
     '<div>a</div><div>b<br></div><div><br></div><div>c</div>',
     'a\nb\n\nc',
   ],
+  ['highlighted code with an empty line', '<pre><b>a</b><br><i>\n</i>b</pre>', '```\na\n\nb\n```'],
   ['two line breaks', '<p>a<br><br>b</p>', 'a\n\nb'],
   [
     'harmless punctuation unescaped',
