@@ -17,7 +17,6 @@ import { systemRandom } from '../host/system-random.ts'
 import {
   createIdentity,
   type Identity,
-  type IdentityRefused,
   identityFile,
   identityWithoutKey,
   isFirstRelease,
@@ -35,6 +34,14 @@ import { tlsChannel } from '../net/tls-channel.ts'
 import type { Log } from '../replica/ports.ts'
 import { readListFile } from '../store/list-file.ts'
 import { restoreInto } from './backup/restore.ts'
+import {
+  type DeviceRefused,
+  identityRefusal,
+  inUse,
+  newer,
+  partMissing,
+  unusable,
+} from './device-refusals.ts'
 import { convertDirectory } from './directory/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from './directory/device-settings.ts'
 import { type HostDisk, setAside, settleLayout } from './directory/layout.ts'
@@ -74,16 +81,6 @@ export interface DeviceOptions {
   readonly random?: Random
   readonly offload?: Offload
   readonly channel?: ChannelOf
-}
-
-/**
- * in-use: another process uses the directory. locked: the vault does not release the key. The other kinds say what is wrong with
- * the directory or the port; nothing was changed.
- */
-export interface DeviceRefused {
-  readonly kind: 'in-use' | 'locked' | 'damaged' | 'newer' | 'older' | 'disk' | 'listen'
-  /** For a person: what happened, what was kept, what to do. */
-  readonly message: string
 }
 
 /** The device of a data directory: everything behind a shell. */
@@ -261,10 +258,6 @@ async function identityOf(
   return ok(await createIdentity(disk, vault, soloIdentity(random, name)))
 }
 
-function identityRefusal({ kind, file, message }: IdentityRefused): DeviceRefused {
-  return kind === 'newer' ? newer(file) : { kind, message: `${file}: ${message}.` }
-}
-
 /** Whether the vault refuses to release this device's key. Changes nothing. */
 export async function isKeyLocked(dataDir: string, vault: Vault): Promise<boolean> {
   const disk = new NodeDisk(dataDir)
@@ -281,24 +274,4 @@ export async function isKeyLocked(dataDir: string, vault: Vault): Promise<boolea
 
 async function hasFiles(disk: HostDisk, dir: string): Promise<boolean> {
   return (await disk.names(dir)).length > 0
-}
-
-function partMissing(missing: string, present: string): DeviceRefused {
-  const message = `${missing} is missing, but ${present} is there. Restore the directory from a backup, or start from an empty directory and add this device to its group again.`
-  return { kind: 'damaged', message }
-}
-
-function inUse(dataDir: string, pid: number | null): DeviceRefused {
-  const who = pid === null ? 'another process' : `process ${pid}`
-  return { kind: 'in-use', message: `The data directory ${dataDir} is in use by ${who}.` }
-}
-
-function newer(file: string): DeviceRefused {
-  const message = `${file} was written by a newer version of Quire. Update Quire on this device.`
-  return { kind: 'newer', message }
-}
-
-function unusable(dataDir: string, error: unknown): DeviceRefused {
-  const why = error instanceof Error ? error.message : String(error)
-  return { kind: 'disk', message: `The data directory ${dataDir} cannot be used: ${why}.` }
 }

@@ -1,6 +1,7 @@
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { ListenRefused, PeerListener } from '../net/listener.ts'
-import type { DeviceOptions, DeviceRefused } from './device.ts'
+import type { DeviceOptions } from './device.ts'
+import type { DeviceRefused } from './device-refusals.ts'
 import type { DeviceSettings } from './directory/device-settings.ts'
 
 /**

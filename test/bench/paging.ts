@@ -1,7 +1,8 @@
 /** Processor time of a device that is paged through at `limit=100`: ten times the notes should cost ten times as much. */
-import { readFileSync } from 'node:fs'
+
 import { ZipFile } from 'yazl'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { cpuMsOf } from './speed/usage.ts'
 import { filesWritten, importVault } from './speed/vault.ts'
 
 const pagesInAll = 500
@@ -20,9 +21,9 @@ async function passMs(notes: number): Promise<number> {
     await filesWritten(device)
     const passes = pagesInAll / (notes / 100)
     for (let pass = 0; pass < passes; pass++) await pageThrough(device) // warms the compiler
-    const before = processorMs(device)
+    const before = cpuMsOf([device.pid])
     for (let pass = 0; pass < passes; pass++) await pageThrough(device)
-    return (processorMs(device) - before) / passes
+    return (cpuMsOf([device.pid]) - before) / passes
   } finally {
     await group.close()
   }
@@ -40,10 +41,4 @@ async function pageThrough(device: HeadlessDevice): Promise<void> {
     const path = `/v1/notes?limit=100${cursor === '' ? '' : `&cursor=${cursor}`}`
     cursor = (await device.call<{ cursor: string | null }>('GET', path)).body.cursor
   }
-}
-
-/** User and system time from /proc, at a hundred ticks a second. */
-function processorMs({ pid }: HeadlessDevice): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-  return 10 * (Number(fields[11]) + Number(fields[12]))
 }

@@ -52,13 +52,11 @@ export class MirrorApi {
   /** Resumes the stored mirror, unless another folder is `wanted`. A folder that cannot be used does not stop the device. */
   async start(wanted: string | undefined): Promise<void> {
     let error: string | null = null
-    try {
-      const bytes = await readSmallFile(this.#ports.disk, settingsFile)
-      const stored = bytes && settingsSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
-      if (stored !== null && (wanted ?? stored.folder) === stored.folder) this.#run(stored)
-    } catch {
+    const resuming = this.#turn.then(() => this.#resume(wanted))
+    this.#turn = resuming.catch(() => {
       error = `${settingsFile} can’t be read. Choose the mirror folder again.`
-    }
+    })
+    await this.#turn
     if (wanted !== undefined) {
       const chosen = await this.choose(wanted)
       error = chosen.ok ? null : chosen.error.message
@@ -80,6 +78,14 @@ export class MirrorApi {
   async close(): Promise<void> {
     await this.#turn
     await this.#stop()
+  }
+
+  async #resume(wanted: string | undefined): Promise<void> {
+    const bytes = await readSmallFile(this.#ports.disk, settingsFile)
+    // A request may have chosen a folder while the device still read its log.
+    if (bytes === null || this.#mirror !== null) return
+    const stored = settingsSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
+    if ((wanted ?? stored.folder) === stored.folder) this.#run(stored)
   }
 
   async #choose(given: string | null): Promise<void> {

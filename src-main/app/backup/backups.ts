@@ -60,6 +60,7 @@ export class Backups {
   readonly #closing = new AbortController()
   #settings = noSettings
   #turn: Promise<unknown> = Promise.resolve()
+  #loading: Promise<void> | null = null
   #running = 0
   #stopTimer: () => void = () => undefined
 
@@ -68,7 +69,7 @@ export class Backups {
   }
 
   async start(): Promise<void> {
-    this.#settings = await readBackupSettings(this.#ports.disk)
+    await this.#load()
     void this.#inTurn(() => this.#clearScratch()).catch(() => undefined) // the next trial tries again
     this.#checkIn(afterStartMs)
     if (this.#settings !== noSettings) this.#ports.changed()
@@ -94,6 +95,7 @@ export class Backups {
 
   /** Null: all folders that this device has used. */
   async list(folder: string | null): Promise<readonly BackupInfo[]> {
+    await this.#load()
     const found = await Promise.all(
       (folder === null ? this.#settings.folders : [folder]).map(backupsIn),
     )
@@ -107,6 +109,7 @@ export class Backups {
 
   /** Null turns the daily backup off. The first one starts at once. */
   async schedule(given: string | null): Promise<BackupStatus> {
+    await this.#load()
     const folder = given === null ? null : await this.#prepare(given)
     if (folder === this.status.folder && folder !== null) return this.status
     const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
@@ -129,6 +132,14 @@ export class Backups {
       await this.#save({ failed: others })
       return this.#infoAt(path)
     })
+  }
+
+  /** Once. A request may come before `start`, while the device still reads its log. */
+  #load(): Promise<void> {
+    this.#loading ??= readBackupSettings(this.#ports.disk).then((settings) => {
+      this.#settings = settings
+    })
+    return this.#loading
   }
 
   async #prepare(given: string): Promise<string> {
@@ -260,7 +271,7 @@ export class Backups {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const mine = this.#turn.then(work)
+    const mine = this.#turn.then(() => this.#load()).then(work)
     this.#turn = mine.catch(() => undefined) // the caller gets the error
     return mine
   }

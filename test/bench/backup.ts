@@ -1,0 +1,67 @@
+/** A verified backup of 1,000 and of 10,000 notes: its time, the memory that it adds, and how long a write waits meanwhile. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { startGroup } from '../support/headless-device.ts'
+import { cpuMsOf, quiet, residentMiB } from './speed/usage.ts'
+import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.ts'
+
+const keyMs = 50
+
+export async function benchBackup(print: (line: object) => void): Promise<void> {
+  const files = vaultFiles()
+  const [small, large] = [await measure(files.slice(0, 1_000)), await measure(files)]
+  print(small)
+  print(large)
+  const times = (figure: 'ms' | 'peakMiB') => Math.round((10 * large[figure]) / small[figure]) / 10
+  print({
+    what: '10,000 notes against 1,000',
+    time: times('ms'),
+    memory: times('peakMiB'),
+    goal: 12,
+  })
+}
+
+async function measure(files: readonly Buffer[]) {
+  const group = await startGroup(['Laptop'])
+  const folder = mkdtempSync(join(tmpdir(), 'quire-bench-'))
+  try {
+    const device = group.device(0)
+    await importVault(device, await vaultZip(files), files.length)
+    await filesWritten(device)
+    const { id } = (await device.call('POST', '/v1/notes', { body: '' })).body
+    await quiet([device.pid])
+    const [beforeMiB, beforeCpuMs, begun] = [
+      residentMiB(device.pid),
+      cpuMsOf([device.pid]),
+      performance.now(),
+    ]
+    let [ms, peakMiB] = [0, beforeMiB]
+    const backingUp = device.call('POST', '/v1/backups', { folder }).finally(() => {
+      ms = Math.round(performance.now() - begun)
+    })
+    const writes: number[] = []
+    while (ms === 0) {
+      const sent = performance.now()
+      await device.call('PUT', `/v1/notes/${id}`, { body: 'x'.repeat(writes.length + 1) })
+      writes.push(Math.round(performance.now() - sent))
+      peakMiB = Math.max(peakMiB, residentMiB(device.pid))
+      await wait(keyMs)
+    }
+    if ((await backingUp).body.verified !== true) throw new Error('the backup failed')
+    writes.sort((a, b) => a - b)
+    const writeMs = { p50: writes[writes.length >> 1], max: writes.at(-1) }
+    return {
+      notes: files.length,
+      ms,
+      cpuMs: cpuMsOf([device.pid]) - beforeCpuMs,
+      beforeMiB,
+      peakMiB,
+      writeMs,
+    }
+  } finally {
+    await group.close()
+    rmSync(folder, { recursive: true, force: true })
+  }
+}

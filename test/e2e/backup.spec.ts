@@ -1,0 +1,70 @@
+import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import AxeBuilder from '@axe-core/playwright'
+import { expect, test } from '@playwright/test'
+import { Devices } from './support/real-members.ts'
+
+const devices = new Devices()
+const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))
+
+test.afterAll(async () => {
+  await devices.end()
+  rmSync(root, { recursive: true, force: true })
+})
+
+test('a daily backup restores a ruined note, and a mirror follows both ways; failures are shown', async ({
+  page,
+}, info) => {
+  const expectAccessible = async (name) => {
+    await page.screenshot({ path: info.outputPath(`${name}.png`) })
+    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  }
+  const button = (name) => page.getByRole('button', { name, exact: true })
+  const text = page.locator('.cm-content').first()
+  const dialog = page.getByRole('dialog')
+  await page.goto((await devices.start('Laptop')).open)
+  await text.click()
+  await page.keyboard.type('Lentil soup')
+  await expect(page.getByRole('option', { name: /Lentil soup/ })).toBeVisible()
+
+  await button('Backups').click()
+  await page.getByLabel('Backup folder').fill(join(root, 'usb'))
+  await button('Back up daily').click()
+  await expect(dialog).toContainText(/Backed up and verified today at \d\d:\d\d/)
+  await expect(dialog.getByRole('listitem')).toContainText('1 note · Laptop')
+  await expectAccessible('backups')
+  await page.keyboard.press('Escape')
+
+  await text.click()
+  await page.keyboard.press('Control+a')
+  await page.keyboard.type('Ruined')
+  await expect(page.getByRole('option', { name: /Ruined/ })).toBeVisible()
+  await page.getByRole('button', { name: /Backed up and verified/ }).click()
+  await button('Restore…').click()
+  await page.getByRole('checkbox', { name: 'Lentil soup' }).check()
+  await expectAccessible('restore')
+  await button('Restore 1 note').click()
+  await expect(dialog).toContainText('1 note restored.')
+  await expect(text).toHaveText('Lentil soup')
+
+  await button('Back').click()
+  renameSync(join(root, 'usb'), join(root, 'unplugged'))
+  await button('Verify').click()
+  await expect(dialog).toContainText('is not a complete Quire backup')
+  await page.keyboard.press('Escape')
+
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type('Mirror to')
+  await page.keyboard.press('Enter')
+  await page.getByLabel('Mirror folder').fill(join(root, 'mirror'))
+  await button('Start mirroring').click()
+  await expect(dialog).toContainText('The mirror is up to date')
+  await expectAccessible('mirror')
+  await page.keyboard.press('Escape')
+  expect(existsSync(join(root, 'mirror/Lentil soup.md'))).toBe(true)
+  writeFileSync(join(root, 'mirror/Lentil soup.md'), 'Lentil soup with cumin')
+  await expect(text).toHaveText('Lentil soup with cumin')
+  renameSync(join(root, 'mirror'), join(root, 'gone'))
+  await expect(button('The mirror is paused')).toBeVisible()
+})

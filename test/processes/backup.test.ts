@@ -1,0 +1,188 @@
+import { randomBytes } from 'node:crypto'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { HeadlessDevice, pair, until } from '../support/headless-device.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'quire-backup-'))
+const folder = join(root, 'usb')
+const devices = []
+const deviceOf = (name, ...extra) => {
+  devices.push(new HeadlessDevice(name, join(root, name), extra))
+  return devices.at(-1)
+}
+const [laptop, desktop] = [deviceOf('Laptop'), deviceOf('Desktop')]
+const picture = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), randomBytes(300_000)])
+const ids = {}
+/** An attachment that was added offline. */
+const late = { path: '' }
+let backup = { path: '' }
+
+const send = async (device, method, path, body) => (await device.call(method, path, body)).body
+const noteOn = (device, id) => send(device, 'GET', `/v1/notes/${id}`)
+const backUp = () => laptop.call('POST', '/v1/backups', { folder })
+const verify = () => laptop.call('POST', '/v1/backups/verify', { path: backup.path })
+const putFile = (name, body) => laptop.call('PUT', `/v1/files/${name}?wait=0`, undefined, { body })
+
+beforeAll(async () => {
+  await Promise.all([laptop.start(), desktop.start()])
+  await pair(laptop, desktop)
+  await putFile('pond.png', picture)
+  const notes = {
+    plan: 'Meet on Friday.\n',
+    garden: '![](pond.png)\n',
+    old: 'Old\n',
+    draft: 'Draft\n',
+  }
+  for (const [name, body] of Object.entries(notes)) {
+    const note = { body, tags: [name], notebook: 'Home', pinned: name === 'plan' }
+    ids[name] = (await send(laptop, 'POST', '/v1/notes?wait=60000', note)).id
+  }
+  await laptop.call('DELETE', `/v1/notes/${ids.old}?wait=60000`)
+  for (const day of ['Saturday', 'Sunday']) {
+    await laptop.call('PUT', `/v1/notes/${ids.plan}?wait=60000`, {
+      body: `Meet on ${day}.\n`,
+      baseRev: 1,
+    })
+  }
+  await desktop.end('SIGKILL')
+  await laptop.call('PUT', `/v1/notes/${ids.draft}?wait=0`, { body: 'Draft, offline\n' })
+  ids.offline = (await send(laptop, 'POST', '/v1/notes?wait=0', { body: '![](late.png)\n' })).id
+  late.path = (await putFile('late.png', picture.subarray(0, 1_000))).body.path
+  const made = await backUp()
+  expect(made.status).toBe(201)
+  backup = made.body
+})
+
+afterAll(async () => {
+  await Promise.all(devices.map((device) => device.end('SIGKILL')))
+  rmSync(root, { recursive: true, force: true })
+})
+
+test('a backup is verified and listed, stores attachments once, and holds no key', async () => {
+  expect(backup).toMatchObject({ verified: true, notes: 4, trashed: 1, files: 2, missingFiles: 0 })
+  const second = (await backUp()).body
+  expect((await send(laptop, 'GET', '/v1/backups')).backups).toEqual([second, backup])
+  expect((await send(laptop, 'GET', '/v1/status')).backup).toMatchObject({
+    verifiedAt: second.createdAt,
+  })
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((each) =>
+    each.isFile(),
+  )
+  const contents = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name)))
+  expect(contents.filter((bytes) => bytes.includes(picture.subarray(-100)))).toHaveLength(1)
+  expect(contents.filter((bytes) => bytes.includes('PRIVATE KEY'))).toEqual([])
+  expect(existsSync(join(laptop.dataDir, 'backup-trial'))).toBe(false)
+})
+
+test('--restore starts a new group with ids, trash, history, receipts, files and pending edits', async () => {
+  const restored = await deviceOf('Restored', '--restore', backup.path).start()
+  await until(
+    'its outbox',
+    async () => (await send(restored, 'GET', '/v1/status')).outbox.pending === 0,
+  )
+  for (const id of Object.values(ids)) {
+    const [before, now] = [await noteOn(laptop, id), await noteOn(restored, id)]
+    const { tags, notebook, pinned, trashed, createdAt } = before
+    expect(now).toMatchObject({
+      body: before.draft ?? before.body,
+      tags,
+      notebook,
+      pinned,
+      trashed,
+      createdAt,
+    })
+  }
+  for (const part of ['history', 'history/1', 'receipts']) {
+    const path = `/v1/notes/${ids.plan}/${part}`
+    expect(await send(restored, 'GET', path)).toEqual(await send(laptop, 'GET', path))
+  }
+  expect((await restored.bytes('/v1/files/pond.png')).equals(picture)).toBe(true)
+  expect(await restored.bytes(`/v1/files/${late.path}`)).toHaveLength(1_000)
+  const [status, old] = [
+    await send(restored, 'GET', '/v1/status'),
+    await send(laptop, 'GET', '/v1/status'),
+  ]
+  expect(status.cluster.id).not.toBe(old.cluster.id)
+  expect(status.members.filter(({ removed }) => !removed)).toHaveLength(1)
+  await restored.end('SIGTERM')
+  await expect(restored.start()).rejects.toThrow('already holds notes')
+})
+
+test('one flipped byte in any file fails the verification and the restore', async () => {
+  const pool = join(dirname(backup.path), 'files')
+  const files = [
+    join(backup.path, 'data'),
+    join(backup.path, 'manifest.json'),
+    join(pool, readdirSync(pool)[0]),
+  ]
+  for (const [at, file] of files.entries()) {
+    const bytes = readFileSync(file)
+    writeFileSync(
+      file,
+      bytes.map((byte, index) => (index === bytes.length >> 1 ? byte ^ 1 : byte)),
+    )
+    expect((await verify()).body.detail).toContain('The backup is damaged')
+    expect((await send(laptop, 'GET', '/v1/backups')).backups.at(-1).verified).toBe(false)
+    await expect(deviceOf(`Damaged ${at}`, '--restore', backup.path).start()).rejects.toThrow(
+      'damaged',
+    )
+    if (dirname(file) === pool)
+      expect((await backUp()).status).toBe(201) // which stores it anew
+    else writeFileSync(file, bytes)
+    expect((await verify()).body.verified).toBe(true)
+  }
+})
+
+test('single notes come back as a new version, or under a new id with their files', async () => {
+  await desktop.start()
+  const wait = '?wait=60000'
+  await laptop.call('PUT', `/v1/notes/${ids.draft}${wait}`, { body: 'Ruined\n' })
+  await laptop.call('DELETE', `/v1/notes/${ids.draft}${wait}`)
+  await laptop.call('PUT', `/v1/notes/${ids.plan}${wait}`, { body: 'Newer\n' })
+  await laptop.call('DELETE', `/v1/notes/${ids.garden}${wait}&purge=true`)
+  await laptop.call('DELETE', '/v1/files/pond.png?purge=true')
+  const request = { path: backup.path, ids: [ids.draft, ids.garden] }
+  const { restored } = await send(laptop, 'POST', '/v1/backups/restore', request)
+  expect(restored.map(({ from, id }) => from === id)).toEqual([true, false])
+  await until('the other device to have them', async () => {
+    const [draft, garden] = [
+      await noteOn(desktop, ids.draft),
+      await noteOn(desktop, restored[1].id),
+    ]
+    return draft.body === 'Draft, offline\n' && !draft.trashed && garden.tags?.[0] === 'garden'
+  })
+  const { rev } = await noteOn(laptop, ids.draft)
+  expect((await send(laptop, 'GET', `/v1/notes/${ids.draft}/history/${rev - 1}`)).body).toBe(
+    'Ruined\n',
+  )
+  expect((await noteOn(desktop, ids.plan)).body).toBe('Newer\n')
+  expect((await laptop.bytes('/v1/files/pond.png')).equals(picture)).toBe(true)
+})
+
+test('a device killed during a backup leaves none that is believed', async () => {
+  await putFile('film.bin', randomBytes(30_000_000))
+  const before = (await send(laptop, 'GET', '/v1/backups')).backups
+  const partials = () =>
+    readdirSync(dirname(backup.path)).filter((name) => name.endsWith('.partial'))
+  const running = backUp().catch(() => 'killed')
+  await expect.poll(partials, { interval: 1, timeout: 120_000 }).toHaveLength(1)
+  await laptop.end('SIGKILL')
+  expect(await running).toBe('killed')
+  await laptop.start()
+  expect((await send(laptop, 'GET', '/v1/backups')).backups).toEqual(before)
+  const partial = join(dirname(backup.path), partials()[0])
+  await expect(deviceOf('Partial', '--restore', partial).start()).rejects.toThrow('not a complete')
+  expect((await backUp()).body).toMatchObject({ verified: true, files: 3 })
+  expect(partials()).toEqual([])
+})
+
+test.each([
+  ['a relative path', 'backups', 400, 'full path'],
+  ['the data directory', join(root, 'Laptop/wal'), 409, 'outside'],
+  ['a file', import.meta.filename, 409, 'can’t be used'],
+])('%s is rejected as a backup folder', async (_, given, status, reason) => {
+  const response = await laptop.call('POST', '/v1/backups', { folder: given })
+  expect([response.status, response.body.detail]).toEqual([status, expect.stringContaining(reason)])
+})
