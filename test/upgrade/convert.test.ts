@@ -9,7 +9,7 @@ import { isFirstRelease, readIdentity } from '../../src-main/identity/identity.t
 import { fileVault, type Vault } from '../../src-main/identity/vault.ts'
 import { surveyDirectory } from '../../src-main/journal/survey.ts'
 import { notebookFrom } from '../../src-main/upgrade/old-commands.ts'
-import { readUpgradeNotice } from '../../src-main/upgrade/upgrade-notice.ts'
+import { readUpgradeNotice, upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
 import { notebookFault } from '../../src-shared/notes/fields.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
@@ -111,7 +111,11 @@ test('missing pending edits are reported in the notice', async () => {
   const disk = await diskOf(fixture.Laptop)
   for (const name of disk.files().keys()) if (name.startsWith('outbox/')) disk.tamper(name, null)
   await start(disk)
-  expect(await readUpgradeNotice(disk)).toEqual({ others: ['Desktop'], isDamaged: true })
+  expect(await readUpgradeNotice(disk)).toEqual({
+    others: ['Desktop'],
+    isDamaged: true,
+    lacksVersions: false,
+  })
 })
 
 test('a history file that ends before the snapshot is completed from the recent changes', async () => {
@@ -123,6 +127,16 @@ test('a history file that ends before the snapshot is completed from the recent 
   await start(disk)
   const { walk } = await readHistory(disk, [name], () => undefined)
   expect(walk).toMatchObject({ rev: versions.length, isComplete: true })
+})
+
+test('a device that lacks a history is told to be the one that joins', async () => {
+  const disk = await diskOf(fixture.Solo)
+  const { id } = fixture.Solo.notes.find(({ title }) => title === 'Diary one')
+  disk.tamper(`history/${id}.hist`, null)
+  await start(disk)
+  const notice = { ...(await readUpgradeNotice(disk)), others: ['Tablet'] }
+  expect(upgradeMessage(notice)).toContain('show the code here')
+  expect((await salvaged(disk)).notes.map((note) => note.id)).toContain(id)
 })
 
 test('the new key is sealed by the key ring, and the old key is not asked for', async () => {

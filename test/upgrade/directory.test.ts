@@ -17,7 +17,7 @@ test('doctor checks and exports a directory of 7101224 without converting it, an
     consult(['--data-dir', dir, ...args], (line) => said.push(line))
   expect(await doctor('--export', zip)).toBeLessThan(2)
   expect(said.join('\n')).toContain('The next start converts it')
-  expect(said.join('\n')).toMatch(/\d+ edits in 4 notes/)
+  expect(said.join('\n')).toMatch(/\d+ edits in 5 notes/)
   expect(readFileSync(zip).includes('Only on the desktop.md')).toBe(true)
   for (const [path, content] of Object.entries(Desktop.files)) {
     expect(readFileSync(join(dir, path), 'base64')).toBe(content)

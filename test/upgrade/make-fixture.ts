@@ -59,7 +59,7 @@ async function writeVaried(device: HeadlessDevice, label: string) {
     headers,
     body: await buffer(zip.outputStream),
   })
-  return { diary, trashed }
+  return { diary, trashed, long }
 }
 
 async function stop(device: HeadlessDevice, remaining: HeadlessDevice) {
@@ -124,7 +124,7 @@ async function pair() {
   const [laptop, desktop] = [await start('Laptop'), await start('Desktop')]
   await join(laptop, desktop)
   await settled(laptop, desktop)
-  const { diary, trashed } = await writeVaried(laptop, 'shared')
+  const { diary, trashed, long } = await writeVaried(laptop, 'shared')
   const list = await create(desktop, {
     body: 'Shopping\n- milk\n- eggs\n',
     tags: ['errands', 'old'],
@@ -147,8 +147,19 @@ async function pair() {
     offline,
   )
   await send(desktop, 'DELETE', `/v1/notes/${done}${offline}`)
-  const own = await create(desktop, { body: 'Only on the desktop' }, offline)
-  for (const word of ['one', 'two']) await edit(desktop, own, (text) => `${text}\n${word}`, offline)
+  // Long texts make the outbox store differences.
+  const body = `Only on the desktop\n${'a line\n'.repeat(500)}`
+  const own = await create(desktop, { body }, offline)
+  for (const word of ['one', 'two', 'three']) {
+    for (const id of [own, long]) {
+      await edit(
+        desktop,
+        id,
+        (text) => `${text}${`${word} `.repeat(word === 'one' ? 400 : 1)}`,
+        offline,
+      )
+    }
+  }
   return { Laptop, Desktop: await store(desktop, 'SIGKILL') }
 }
 

@@ -63,7 +63,12 @@ async function writeBeside(disk: Disk, ports: ConvertPorts): Promise<Outcome<nul
   await foundFrom(beside, ports, { from: old, identity, name, addresses: [], at: clock.wall() })
   const isDamaged =
     old.isLogCut || old.isOutboxDamaged || (await unsentMissing(disk, old.pending)) > 0
-  await writeUpgradeNotice(beside, { others, isDamaged })
+  let lacksVersions = false
+  for (const { id, chain } of old.state.notes.values()) {
+    const { walk } = await histories.state(id)
+    lacksVersions ||= !walk.isComplete || walk.chain !== chain
+  }
+  await writeUpgradeNotice(beside, { others, isDamaged, lacksVersions })
   return ok(null)
 }
 
