@@ -1,5 +1,5 @@
 /** Links, renames and inline tags through the local API of a real device. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, watch } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
@@ -12,7 +12,7 @@ import {
   listNotes,
   textOf,
 } from '../links/vault.ts'
-import { HeadlessDevice } from '../support/headless-device.ts'
+import { HeadlessDevice, until } from '../support/headless-device.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-links-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'data'))
@@ -203,4 +203,27 @@ test('the tag filter and the search match both kinds of tag, and a parent finds 
     { tags: [], inlineTags: ['Travel/Japan'] },
   ])
   expect(await titles('query=tag:travel/japan')).toEqual(['Inline'])
+})
+
+test('a device that is killed during a rename finishes it at its next start', async () => {
+  const days = Array.from({ length: 100 }, (_, n) => `Day ${n}.md`)
+  const vaultWith = (name: string) => ({
+    ...Object.fromEntries(days.map((day) => [day, `In the [[${name}]].\n`])),
+    [`${name}.md`]: 'Beds.\n',
+  })
+  await importVault(device, vaultWith('Garden'), 'Killed')
+  const [garden] = await listNotes(device, 'query=beds')
+  const journal = join(device.dataDir, 'renames')
+  mkdirSync(journal, { recursive: true })
+  await until('earlier renames to end', () => readdirSync(journal).length === 0)
+  const watcher = watch(
+    journal,
+    (_event, name) => name?.endsWith('.json') && device.signal('SIGKILL'),
+  )
+  await rename(garden.id, 'Yard').catch(() => undefined) // no answer, unless it outran the signal
+  watcher.close()
+  await device.end('SIGKILL')
+  await device.start()
+  await until('the rename to end', () => readdirSync(journal).length === 0)
+  expect(await exportVault(device)).toEqual(vaultWith('Yard'))
 })
