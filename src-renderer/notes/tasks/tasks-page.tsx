@@ -134,7 +134,7 @@ function shownDate(date: string, today: string): string {
 
 function moveByKey(event: KeyboardEvent<HTMLElement>): void {
   const boxes = [...event.currentTarget.querySelectorAll('input')]
-  const row = (event.target as Element).closest('li, section')
+  const row = (event.target as Element).closest('.tasks li, .tasks section')
   const at = boxes.findIndex((box) => row?.contains(box))
   const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: boxes.length - 1 }[event.key]
   if (to === undefined) return

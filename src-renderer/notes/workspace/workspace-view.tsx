@@ -47,7 +47,11 @@ function PaneView({ pane, name, isActive, hasTabs, ...props }: PaneViewProps) {
   const all = useNotes()
   const notes = useMemo(() => notesOfPane(all, pane.key, isActive), [all, pane.key, isActive])
   const tab = activeTab(pane)
-  const activate = (): void => all.workspace.select(tab.key)
+  const activate = (): void => {
+    // Not `tab`: the focus may follow a change of tab that has not been rendered yet.
+    const now = all.workspace.get().panes.find(({ key }) => key === pane.key)
+    if (now !== undefined) all.workspace.select(now.active)
+  }
   const before: ReactNode = (
     <>
       {props.before}
