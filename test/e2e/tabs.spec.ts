@@ -1,0 +1,250 @@
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page, test } from '@playwright/test'
+import { type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { groups } from './support/worlds.ts'
+
+/** Back and Forward, tabs, the second pane, and the order of the list and the sidebar. */
+
+let main: FakeMain
+const errors: string[] = []
+
+test.use({ viewport: { width: 1440, height: 800 } })
+
+test.beforeEach(async ({ page }) => {
+  main = await startFakeMain(groups.allHere)
+  errors.length = 0
+  page.on('pageerror', (error) => errors.push(String(error)))
+})
+
+test.afterEach(async () => {
+  expect(errors).toEqual([])
+  await main.close()
+})
+
+const text = (page: Page) => page.locator('.workspace-pane.is-active .cm-content')
+const row = (page: Page, name: string) => page.getByRole('option', { name })
+const place = (page: Page, name: string | RegExp) =>
+  page.getByRole('navigation').getByRole('button', { name })
+const textOf = (id: string) => main.notes.all.get(id)?.text.toString()
+
+async function start(page: Page): Promise<string[]> {
+  const ids = ['Apple', 'Birch', 'Cedar'].map((body, age) => main.notes.add({ body, age }))
+  await page.goto(main.open)
+  await expect(text(page)).toHaveText('Apple')
+  return ids
+}
+
+async function pick(page: Page, keys: string, typed: string, enter = 'Enter'): Promise<void> {
+  await page.keyboard.press(keys)
+  await page.getByRole('combobox').fill(typed)
+  await page.keyboard.press(enter)
+}
+
+test('Back and Forward work by keys, buttons and the mouse’s side buttons, and keep the cursor', async ({
+  page,
+}) => {
+  const [apple] = await start(page)
+  await text(page).click()
+  await page.keyboard.press('Home')
+  await page.keyboard.press('ArrowRight')
+  await row(page, 'Birch').click()
+  await row(page, 'Cedar').click()
+  await page.keyboard.press('Control+Alt+ArrowLeft')
+  await expect(text(page)).toHaveText('Birch')
+  await page.keyboard.press('Alt+ArrowLeft')
+  await page.keyboard.type('-')
+  await expect.poll(() => textOf(apple)).toBe('A-pple')
+  await page.getByRole('button', { name: 'Go forward' }).click()
+  await expect(text(page)).toHaveText('Birch')
+  const input = await page.context().newCDPSession(page)
+  for (const [button, shown] of [
+    ['forward', 'Cedar'],
+    ['back', 'Birch'],
+  ] as const) {
+    for (const type of ['mousePressed', 'mouseReleased'] as const) {
+      await input.send('Input.dispatchMouseEvent', { type, button, x: 900, y: 400, clickCount: 1 })
+    }
+    await expect(text(page)).toHaveText(shown)
+  }
+  await page.reload()
+  await page.getByRole('button', { name: 'Go back' }).click()
+  await expect(text(page)).toHaveText('A-pple')
+  await expect(page.getByRole('button', { name: 'Go back' })).toBeDisabled()
+})
+
+test('tabs open, move, close and reopen, and each keeps its own draft', async ({ page }) => {
+  await start(page)
+  const tabs = page.getByRole('tab')
+  await expect(tabs).toHaveCount(0)
+  await row(page, 'Birch').click({ button: 'middle' })
+  await pick(page, 'Control+p', 'cedar', 'Control+Enter')
+  await expect(tabs).toHaveText(['Apple', 'Birch', 'Cedar'])
+  await page.keyboard.press('Alt+t')
+  await page.keyboard.press('Alt+t')
+  await page.keyboard.type('Elm')
+  await page.keyboard.press('Alt+PageUp')
+  await page.keyboard.type('Date')
+  await expect(tabs).toHaveText(['Apple', 'Birch', 'Cedar', 'Date', 'Elm'])
+  await page.keyboard.press('Alt+w')
+  await expect(text(page)).toHaveText('Elm')
+  await page.keyboard.press('Alt+Shift+t')
+  await expect(text(page)).toHaveText('Date')
+  await tabs.last().dragTo(tabs.first())
+  await tabs.nth(2).click({ button: 'middle' })
+  await expect(tabs).toHaveText(['Date', 'Apple', 'Cedar', 'Elm'])
+  await tabs.first().focus()
+  for (const key of ['ArrowRight', 'Shift+ArrowRight', 'ArrowRight', 'Delete'])
+    await page.keyboard.press(key)
+  await expect(tabs).toHaveText(['Date', 'Cedar', 'Apple'])
+  await row(page, 'Elm').click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Open in a new tab' }).click()
+  await expect(tabs).toHaveText(['Date', 'Cedar', 'Apple', 'Elm'])
+})
+
+test('one note is edited in both panes, and commands act on the active one', async ({ page }) => {
+  const [apple, birch] = await start(page)
+  const texts = page.locator('.cm-content')
+  await page.keyboard.press('Control+\\')
+  await expect(texts.nth(1)).toBeFocused()
+  await page.keyboard.press('End')
+  await page.keyboard.type(' tree')
+  await expect(texts).toHaveText(['Apple tree', 'Apple tree'])
+  await page.keyboard.press('Shift+F6')
+  await expect(texts.first()).toBeFocused()
+  await page.keyboard.press('Home')
+  await page.keyboard.type('Old ')
+  await expect(texts).toHaveText(['Old Apple tree', 'Old Apple tree'])
+  await expect.poll(() => textOf(apple)).toBe('Old Apple tree')
+  await expect(page.getByText('Being edited')).toHaveCount(0)
+  await row(page, 'Birch').click()
+  await page.keyboard.press('Control+d')
+  await expect.poll(() => main.notes.all.get(birch)?.pinned).toBe(true)
+  main.notes.changeElsewhere(apple, '22', 0, 3, 'New')
+  await expect(texts).toHaveText(['Birch', 'New Apple tree'])
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
+    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  }
+  await texts.nth(1).click()
+  await page.keyboard.press('Alt+w')
+  await expect(texts).toHaveText(['Birch'])
+  await expect(texts).toBeFocused()
+})
+
+test('a start restores tabs, panes and scroll position, but not a deleted note or another window', async ({
+  page,
+  context,
+}) => {
+  main.notes.add({ body: Array.from({ length: 300 }, (_, n) => `Line ${n}`).join('\n'), age: 9 })
+  const [, birch] = await start(page)
+  await row(page, 'Birch').click({ button: 'middle' })
+  await pick(page, 'Control+p', 'Line 0', 'Shift+Enter')
+  await expect(text(page)).toBeFocused()
+  await page.keyboard.press('Control+End')
+  await expect(text(page).getByText('Line 299')).toBeInViewport()
+  const opening = context.waitForEvent('page')
+  await pick(page, 'Control+k', 'window of its own')
+  const extra = await opening
+  await expect(text(extra)).toContainText('Line')
+  await expect(extra.getByRole('tab')).toHaveCount(0)
+  await page.goto('about:blank')
+  await row(extra, 'Cedar').click()
+  await extra.close()
+
+  main.notes.all.delete(birch)
+  const next = await context.newPage()
+  await next.goto(main.open)
+  await expect(next.getByRole('tab')).toHaveText(['Apple', 'Line 0'])
+  await expect(next.getByRole('tablist')).toHaveCount(2)
+  await expect(text(next).getByText('Line 299')).toBeInViewport()
+})
+
+test('the switcher puts an exact title first, and the cursor below the heading of a new note', async ({
+  page,
+}) => {
+  main.notes.add({ title: 'Movie Genre Template', body: 'a', tags: ['movies'] })
+  main.notes.add({ title: 'Movies I loved', body: 'b', pinned: true })
+  main.notes.add({ title: 'Movies', body: 'c', age: 90 })
+  await page.goto(main.open)
+  await expect(text(page)).toBeVisible()
+  await page.keyboard.press('Control+p')
+  await page.keyboard.type('movies')
+  await expect(page.locator('.picker-label')).toHaveText([
+    'Movies',
+    'Movies I loved',
+    'Movie Genre Template',
+    'New note “movies”',
+  ])
+  await page.keyboard.press('Escape')
+  await pick(page, 'Control+p', 'Brand new idea')
+  await page.keyboard.type('first words')
+  await expect
+    .poll(() => textOf([...main.notes.all.keys()][3]))
+    .toBe('# Brand new idea\n\nfirst words')
+})
+
+test('the list sorts by title and by creation, and a search is saved, renamed and removed', async ({
+  page,
+}) => {
+  for (const [age, body] of ['Part 10', 'apple part', 'Part 2'].entries()) {
+    const id = main.notes.add({ body, age })
+    Object.assign(main.notes.all.get(id), { createdAt: `202${[1, 0, 2][age]}-06-01T00:00:00.000Z` })
+  }
+  await page.goto(main.open)
+  const titles = page.locator('.note-row-title')
+  await page.getByRole('button', { name: 'Sort' }).click()
+  await page.getByRole('menuitemradio', { name: 'Title' }).click()
+  await expect(titles).toHaveText(['apple part', 'Part 2', 'Part 10'])
+  await pick(page, 'Control+k', 'sort by date created')
+  await page.getByRole('searchbox').fill('apple')
+  await page.getByRole('button', { name: 'Save this search' }).click()
+  await page.keyboard.press('Enter')
+  await page.reload()
+  await expect(titles).toHaveText(['Part 2', 'Part 10', 'apple part'])
+  await place(page, 'apple').click({ button: 'right' })
+  await expect(titles).toHaveText(['apple part'])
+  await page.getByRole('menuitem', { name: 'Rename' }).click()
+  await page.keyboard.type('Fruit')
+  await page.keyboard.press('Enter')
+  await pick(page, 'Control+k', 'remove this saved')
+  await expect(place(page, 'Fruit')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect(place(page, 'Fruit')).toHaveAttribute('aria-current', 'page')
+  await place(page, /^All notes/).click()
+  await expect(titles).toHaveCount(3)
+})
+
+test('notebooks and tags collapse by mouse and keys, and a notebook is dragged in and out', async ({
+  page,
+}) => {
+  const id = main.notes.add({
+    body: 'Plan',
+    notebook: 'Work/Q1',
+    tags: ['trip/coast', 'trip/hills'],
+  })
+  main.notes.add({ body: 'Beans', notebook: 'Home', tags: ['trip'], age: 1 })
+  await page.goto(main.open)
+  await expect(place(page, /^trip/)).toHaveText('trip2')
+  await place(page, /^trip/).click()
+  await expect(page.getByRole('option')).toHaveCount(2)
+  await page.keyboard.press('ArrowRight')
+  await expect(place(page, /^coast/)).toBeFocused()
+  await page.keyboard.press('ArrowLeft')
+  await page.keyboard.press('ArrowLeft')
+  await place(page, /^Work/).locator('.place-toggle').click()
+  await page.reload()
+  await expect(place(page, /^Work/)).toHaveAttribute('aria-expanded', 'false')
+  await expect(place(page, /^(coast|Q1)/)).toHaveCount(0)
+
+  const notebook = () => main.notes.all.get(id)?.notebook
+  await place(page, /^Work/).dragTo(place(page, /^Home/))
+  await expect.poll(notebook).toBe('Home/Work/Q1')
+  await expect(place(page, /^Q1/)).toBeVisible()
+  await place(page, /^Home/).dragTo(place(page, /^Q1/))
+  await place(page, /^Q1/).dragTo(page.getByRole('heading', { name: 'Notebooks' }))
+  await expect.poll(notebook).toBe('Q1')
+  await expect(page.getByText('“Home/Work/Q1” is called “Q1” now.')).toBeVisible()
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(notebook).toBe('Home/Work/Q1')
+})
