@@ -65,7 +65,7 @@ export function paint(context: CanvasRenderingContext2D, scene: Scene): void {
   drawEdges(frame, near?.flatMap((other) => [hovered, other]) ?? [], colour('accent'))
   drawNodes(frame, stressed.filter(frame.isInView), colour('accent'))
   context.font = `12px ${style.fontFamily}`
-  context.fillStyle = colour('ink')
+  context.fillStyle = colour('ink-soft')
   context.strokeStyle = colour('paper')
   drawLabels(frame, [hovered, ...stressed, ...(lit === null ? visible : [])].filter(frame.isInView))
 }
@@ -119,6 +119,10 @@ function drawNodes(
 /** In the order of importance. A label that would cover an earlier one is left out. */
 function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readonly number[]): void {
   const drawn: { readonly left: number; readonly right: number; readonly top: number }[] = []
+  const { centre } = model
+  // No label may hide the note that the graph is about.
+  if (centre >= 0)
+    drawn.push({ left: x(centre) - 8, right: x(centre) + 8, top: y(centre) - labelHeight / 2 })
   context.textBaseline = 'top'
   context.lineJoin = 'round'
   context.lineWidth = 3
@@ -129,7 +133,7 @@ function drawLabels({ context, model, size, x, y, radius }: Frame, nodes: readon
     const [right, top] = [left + width + 8, y(node) + radius(node) + 3]
     const covers = (other: (typeof drawn)[number]): boolean =>
       Math.abs(other.top - top) < labelHeight && other.left < right && left < other.right
-    if (drawn.some(covers)) continue
+    if (node !== centre && node !== nodes[0] && drawn.some(covers)) continue
     context.strokeText(text, left, top)
     context.fillText(text, left, top)
     if (drawn.push({ left, right, top }) === labelsMax) return
