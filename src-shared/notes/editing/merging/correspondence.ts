@@ -3,7 +3,7 @@ import type { UnitLink } from './entries.ts'
 import { type Item, match, type Pair } from './matching.ts'
 import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
-import type { Unit } from './units.ts'
+import { type Unit, untickedText } from './units.ts'
 
 /** In order. Units without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
 export function linksBetween(
@@ -41,10 +41,6 @@ export function linksBetween(
 
 /** A line that repeats says little about where it belongs: the date above a checklist outweighs the whole list. */
 const repeatedWeight = 1 / 256
-
-function untickedText({ form, text }: Unit): string {
-  return form === 'task' ? text.replace(/\[[xX]\]/, '[ ]') : text
-}
 
 function itemFor(names: Map<string, number>, text: string, weight: number): Item {
   const name = names.get(text) ?? names.size

@@ -4,7 +4,7 @@
  */
 import { isBreakBefore, type TextVersion } from './pieces.ts'
 import { countsOf } from './stray-words.ts'
-import { isListed, type Unit } from './units.ts'
+import { isListed, type Unit, untickedText } from './units.ts'
 
 /** Units [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
 export interface UnitLink {
@@ -76,17 +76,29 @@ function confined(
     const { otherFrom } = first
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
     const otherTo = newStarts[nextNew] ?? Infinity
-    const strays = own.filter((each) => each.otherFrom > otherTo).length
-    if (strays === 0) return own
-    const again = link(one.units.slice(from, to), other.units.slice(otherFrom, otherTo))
-    // Otherwise the lines have no twins here: a new first line was put above them.
-    const isBetter = 2 * (again.length - (own.length - strays)) >= strays
-    return isBetter ? again.map((each) => shifted(each, from, otherFrom)) : own
+    const strays = own.filter((each) => each.otherFrom > otherTo)
+    const areTwins = (each: UnitLink) => isSameLine(each, one.units, other.units)
+    if (strays.length === 0 || !strays.every(areTwins)) return own
+    const again = link(one.units.slice(from, to), other.units.slice(otherFrom, otherTo)).map(
+      (each) => shifted(each, from, otherFrom),
+    )
+    // Without twins of the strays here, a new first line was only put above them.
+    const found = again.filter((each) => each.from >= (strays[0] as UnitLink).from)
+    return 2 * found.length >= strays.length && found.every(areTwins) ? again : own
   }
   for (const [at, from] of one.starts.entries()) {
     found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.units.length))
   }
   return [...found.flat(), ...links.slice(next)]
+}
+
+/** Whether a link joins two single units that are equal but for a tick, or for words added at the end. */
+function isSameLine(link: UnitLink, units: readonly Unit[], others: readonly Unit[]): boolean {
+  if (link.to - link.from !== 1 || link.otherTo - link.otherFrom !== 1) return false
+  const [one, other] = [units[link.from], others[link.otherFrom]].map(
+    (unit) => `${untickedText(unit as Unit)} `,
+  ) as [string, string]
+  return one.startsWith(other) || other.startsWith(one)
 }
 
 function shifted(link: UnitLink, by: number, otherBy: number): UnitLink {

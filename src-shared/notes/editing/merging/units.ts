@@ -182,3 +182,7 @@ export function levelOf({ form, text }: Unit): number {
 export function keyOf({ form, text }: Unit): string | null {
   return form === 'field' ? (/^([^\s:#-][^:]*):/.exec(text)?.[1] ?? null) : null
 }
+
+export function untickedText({ form, text }: Unit): string {
+  return form === 'task' ? text.replace(/\[[xX]\]/, '[ ]') : text
+}
