@@ -14,7 +14,7 @@ import { plainly } from '../../../ui/number-format.ts'
 import { construct, type InlineDraw } from './construct.ts'
 import { addLayout, emptyLayout, type LineLayout } from './line-layout.ts'
 import { modeOf } from './mode.ts'
-import { isRevealed, needsRedraw } from './revealing.ts'
+import { isRedrawRequested, isRevealed, needsRedraw } from './revealing.ts'
 
 const hidden = Decoration.replace({})
 
@@ -158,7 +158,11 @@ const plugin = ViewPlugin.fromClass(
     }
     update({ view, changes, viewportChanged, viewportMoved, transactions }: ViewUpdate): void {
       // A change of the DOM around an input method's text would end its composition.
-      if (view.compositionStarted && !viewportMoved) {
+      const isComposing = view.compositionStarted
+      // On a busy machine the parser may not finish with the key. The marks would flash until it does.
+      const isUnparsed =
+        syntaxTree(view.state).length < view.viewport.to && !transactions.some(isRedrawRequested)
+      if ((isComposing || isUnparsed) && !viewportMoved) {
         const { decorations, atomic } = this.drawn
         this.drawn = { decorations: decorations.map(changes), atomic: atomic.map(changes) }
       } else if (viewportChanged || transactions.some(needsRedraw)) this.drawn = draw(view)

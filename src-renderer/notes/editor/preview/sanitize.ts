@@ -67,10 +67,10 @@ export async function sanitizeHtml(html: string): Promise<DocumentFragment> {
   return fragment
 }
 
-/** Merely parsing a style makes the browser report a violation of the content security policy. Safety does not rest on this. */
+/** Merely parsing a style or a handler makes the browser report a violation of its policy. Safety does not rest on this. */
 export function withoutInlineStyles(html: string): string {
   return html
     .replace(/<(\/?)style\b/gi, '<$1template')
     .replace(/<base\b/gi, '<wbr')
-    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/(\s)style(?=\s*=)/gi, '$1data-style'))
+    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/(\s)(style|on[a-z]+)(?=\s*=)/gi, '$1data-$2'))
 }
