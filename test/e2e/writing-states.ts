@@ -7,6 +7,11 @@ import { someNotes } from './support/worlds.ts'
 /** The usual notes, with this text in the one that opens. */
 const withText = (body: string) => (main: FakeMain) => {
   const [first, ...others] = someNotes
+  main.answers['links/resolve'] = async ({ links }) =>
+    links.map(({ name }) => {
+      const found = main.notes.list().find(({ title }) => title.startsWith(name))
+      return found === undefined ? null : { id: found.id, title: found.title }
+    })
   for (const note of [{ ...first, body, tags: ['kitchen'], age: 0 }, ...others])
     main.notes.add(note)
 }

@@ -54,13 +54,14 @@ class Checkbox extends WidgetType {
     const box = element('span', '', target)
     target.addEventListener('mousedown', (event) => event.preventDefault())
     target.addEventListener('click', (event) => {
-      if (!toggle(view, view.posAtDOM(box))) event.preventDefault()
+      const [at, hadFocus] = [view.posAtDOM(box), document.activeElement === input]
+      if (!toggle(view, at)) event.preventDefault()
+      if (hadFocus && document.activeElement !== input) focusBoxAt(view, at)
     })
     this.updateDOM(box)
     return box
   }
 
-  /** The element stays, and with it the keyboard focus. */
   override updateDOM(box: HTMLElement): boolean {
     const target = box.firstChild as HTMLElement
     const input = target.firstChild as HTMLInputElement
@@ -71,6 +72,12 @@ class Checkbox extends WidgetType {
     else target.dataset.state = this.#state
     return true
   }
+}
+
+/** The editor may build the line anew, which drops the keyboard focus. */
+function focusBoxAt(view: EditorView, at: number): void {
+  const boxes = [...view.contentDOM.querySelectorAll<HTMLElement>('.md-task-box > input')]
+  boxes.find((box) => view.posAtDOM(box) === at)?.focus({ preventScroll: true })
 }
 
 /** `at` is the start of the box or of its bullet. Works in the reading view too. */

@@ -1,0 +1,141 @@
+/**
+ * What the editor costs the window's thread, in processor time: a key, beside a bare CodeMirror with the same text, and each frame
+ * of scrolling through a note full of pictures, tables and formulas.
+ */
+import { fileURLToPath } from 'node:url'
+import { type Browser, chromium, type Page } from '@playwright/test'
+import { build, type Rolldown } from 'vite'
+import { findChromium } from '../e2e/support/chromium.ts'
+import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { figuresOf } from './editing/figures.ts'
+import { inTurns, timesOf } from './speed/turns.ts'
+import { illustrated, picture, pictureCount, proseOf } from './writing/texts.ts'
+
+const viewport = { width: 1440, height: 900 }
+const typed = 'the loaf came out well and we ate half of it warm '
+/** Between two keys, in ms: a quick typist. */
+const pauseMs = 60
+/** Pixels for each frame: a fast turn of the wheel. */
+const scrollStep = 120
+
+export async function benchWriting(print: (line: object) => void): Promise<void> {
+  const script = await bareEditor()
+  const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] })
+  const { device, close } = await startGroup(['Laptop'])
+  try {
+    for (const [note, units] of Object.entries({ '5 KB': 5_000, '1 MB': 1_000_000 })) {
+      const text = proseOf(units)
+      const contenders = {
+        quire: (page: Page) => openNote(page, device(0), text),
+        bare: (page: Page) => openBare(page, script, text, true),
+        plainText: (page: Page) => openBare(page, script, text, false),
+      }
+      const medians = await inTurns(contenders, (open) => inPage(browser, open, typing))
+      const timesBare = timesOf('bare', 'keyMs', medians)
+      print({ note, ...medians, timesBare, timesPlainText: timesOf('plainText', 'keyMs', medians) })
+    }
+    await addPictures(device(0))
+    const open = (page: Page) => openNote(page, device(0), illustrated())
+    const note = '200 pictures, 50 tables, 100 formulas'
+    print({ note, ...(await inPage(browser, open, scrolling)) })
+  } finally {
+    await browser.close()
+    await close()
+  }
+}
+
+async function bareEditor(): Promise<string> {
+  const entry = fileURLToPath(new URL('./writing/bare-editor.ts', import.meta.url))
+  const built = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    build: { write: false, lib: { entry, formats: ['iife'], name: 'bare' } },
+  })) as Rolldown.RolldownOutput[]
+  return built[0]?.output[0].code ?? ''
+}
+
+async function openBare(page: Page, script: string, text: string, isMarkdown: boolean) {
+  await page.addScriptTag({ content: script })
+  await page.evaluate(`showEditor(${JSON.stringify(text)}, ${isMarkdown})`)
+}
+
+/** The window opens the newest note. */
+async function openNote(page: Page, device: HeadlessDevice, body: string): Promise<void> {
+  await device.call('POST', '/v1/notes', { body })
+  await page.goto(device.ready.open)
+  await page.locator('.cm-line').first().waitFor()
+}
+
+async function addPictures(device: HeadlessDevice): Promise<void> {
+  const headers = {
+    authorization: `Bearer ${device.apiFile().token}`,
+    'content-type': 'application/octet-stream',
+  }
+  for (let at = 0; at < pictureCount; at++) {
+    const body = picture(at) as BodyInit
+    const answer = await fetch(`${device.ready.api}/v1/files/${at}.png`, {
+      method: 'PUT',
+      headers,
+      body,
+    })
+    if (!answer.ok) throw new Error(`picture ${at} was refused: ${await answer.text()}`)
+  }
+}
+
+/** The processor time that the page's thread has used, in ms. */
+type Meter = () => Promise<number>
+
+async function inPage<T>(
+  browser: Browser,
+  open: (page: Page) => Promise<void>,
+  measure: (page: Page, usedMs: Meter) => Promise<T>,
+): Promise<T> {
+  const page = await browser.newPage({ viewport })
+  try {
+    await open(page)
+    const session = await page.context().newCDPSession(page)
+    await session.send('Performance.enable', { timeDomain: 'threadTicks' })
+    return await measure(page, async () => {
+      const { metrics } = await session.send('Performance.getMetrics')
+      return 1_000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
+    })
+  } finally {
+    await page.close()
+  }
+}
+
+/** Until the parser has reached the cursor. */
+async function idle(page: Page, usedMs: Meter): Promise<void> {
+  for (let before = Number.NEGATIVE_INFINITY; (await usedMs()) - before > 15; ) {
+    before = await usedMs()
+    await page.waitForTimeout(1_000)
+  }
+}
+
+async function typing(page: Page, usedMs: Meter): Promise<{ keyMs: number }> {
+  await page.locator('.cm-content').press('Control+End')
+  await idle(page, usedMs)
+  // The first keys find code that was never run.
+  await page.keyboard.type(typed, { delay: pauseMs / 2 })
+  const before = await usedMs()
+  await page.keyboard.type(typed, { delay: pauseMs })
+  return { keyMs: ((await usedMs()) - before) / typed.length }
+}
+
+async function scrolling(page: Page, usedMs: Meter): Promise<object> {
+  await idle(page, usedMs)
+  const frame = `new Promise((drawn) => {
+    const scroller = document.querySelector('.cm-scroller')
+    scroller.scrollTop += ${scrollStep}
+    requestAnimationFrame(() => setTimeout(() => drawn(scroller.scrollTop + scroller.clientHeight + 2 >= scroller.scrollHeight)))
+  })`
+  const frames: number[] = []
+  for (let [isAtEnd, before] = [false, await usedMs()]; !isAtEnd; ) {
+    isAtEnd = await page.evaluate<boolean>(frame)
+    const now = await usedMs()
+    frames.push(now - before)
+    before = now
+  }
+  const framesOver32Ms = frames.filter((ms) => ms > 32).length
+  return { ...figuresOf(frames), framesOver32Ms }
+}
