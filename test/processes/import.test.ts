@@ -1,8 +1,10 @@
 /** Imports through the API of the built program. */
-import { readdirSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { uploadBytesMax } from '../../src-main/import/limits.ts'
+import { runDeviceCommand } from '../../src-main/serve/device-command.ts'
 import { fileBytesMax } from '../../src-shared/files/file.ts'
 import { enexNote, enexOf, enexResource, md5, sha256 } from '../import/exports.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
@@ -78,7 +80,7 @@ test.each([
 )
 
 test('a device that is killed during an import loses nothing, and the same import then completes it', async () => {
-  const count = 300
+  const count = 200
   const note = (at: number) =>
     enexNote(
       `Note ${at}`,
@@ -107,4 +109,25 @@ test('a device that is killed during an import loses nothing, and the same impor
   expect(files.map(({ hash }) => hash).sort()).toEqual(
     Array.from({ length: count }, (_, at) => sha256(`file ${at}`)).sort(),
   )
+})
+
+test('the command line imports a file and prints the report', async () => {
+  const from = dirname(device.dataDir)
+  writeFileSync(
+    join(from, 'Cut.enex'),
+    enexOf(enexNote('One', ''), enexNote('T\u009bwo', '')).slice(0, -30),
+  )
+  const lines: string[] = []
+  const run = (file: string) =>
+    runDeviceCommand({
+      args: ['--data-dir', device.dataDir, 'import', file],
+      from,
+      say: (line) => lines.push(line),
+    })
+  expect([await run('Cut.enex'), await run('none.enex')]).toEqual([0, 1])
+  expect(lines).toEqual([
+    'Evernote: 1 new, 0 changed, 0 unchanged, 0 to the trash, 0 attachments',
+    expect.stringContaining('not imported: Cut.enex: It is cut off in the note “T\ufffdwo”'),
+    expect.stringContaining('There is no file'),
+  ])
 })

@@ -184,7 +184,7 @@ function usualAnswers(main: FakeMain): {
   [N in CallName]: (ask: Calls[N]['ask']) => Calls[N]['answer'] | Promise<Calls[N]['answer']>
 } {
   const { notes, state } = main
-  let chosen: Calls['imports/add']['ask']['parts'] = []
+  const chosen = chosenFiles.get(main) ?? []
   return {
     'status/get': () => steadied(state.status),
     'status/alive': () => ({ install: 'fake', window: 'page-1' }),
@@ -245,7 +245,7 @@ function usualAnswers(main: FakeMain): {
     'tasks/list': () => ({ tasks: [], total: 0 }),
     'tasks/tick': () => ok(null),
     'imports/add': ({ isFirst, parts }) => {
-      chosen = [...(isFirst ? [] : chosen), ...parts]
+      chosenFiles.set(main, [...(isFirst ? [] : chosen), ...parts])
       return ok(null)
     },
     'imports/preview': () => {
@@ -340,6 +340,8 @@ function usualAnswers(main: FakeMain): {
     },
   }
 }
+
+const chosenFiles = new WeakMap<FakeMain, Calls['imports/add']['ask']['parts']>()
 
 function importAll(main: FakeMain, files: Calls['files/import']['ask']['files']) {
   const refused: { path: string; reason: string }[] = []

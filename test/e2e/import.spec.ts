@@ -1,0 +1,98 @@
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page, test } from '@playwright/test'
+import iconv from 'iconv-lite'
+import { rawZip } from '../app/transfer/raw-zip.ts'
+import { enexNote, enexOf, enexResource, md5 } from '../import/exports.ts'
+import { type Device, Devices } from './support/real-members.ts'
+
+/** The import dialog, on a real device. */
+
+test.describe.configure({ mode: 'serial' })
+
+const devices = new Devices()
+let device: Device
+
+test.beforeAll(async () => {
+  device = await devices.start('Laptop')
+})
+test.afterAll(() => devices.end())
+test.beforeEach(async ({ page }) => {
+  await page.goto(device.open)
+  await expect(page.getByText(/saved on\s+this device/).first()).toBeVisible()
+})
+
+const choose = (page: Page, name: string, data: string | Uint8Array) =>
+  page
+    .getByLabel('Files to import')
+    .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(data) })
+const press = (page: Page, name: string) =>
+  page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
+
+test('shows what was found, imports it, reports, and undoes it', async ({ page }) => {
+  const dialog = page.getByRole('dialog')
+  const enex = enexOf(
+    enexNote(
+      'Rome',
+      `<div>Go early</div><en-media hash="${md5('map')}"/>`,
+      enexResource('map.pdf', 'map', 'application/pdf'),
+    ),
+    enexNote('Passwords', '<en-crypt>U0VD</en-crypt>'),
+  )
+  await choose(page, 'Trips.enex', enex)
+  await expect(dialog.getByRole('heading', { name: 'Import from Evernote' })).toBeVisible()
+  await expect(dialog.getByRole('list', { name: 'Found' }).getByRole('listitem')).toHaveText([
+    '2 notes',
+    '1 notebook',
+    '1 attachment',
+  ])
+  await expect(dialog).toContainText('A passage in it is encrypted')
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  await press(page, 'Cancel')
+  await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)
+
+  await choose(page, 'Trips.enex', enex)
+  await press(page, 'Import')
+  await expect(dialog).toContainText('2 notes are new')
+  await press(page, 'Done')
+  await expect(page.getByRole('option', { name: /Rome/ })).toBeVisible()
+
+  await choose(page, 'Trips.enex', enex)
+  await expect(dialog).toContainText('2 notes are already in Quire')
+  await press(page, 'Cancel')
+
+  await page.getByRole('button', { name: 'Import', exact: true }).click()
+  await page.getByRole('button', { name: 'Undo last import…' }).click()
+  await press(page, 'Undo import')
+  await expect(dialog).toContainText('2 notes were moved to the trash')
+  await press(page, 'Done')
+  await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)
+})
+
+test('lets the user choose the code page of a zip’s names', async ({ page }) => {
+  await choose(
+    page,
+    'notes.zip',
+    rawZip([{ name: iconv.encode('회의록.md', 'cp949'), data: 'text', flags: 0, system: 0 }]),
+  )
+  await page.getByRole('dialog').getByRole('combobox').selectOption({ label: 'Korean: 회의록.md' })
+  await expect(page.getByRole('dialog')).toContainText('File names are read as')
+  await press(page, 'Import')
+  await press(page, 'Done')
+  await expect(page.getByRole('option', { name: /회의록/ })).toBeVisible()
+})
+
+test('shows progress, and Cancel keeps what has arrived until it is undone', async ({ page }) => {
+  // Each attachment waits for the disk, which leaves time to cancel.
+  const notes = Array.from({ length: 1_000 }, (_, at) =>
+    enexNote(`Scan ${at}`, '', enexResource('f.txt', `${at}`, 'text/plain')),
+  )
+  await choose(page, 'Scans.enex', enexOf(...notes))
+  await press(page, 'Import')
+  await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
+    /^[\d,]{2,} of 2,000 items$/,
+  )
+  await press(page, 'Cancel')
+  await expect(page.getByRole('heading', { name: 'Import cancelled' })).toBeVisible()
+  await press(page, 'Undo import')
+  await expect(page.getByRole('dialog')).toContainText('moved to the trash')
+})
