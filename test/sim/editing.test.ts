@@ -52,6 +52,8 @@ test.each([
   [803707303, 'both split a line alike, and one moves the first part past the next line'],
   [804003528, 'one has a line in both versions from an earlier merge, the other in the new one'],
   [804003784, 'a line under a new heading brings back the heading above that one'],
+  [803467716, 'a line that is equal on both sides has a loose match in an earlier entry'],
+  [803469157, 'one rewrites the line above a list, and the other edits an item of it'],
   [4715, 'power fails after a choice was refused, with words typed behind it'],
 ])('seed %i: %s', (seed) => {
   expect(runEditing(1, seed).failed).toEqual([])

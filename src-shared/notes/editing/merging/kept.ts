@@ -54,9 +54,16 @@ function keptFor(
   /** An item that comes back alone would otherwise join the list above, under another date or name. */
   const keepLabel = (item: number) => {
     const label = leads[item] as number
+    if (kept.has(label)) return
     if (!isListed(base[item] as Unit) || base[item]?.head !== -1 || !isLabel(versions.base, label))
       return
-    if (isListed(base[label - 1] as Unit) && areGone(label, item + 1)) kept.add(label)
+    if (!isListed(base[label - 1] as Unit) || !areGone(label, item + 1)) return
+    // If the deleter wrote something in its place, that parts the lists.
+    const above = blocks.slice(0, blockOf[label]).findLast((block) => block[deleter] !== null)
+    const end = above?.[deleter]?.to ?? 0
+    const isReplaced =
+      end < versions[deleter].units.length && !blocks.some((block) => block[deleter]?.from === end)
+    if (!isReplaced) kept.add(label)
   }
   const keepWhole = (unit: number) => {
     let root = unit
