@@ -181,6 +181,7 @@ export async function openLocked(own: {
     log,
     offload: options.offload ?? noOffload,
     listener: listener.value,
+    isPortAutomatic: options.listen.port === 0,
     channel,
     settings: { ...settings.value, peerPort: listener.value.port },
     discovery,

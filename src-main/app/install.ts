@@ -46,6 +46,8 @@ export interface InstallPorts {
   readonly offload: Offload
   /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
+  /** The user has named no peer port. */
+  readonly isPortAutomatic: boolean
   readonly channel: ChannelOf
   readonly settings: DeviceSettings
   /** Whether others are looked for, and found, by multicast. */
@@ -161,6 +163,11 @@ export class Install {
       memberships,
       neighbourhood,
       name,
+      isPortAutomatic: ports.isPortAutomatic,
+      portChanged: () => {
+        this.#keep({ peerPort: listener.port })
+        this.#events.tell({ name: 'device', event: { id: this.id } })
+      },
       isGuessedAt: () => this.#settings.isGuessedAt,
       guessedAt: (isGuessedAt) => {
         if (this.#settings.isGuessedAt !== isGuessedAt) this.#keep({ isGuessedAt })

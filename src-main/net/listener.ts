@@ -125,6 +125,11 @@ export class PeerListener {
     return this.#options.zones?.() ?? []
   }
 
+  /** The next `start` takes any free port. */
+  forgetPort(): void {
+    this.#port = 0
+  }
+
   /** 0: none yet. */
   get port(): number {
     return this.#port

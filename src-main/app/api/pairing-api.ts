@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
 import type { Credential } from '../../identity/credential.ts'
@@ -20,6 +20,9 @@ import { refusalOf } from './access.ts'
 import type { AddDevice, Refused } from './device-api.ts'
 
 export interface PairingPorts {
+  /** The user has named no peer port. */
+  readonly isPortAutomatic: boolean
+  portChanged(): void
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
@@ -152,6 +155,14 @@ export class PairingApi {
     opened: Outcome<PairingState, Refused>,
   ): Promise<Outcome<PairingState, Refused>> {
     if (!opened.ok || (await this.#listening.hurry())) return opened
+    // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
+    if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
+      this.#ports.listener.forgetPort()
+      if (await this.#listening.hurry()) {
+        this.#ports.portChanged()
+        return ok(await this.state())
+      }
+    }
     this.stop()
     const at = this.#ports.listener.addresses[0] ?? ''
     const message = `This device cannot be reached at ${at}: another program uses the port.`

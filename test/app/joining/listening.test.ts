@@ -1,4 +1,4 @@
-import { connect } from 'node:net'
+import { connect, createServer } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 import { Listening, lingerMs, retryMs } from '../../../src-main/app/joining/listening.ts'
 import { type Credential, newCredential } from '../../../src-main/identity/credential.ts'
@@ -105,6 +105,19 @@ test('a device alone listens nowhere, until it shows a code', async () => {
   expect(await isListening(device.peerAddress)).toBe(false)
   const { address } = value(await device.pairing.open())
   expect(address).toBe(device.peerAddress)
+  expect(await isListening(address)).toBe(true)
+})
+
+test('a device alone whose port was taken meanwhile shows its code at another', async () => {
+  const house = new Household()
+  ends.push(() => house.close())
+  const device = await house.start('Laptop')
+  const taken = device.peerAddress
+  const other = createServer().listen(Number(taken.split(':')[1]), '127.0.0.1')
+  ends.push(async () => void other.close())
+  expect(await isListening(taken)).toBe(true)
+  const { address } = value(await device.pairing.open())
+  expect([address === taken, address]).toEqual([false, device.peerAddress])
   expect(await isListening(address)).toBe(true)
 })
 
