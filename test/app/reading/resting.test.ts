@@ -54,7 +54,7 @@ async function seen(device: Device) {
     found,
     titles: listed.notes.map(({ title }) => title),
     zip,
-    again,
+    again: { ...again, id: 'new for each import' },
   }
 }
 

@@ -37,9 +37,10 @@ test('12 (raft-dev 2015, atomix/copycat#23): a new leader changes nothing before
   await world.run(300)
   const { storage } = world.process(next.id)
   expect(next.believed.last).toBeGreaterThan(last)
-  expect(storage.entries(last + 1, next.believed.last + 1, Number.POSITIVE_INFINITY)).toMatchObject(
-    { ok: true, value: [{ type: 'EntryNormal' }] },
-  )
+  // Beside the empty entry that stands for the change, members may announce which format they read.
+  const added = storage.entries(last + 1, next.believed.last + 1, Number.POSITIVE_INFINITY)
+  expect(added.value[0]).toMatchObject({ data: null })
+  expect(new Set(added.value.map(({ type }) => type))).toEqual(new Set(['EntryNormal']))
   world.network.censor = (message) => message
   world.start(world.member(5))
   await endWell(world)
