@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
 import type { Credential } from '../../identity/credential.ts'
@@ -147,20 +147,23 @@ export class PairingApi {
   async open(): Promise<Outcome<PairingState, Refused>> {
     await this.#ports.memberships.settled()
     this.#hosting.close()
-    return this.#listenFor(this.#newcomer.open())
+    return this.#listenFor(() => this.#newcomer.open())
   }
 
   /** Opens the port for a code that is shown, or withdraws the code. */
   async #listenFor(
-    opened: Outcome<PairingState, Refused>,
+    open: () => Outcome<PairingState, Refused>,
   ): Promise<Outcome<PairingState, Refused>> {
+    const opened = open()
     if (!opened.ok || (await this.#listening.hurry())) return opened
     // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
     if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
       this.#ports.listener.forgetPort()
       if (await this.#listening.hurry()) {
         this.#ports.portChanged()
-        return ok(await this.state())
+        // A code is shown with its address, and has a key of its own.
+        const reopened = open()
+        if (!reopened.ok || (await this.#listening.hurry())) return reopened
       }
     }
     this.stop()
@@ -179,7 +182,7 @@ export class PairingApi {
     const refused = refusalOf(await this.#ports.memberships.settled())
     if (refused !== null) return fail(refused)
     if (this.#newcomer.close().state === 'joining') return fail(beingAdded)
-    return this.#listenFor(this.#hosting.open())
+    return this.#listenFor(() => this.#hosting.open())
   }
 
   async answer(isWelcome: boolean): Promise<PairingState> {
