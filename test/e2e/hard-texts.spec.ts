@@ -78,6 +78,8 @@ test('a line that nobody wrote is shown in part, and more of it to whoever asks 
   await page.goto(main.open)
   const shown = async () => (await text(page).innerText()).length
   await expect(text(page)).toContainText('first')
+  await page.getByRole('button', { name: 'more characters' }).hover()
+  await page.mouse.wheel(0, 900)
   await expect(text(page)).toContainText('short')
   const before = await shown()
   expect(before).toBeLessThan(10_000)

@@ -113,17 +113,18 @@ test('two who type at once in one place both keep their words', async () => {
     pageOf(laptop).keyboard.type(' [from the laptop]', { delay: 15 }),
     pageOf(desktop).keyboard.type(' [from the desktop]', { delay: 15 }),
   ])
+  // No cursor is in the heading, so its mark is hidden.
   const said = () => Promise.all([laptop, desktop, nas].map((each) => linesOn(pageOf(each))))
   await expect
     .poll(async () => {
       const all = await said()
       return new Set(all).size === 1 && all[0]?.length
     })
-    .toBe('# Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'.length)
+    .toBe('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'.length)
   const letters = (value: string) => [...value].sort().join('')
   const [shown] = await said()
   expect(letters(shown ?? '')).toBe(
-    letters('# Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'),
+    letters('Shopping\n\nmilk and eggs [from the laptop] [from the desktop]'),
   )
 })
 
