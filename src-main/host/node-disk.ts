@@ -191,7 +191,10 @@ export class NodeDisk implements Disk {
 }
 
 /** Runs `work` on the directory `root`, which is made if it is missing, and closes the files afterwards. */
-export async function withDisk(root: string, work: (disk: NodeDisk) => Promise<void>): Promise<void> {
+export async function withDisk(
+  root: string,
+  work: (disk: NodeDisk) => Promise<void>,
+): Promise<void> {
   const disk = new NodeDisk(root)
   try {
     await disk.makeDir('')

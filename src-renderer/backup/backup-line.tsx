@@ -39,7 +39,9 @@ export function MirrorLine({ status, onOpen }: MirrorLineProps) {
   return (
     <button type="button" className="backup-line attention" onClick={onOpen}>
       <CircleAlert size={15} aria-hidden />
-      <span>{status.error === null ? 'The mirror skipped some files' : 'The mirror is paused'}</span>
+      <span>
+        {status.error === null ? 'The mirror skipped some files' : 'The mirror is paused'}
+      </span>
     </button>
   )
 }

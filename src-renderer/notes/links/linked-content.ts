@@ -1,11 +1,12 @@
 /** Another note, or a part of it, as it is now: for embeds and previews. */
-import { frontMatterOf, listUnder } from '../../../src-shared/notes/front-matter.ts'
+
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { frontMatterOf, listUnder } from '../../../src-shared/notes/front-matter.ts'
 import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'

@@ -1,7 +1,6 @@
 /** Validation that does not depend on the state. It runs before a device queues a command, and again when members apply it. */
 import { fitsInBytes, isWellFormed } from '../../base/utf8.ts'
 import type { ChangeNote, ForgetPast, NoteCommand } from './command.ts'
-import { isDigestHex } from './digest.ts'
 import type { FieldValue } from './field-map.ts'
 import {
   bodyBytesMax,
@@ -16,6 +15,7 @@ import {
   titleLengthMax,
 } from './limits.ts'
 import type { Origin, Taken } from './note.ts'
+import { isDigestHex } from './sha256.ts'
 import { type Changes, insertsWithin, weightOf } from './splice.ts'
 
 /** Why the command is invalid, or null. The decoder checks types; apply checks that changes fit the text. */

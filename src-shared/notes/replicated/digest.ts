@@ -30,10 +30,6 @@ export function digestHex(digest: Digest): string {
   return toHex(bytes)
 }
 
-export function isDigestHex(text: string): boolean {
-  return /^[0-9a-f]{64}$/.test(text)
-}
-
 export function digestFromHex(hex: string): Digest {
   const digest = newDigest()
   for (let at = 0; at < digest.length; at++) {

@@ -5,10 +5,10 @@ import { isWellFormed } from '../../base/utf8.ts'
 import { areAddresses, isDeviceName, isFormat, isPin, isVotersMost } from '../../members/context.ts'
 import type { MemberEntry } from '../../members/member.ts'
 import { originFrom } from './command-tuple.ts'
-import { isDigestHex } from './digest.ts'
 import { readFieldMap } from './field-map.ts'
 import { entryBytesMax, partsMax } from './limits.ts'
 import type { AppliedChange, Kept, LastSeq, Note, Purged, Receipt, Series } from './note.ts'
+import { isDigestHex } from './sha256.ts'
 import { parseChanges } from './splice.ts'
 
 type Fields = Readonly<Record<string, unknown>>

@@ -22,3 +22,7 @@ export function sha256Hex(data: Hashed): string {
     toHex(portable(typeof data === 'string' ? toUtf8(data) : data))
   )
 }
+
+export function isDigestHex(text: string): boolean {
+  return /^[0-9a-f]{64}$/.test(text)
+}

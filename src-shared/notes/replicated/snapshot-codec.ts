@@ -17,10 +17,11 @@ import type { MemberEntry } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
 import { awake } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
-import { addToDigest, digestFromHex, digestHex, isDigestHex, newDigest } from './digest.ts'
+import { addToDigest, digestFromHex, digestHex, newDigest } from './digest.ts'
 import type { Note, Series } from './note.ts'
 import { readMember, readNote, readPurged, readSeries } from './record-fields.ts'
 import { renameFromTuple, renameToTuple } from './renaming.ts'
+import { isDigestHex } from './sha256.ts'
 import {
   type FrozenNotesState,
   type NotesState,

@@ -32,7 +32,11 @@ function remember(state: EditorState): void {
   if (note === null) return
   const folds: Span[] = []
   foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }))
-  const own = { note, length: state.doc.length, folds: folds.sort((a, b) => a.from - b.from).slice(0, foldsMax) }
+  const own = {
+    note,
+    length: state.doc.length,
+    folds: folds.sort((a, b) => a.from - b.from).slice(0, foldsMax),
+  }
   const others = readAll().filter((each) => each.note !== note)
   const all = folds.length === 0 ? others : [own, ...others]
   tryToStore(localStorage, key, JSON.stringify(all.slice(0, notesMax)))
