@@ -13,11 +13,17 @@ interface Rule {
   readonly packages: readonly string[]
 }
 
-const base = ['src-shared/base']
+const base = ['src-shared/base', 'src-shared/i18n']
 const raftLayer = [...base, 'src-main/raft']
 const stores = [...base, 'src-shared/notes', 'src-main/disk']
 const windowLayer = ['src-shared', 'src-renderer/ui', 'src-renderer/bridge.ts']
-const windowPackages = ['react', 'react-dom', 'lucide-react', '@tanstack/react-virtual']
+const windowPackages = [
+  'react',
+  'react-dom',
+  'lucide-react',
+  '@tanstack/react-virtual',
+  '@base-ui/react',
+]
 const belowShells = [
   'raft',
   'replica',
@@ -36,6 +42,7 @@ const belowShells = [
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
   'src-shared/base': { modules: [], packages: [] },
+  'src-shared/i18n': { modules: [], packages: ['intl-messageformat'] },
   'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
     modules: [...base, 'src-shared/notes/front-matter.ts', 'src-shared/files/fold.ts'],
@@ -160,7 +167,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/serve': {
     modules: [
       'src-main/import/limits.ts',
-      'src-shared/base',
+      ...base,
       'src-shared/files',
       'src-shared/ipc',
       'src-main/app',
@@ -172,7 +179,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/shell': {
     modules: [
-      'src-shared/base',
+      ...base,
       'src-shared/files',
       'src-shared/ipc',
       'src-shared/notes/replicated/limits.ts',
@@ -203,7 +210,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: ['src-shared', 'src-renderer'],
     packages: [...windowPackages, '@codemirror/*', '@fontsource-variable/*'],
   },
-  'src-renderer/ui': { modules: ['src-shared/base'], packages: windowPackages },
+  'src-renderer/ui': { modules: base, packages: windowPackages },
   'src-renderer/bridge.ts': {
     modules: [
       'src-shared',

@@ -1,0 +1,76 @@
+import { createRoot } from 'react-dom/client'
+import '@fontsource-variable/inter/wght.css'
+import '@fontsource-variable/source-serif-4/wght.css'
+import '@fontsource-variable/source-serif-4/wght-italic.css'
+import '@fontsource-variable/jetbrains-mono/wght.css'
+import './styles/tokens.css'
+import './styles/base.css'
+import { followAddress } from './app/address.ts'
+import { App } from './app/app.tsx'
+import { createLooks } from './app/appearance.ts'
+import { createLayout } from './app/layout-store.ts'
+import { openBridge } from './bridge.ts'
+import { createDevices } from './devices/devices-store.ts'
+import { shortenParseSlices } from './notes/editor/parse-slices.ts'
+import { createNotes } from './notes/notes.ts'
+import { createStatus } from './status/status-store.ts'
+import { createNotices } from './ui/announce.ts'
+
+shortenParseSlices()
+
+const looks = createLooks()
+const bridge = openBridge()
+const status = createStatus(bridge)
+const notices = createNotices()
+const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: status.status })
+const layout = createLayout()
+followAddress(notes, layout)
+bridge.choose(looks.get().theme)
+looks.subscribe(() => bridge.choose(looks.get().theme))
+
+// A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
+addEventListener('beforeunload', (event) => {
+  const isKept = notes.keeping.now()
+  const mayLose = bridge.connection.get().kind !== 'elsewhere' && notes.unconfirmed.isAtRisk()
+  if (bridge.shell === 'browser' && (mayLose || !isKept)) event.preventDefault()
+})
+// Reload if a different device answers. Unsent edits stay in the tab's storage for the original device.
+bridge.connection.subscribe(() => {
+  if (bridge.connection.get().kind === 'elsewhere') location.reload()
+})
+addEventListener('pagehide', () => notes.keeping.now())
+bridge.hearLeaving(() => notes.unconfirmed.handOver())
+
+/** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
+const facesMsMax = 400
+
+const place = document.getElementById('page')
+if (place !== null) {
+  await facesLoaded()
+  createRoot(place).render(
+    <App
+      models={{
+        bridge,
+        notes,
+        devices: createDevices(bridge),
+        status,
+        layout,
+        looks,
+      }}
+    />,
+  )
+}
+
+/** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */
+async function facesLoaded(): Promise<void> {
+  const faces = ['Inter', 'Source Serif 4', 'JetBrains Mono']
+  await Promise.race([
+    Promise.allSettled(faces.map((face) => document.fonts.load(`1em "${face} Variable"`))),
+    new Promise((resolve) => setTimeout(resolve, facesMsMax)),
+  ])
+}
+
+/** The server's CSP nonce for this page. Browsers expose it only through the `nonce` property. */
+function nonceOfPage(): string {
+  return document.querySelector<HTMLElement>('meta[property="csp-nonce"]')?.nonce ?? ''
+}

@@ -1,0 +1,26 @@
+/** The language of the window. It is fixed when the page loads, so changing it reloads the page. */
+import {
+  chooseLanguage,
+  isLanguage,
+  type LanguageSetting,
+  loadCatalogue,
+} from '../../src-shared/i18n/languages.ts'
+import { setLanguage } from '../../src-shared/i18n/translate.ts'
+import { tryToStore } from './storage.ts'
+
+const key = 'quire.language'
+
+export function languageSetting(): LanguageSetting {
+  const stored = localStorage.getItem(key)
+  return isLanguage(stored) ? stored : 'system'
+}
+
+export function storeLanguageSetting(setting: LanguageSetting): void {
+  tryToStore(localStorage, key, setting)
+}
+
+export async function applyLanguage(): Promise<void> {
+  const language = chooseLanguage(languageSetting(), navigator.languages)
+  setLanguage(language, await loadCatalogue(language))
+  document.documentElement.lang = language
+}
