@@ -1,7 +1,9 @@
 /** The window's calls for backups and the mirror, and their responses. */
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../base/ids.ts'
+import type { Translatable } from '../i18n/fields.ts'
 import { call } from './call.ts'
+import type { ReportLine } from './imports.ts'
 
 export interface BackupInfo {
   /** The backup's own folder. */
@@ -20,7 +22,7 @@ export interface BackupInfo {
   readonly verified: boolean
 }
 
-export interface BackupStatus {
+export interface BackupStatus extends Translatable<'error'> {
   /** Where the daily backup goes; null: there is none. */
   readonly folder: string | null
   readonly isRunning: boolean
@@ -31,13 +33,13 @@ export interface BackupStatus {
   readonly isOverdue: boolean
 }
 
-export interface MirrorStatus {
+export interface MirrorStatus extends Translatable<'error'> {
   readonly folder: string
   readonly isUpToDate: boolean
   /** Why the folder cannot be updated now. Quire keeps trying. */
   readonly error: string | null
   /** The first files that could not be read or written. */
-  readonly skipped: readonly { readonly path: string; readonly reason: string }[]
+  readonly skipped: readonly ReportLine[]
 }
 
 export interface BackedUpNote {

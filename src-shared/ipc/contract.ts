@@ -5,6 +5,8 @@
  */
 
 import type { DeviceId, NoteId } from '../base/ids.ts'
+import type { Translatable } from '../i18n/fields.ts'
+import type { Message } from '../i18n/message.ts'
 import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
 import type { TextStep } from '../notes/editing/document.ts'
@@ -198,7 +200,7 @@ export interface ImportReport {
   /** Number of created or changed notes. */
   readonly imported: number
   readonly unchanged: number
-  readonly refused: readonly { readonly path: string; readonly reason: string }[]
+  readonly refused: readonly ReportLine[]
   /** What was imported, but not quite as it was. */
   readonly warnings?: readonly ReportLine[]
   /** These four are absent from the reports on single batches of files. `id` is for undo. */
@@ -298,14 +300,15 @@ export interface MemberStatus {
   readonly lastSeen: string | null
 }
 
-export interface Voting {
+export interface Voting extends Translatable<'sentence'> {
   /** Maximum number of voters. */
   readonly most: VotersMost
   /** Tells the user which devices vote and why; null if the group is so small that all vote. */
   readonly sentence: string | null
 }
 
-export interface Status {
+export interface Status
+  extends Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence'> {
   readonly device: { readonly id: DeviceId; readonly name: string; readonly role: DeviceRole }
   readonly cluster: {
     readonly id: string
@@ -339,7 +342,7 @@ export interface Status {
 }
 
 /** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */
-export interface SteadyStatus {
+export interface SteadyStatus extends Translatable<'sentence'> {
   readonly sentence: string
   /** Edits have waited on this device alone for a second. */
   readonly isWaiting: boolean
@@ -365,6 +368,7 @@ export interface Diagnostics {
     readonly waiting: number
     /** Why they cannot be written now, for the user. Edits are saved all the same. */
     readonly failure?: string
+    readonly failureI18n?: Message
   }
   readonly outbox: { readonly commands: number; readonly oldest: string | null }
   readonly stateHash: {
@@ -381,7 +385,7 @@ export interface Diagnostics {
 }
 
 /** The result of one diagnostic check, worded for the user. */
-export interface Finding {
+export interface Finding extends Translatable<'what' | 'detail'> {
   readonly what: string
   readonly state: 'good' | 'warn' | 'bad'
   readonly detail: string
@@ -400,7 +404,7 @@ export interface Nearby {
   readonly state: 'waiting' | 'other'
 }
 
-export interface PairingState {
+export interface PairingState extends Translatable<'detail'> {
   readonly state:
     | 'closed'
     | 'waiting'
@@ -433,7 +437,7 @@ export interface JoiningProgress {
 }
 
 /** A refusal in words for a person: what happened, what was kept, what to do. */
-export interface Refusal {
+export interface Refusal extends Translatable<'message' | 'warning'> {
   readonly kind: string
   readonly message: string
   /** The part of the message that the user must read before trying again. */
@@ -465,6 +469,7 @@ export interface Consequences {
   readonly allowed: boolean
   /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
   readonly lines: readonly string[]
+  readonly linesI18n?: readonly Message[]
 }
 
 /** An irreversible action. The user must type `confirm` first. */

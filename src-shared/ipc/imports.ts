@@ -1,4 +1,5 @@
 /** What a device tells about an import before, while and after it runs. */
+import type { Translatable } from '../i18n/fields.ts'
 
 export interface ImportFormat {
   /** The name in the API, such as `enex`. */
@@ -7,7 +8,7 @@ export interface ImportFormat {
   readonly label: string
 }
 
-export interface ReportLine {
+export interface ReportLine extends Translatable<'reason'> {
   readonly path: string
   readonly reason: string
 }
