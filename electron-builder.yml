@@ -10,8 +10,10 @@ files:
   - dist/renderer/**/*
   - package.json
   - "!node_modules"
-# Other programs open it, and do not see into the package.
-extraResources: [{ from: dist/licences.txt, to: licences.txt }]
+# GTK and other programs open these, and cannot read inside the archive.
+extraResources:
+  - { from: dist/licences.txt, to: licences.txt }
+  - { from: dist/icons/icon.png, to: icon.png }
 directories: { output: release, buildResources: src-main/shell/resources }
 asar: true
 npmRebuild: false

@@ -7,7 +7,12 @@ import { mayBeOpened, shownAs } from '../src-shared/files/media.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
 import type { FileFacts, Refusal } from '../src-shared/ipc/contract.ts'
-import type { DesktopBridge, OutsideFile, Unconfirmed } from '../src-shared/ipc/desktop.ts'
+import type {
+  DesktopBridge,
+  DesktopPreferences,
+  OutsideFile,
+  Unconfirmed,
+} from '../src-shared/ipc/desktop.ts'
 import { noteHash } from '../src-shared/ipc/note-address.ts'
 import { keepAsking } from './process-check.ts'
 import { type Connection, LostConnection, type SocketLike, socketBridge } from './socket-bridge.ts'
@@ -19,6 +24,8 @@ export { type Connection, LostConnection } from './socket-bridge.ts'
 /** The device API, plus the operations that differ between the desktop app and a browser. */
 export interface WindowBridge extends Bridge {
   readonly shell: 'desktop' | 'browser'
+  /** Null in a browser. */
+  readonly desktop: DesktopPreferences | null
   readonly connection: Readable<Connection>
   retryNow(): void
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
@@ -83,6 +90,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   })
   return {
     shell: 'desktop',
+    desktop: desktop.preferences,
     connection,
     call: (name, ask) => desktop.call(name, ask),
     hear: (name, listener) => desktop.hear(name, listener),
@@ -149,6 +157,7 @@ function browserBridge(): WindowBridge {
   })
   return {
     shell: 'browser',
+    desktop: null,
     connection: bridge.connection,
     call: (name, ask) => bridge.call(name, ask),
     hear: (name, listener) => bridge.hear(name, listener),

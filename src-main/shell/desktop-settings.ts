@@ -1,5 +1,8 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { isLanguage, type LanguageSetting } from '../../src-shared/i18n/languages.ts'
+import { isCommandId } from '../../src-shared/ipc/commands.ts'
+import type { ChangedShortcuts } from '../../src-shared/ipc/desktop.ts'
 import { type Placement, parsePlacement } from './window-options.ts'
 
 /** Stored in Chromium's profile folder. Losing these settings does not affect any note. */
@@ -11,6 +14,9 @@ export interface DesktopSettings {
   /** A key combination opens a quick note from anywhere. */
   readonly quickNoteKeys: boolean
   readonly colours: Colours
+  /** Copies of the window's settings, for menus and dialogs that appear before any window. */
+  readonly language: LanguageSetting
+  readonly shortcuts: ChangedShortcuts
   /** The user agreed to store the device key in a plain file if the system has no key ring. */
   readonly isOpenKeyAgreed: boolean
   /** The windows that were last open. The last entry is restored in front. */
@@ -24,12 +30,31 @@ export const usualSettings: DesktopSettings = {
   spelling: false,
   quickNoteKeys: false,
   colours: 'system',
+  language: 'system',
+  shortcuts: {},
   isOpenKeyAgreed: false,
   windows: [],
 }
 
 export function isColours(value: unknown): value is Colours {
   return value === 'system' || value === 'light' || value === 'dark'
+}
+
+export function parseLanguage(value: unknown): LanguageSetting {
+  return isLanguage(value) ? value : 'system'
+}
+
+/** The accelerators that Electron can parse: modifiers, then one ASCII character or the name of a key. */
+const accelerator =
+  /^(?:(?:CmdOrCtrl|CommandOrControl|Command|Cmd|Control|Ctrl|Alt|Option|Shift|Super|Meta)\+)*(?:[!-*,-~]|F(?:[1-9]|1\d|2[0-4])|Plus|Space|Tab|Backspace|Delete|Insert|Return|Enter|Up|Down|Left|Right|Home|End|PageUp|PageDown|Escape|Esc)$/
+
+/** Drops unknown commands. A shortcut that a menu cannot show, such as Ctrl+Ö, becomes none: the page handles it by itself. */
+export function parseShortcuts(value: unknown): ChangedShortcuts {
+  return Object.fromEntries(
+    Object.entries(Object(value))
+      .filter(([id]) => isCommandId(id))
+      .map(([id, keys]) => [id, typeof keys === 'string' && accelerator.test(keys) ? keys : null]),
+  )
 }
 
 /** Ignores unknown fields, and uses the default for invalid ones. */
@@ -42,6 +67,8 @@ export function parseSettings(value: unknown): DesktopSettings {
     spelling: spelling === true,
     quickNoteKeys: quickNoteKeys === true,
     colours: isColours(colours) ? colours : 'system',
+    language: parseLanguage(given.language),
+    shortcuts: parseShortcuts(given.shortcuts),
     isOpenKeyAgreed: isOpenKeyAgreed === true,
     windows: Array.isArray(windows)
       ? windows.map(parsePlacement).filter((placement) => placement !== null)
@@ -70,7 +97,7 @@ export class SettingsFile {
       writeFileSync(fresh, JSON.stringify(this.#settings), { mode: 0o600 })
       renameSync(fresh, this.#path)
     } catch (error) {
-      process.stderr.write(`Quire could not keep its settings: ${String(error)}\n`)
+      process.stderr.write(`Quire could not save its settings: ${String(error)}\n`)
     }
   }
 }

@@ -8,7 +8,7 @@ import type { StartRequest } from './arguments.ts'
 import { closingOf, isKeepAsked, quitQuestion } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { HandingOver, lossQuestion } from './handing-over.ts'
-import { serveIpc, tell, windowName } from './ipc.ts'
+import { serveIpc, servePreferences, tell, windowName } from './ipc.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import { forgetPages, prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
@@ -60,7 +60,14 @@ export class DesktopApp {
       closed: (contentsId) => device.windowGone(windowName(contentsId)),
       broken: (reason) => ports.failed(new Error(`its window cannot be shown: ${reason}`)),
     })
-    this.#preferences = new Preferences({ settings, windows: this.#windows, notes, built })
+    this.#preferences = new Preferences({
+      settings,
+      windows: this.#windows,
+      notes,
+      built,
+      languageChanged: () => this.#tray.redraw(),
+    })
+    servePreferences(this.#preferences)
     this.#tray = new TrayIcon(built, platform, {
       open: () => this.#windows.bringForward(),
       quickNote: () => this.#windows.openQuick(),
@@ -68,7 +75,6 @@ export class DesktopApp {
     })
     serveIpc(device, {
       openNote: (note) => this.#windows.openNote(note),
-      choose: (colours) => this.#preferences.choose(colours),
       left: (contentsId, unconfirmed) => this.#handingOver.left(contentsId, unconfirmed),
       erased: () => forgetPages(),
     })

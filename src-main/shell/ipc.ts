@@ -2,9 +2,10 @@ import { join } from 'node:path'
 import { app, dialog, type IpcMainInvokeEvent, ipcMain, type WebContents } from 'electron'
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { isCallName } from '../../src-shared/ipc/calls.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
-import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
+import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { chosenNotesShape, describeIssues } from '../../src-shared/ipc/shapes.ts'
 import type { DeviceEvent } from '../app/api/device-api.ts'
 import { handlers } from '../app/api/handlers.ts'
@@ -15,29 +16,34 @@ import {
   coloursChannel,
   eventChannel,
   exportChannel,
+  getOptionsChannel,
   isEventName,
+  languageChannel,
   leftChannel,
   openFileChannel,
   openLinkChannel,
   openNoteChannel,
+  pauseShortcutsChannel,
   readFileChannel,
   saveFileChannel,
   saveHtmlChannel,
   savePdfChannel,
+  setOptionChannel,
+  shortcutsChannel,
 } from './channels.ts'
-import { type Colours, isColours } from './desktop-settings.ts'
+import { isColours, parseLanguage, parseShortcuts } from './desktop-settings.ts'
 import { openFile, saveFile, writeWhole } from './files-out.ts'
 import { parseUnconfirmed } from './handing-over.ts'
 import { isOwnFrame } from './navigation.ts'
 import { readFile, saveHtml, savePdf } from './note-out.ts'
 import { openOutside } from './outside.ts'
+import type { Preferences } from './preferences.ts'
 
 type Answer = (event: IpcMainInvokeEvent, ...asked: unknown[]) => Promise<unknown>
 
 /** Shell actions that a window can trigger. */
 export interface ShellActs {
   openNote(note: NoteId): void
-  choose(colours: Colours): void
   /** A page's reply to the request to flush its edits before closing. */
   left(contentsId: number, unconfirmed: Unconfirmed): void
   /** This device was erased. */
@@ -76,9 +82,27 @@ export function serveIpc(device: Device, acts: ShellActs): void {
   guarded(leftChannel, async (event, unconfirmed) =>
     acts.left(event.sender.id, parseUnconfirmed(unconfirmed)),
   )
+}
+
+/** Serves `DesktopPreferences` and the theme. */
+export function servePreferences(preferences: Preferences): void {
   guarded(coloursChannel, async (_event, colours) => {
-    if (isColours(colours)) acts.choose(colours)
+    if (isColours(colours)) preferences.choose(colours)
   })
+  guarded(getOptionsChannel, async () => preferences.options)
+  guarded(setOptionChannel, async (_event, given, on) => {
+    const name = desktopOptionNames.find((each) => each === given)
+    if (name === undefined || typeof on !== 'boolean') throw new Error('no such option')
+    if (preferences.options[name] === !on) await preferences.turn(name, on)
+    return preferences.options
+  })
+  guarded(languageChannel, (_event, setting) => preferences.setLanguage(parseLanguage(setting)))
+  guarded(shortcutsChannel, async (_event, changed) =>
+    preferences.setShortcuts(parseShortcuts(changed)),
+  )
+  guarded(pauseShortcutsChannel, async (event, isPaused) =>
+    event.sender.setIgnoreMenuShortcuts(isPaused === true),
+  )
 }
 
 function guarded(channel: string, answer: Answer): void {
@@ -112,7 +136,7 @@ async function exportTo(device: Device, ids: unknown): Promise<Outcome<string | 
   const day = new Date().toISOString().slice(0, 10)
   const { canceled, filePath } = await dialog.showSaveDialog({
     defaultPath: join(app.getPath('documents'), `Quire ${day}.zip`),
-    filters: [{ name: 'Zip of Markdown', extensions: ['zip'] }],
+    filters: [{ name: t('Zip archive'), extensions: ['zip'] }],
   })
   if (canceled || filePath === '') return ok(null)
   return writeWhole(filePath, device.transfer.exportZip(chosen?.data.ids))

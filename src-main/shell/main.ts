@@ -12,6 +12,7 @@ import { deviceOptions, textToAdd, wantedBy } from './arguments.ts'
 import { appId } from './channels.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
+import { applyLanguage } from './language.ts'
 import { ownProgram } from './own-program.ts'
 import { registerScheme } from './pages.ts'
 import { failureQuestion } from './problem.ts'
@@ -100,6 +101,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   /** Null: the start failed, and the user has been told. */
   const start = async (): Promise<DesktopApp | null> => {
     try {
+      await applyLanguage(settings.get().language)
       let beginning: Promise<void> | null = null
       const begin = (given: Device): Promise<void> => {
         device = given

@@ -1,18 +1,20 @@
 import type { MenuItemConstructorOptions } from 'electron'
+import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import { type CommandEntry, type CommandId, commands } from '../../src-shared/ipc/commands.ts'
+import type {
+  ChangedShortcuts,
+  DesktopOptionName,
+  DesktopOptions,
+} from '../../src-shared/ipc/desktop.ts'
 
-/** Settings that only the desktop app has. */
-export interface Switches {
-  readonly keepsRunning: boolean
-  readonly atLogin: boolean
-  readonly quickNoteKeys: boolean
-  /** Null: the system checks spelling by itself. */
-  readonly spelling: boolean | null
+export interface MenuState {
+  readonly options: DesktopOptions
+  readonly shortcuts: ChangedShortcuts
 }
 
 export interface MenuActs {
   run(id: CommandId): void
-  turn(name: keyof Switches, on: boolean): void
+  turn(name: DesktopOptionName, on: boolean): void
   quickNote(): void
   about(): void
   licences(): void
@@ -20,109 +22,146 @@ export interface MenuActs {
 }
 
 type Item = MenuItemConstructorOptions
+type Command = CommandEntry & { readonly id: CommandId }
 
-const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
-  ['file', 'File'],
-  ['edit', 'Edit'],
-  ['note', 'Note'],
-  ['format', 'Format'],
-  ['view', 'View'],
-  ['devices', 'Devices'],
-]
+const separator: Item = { type: 'separator' }
+/** On macOS this command belongs in the app menu. */
+const settingsCommand: string = 'settings.open'
+/** On macOS, text fields get these keys only through the menu. */
+const fieldCommands: readonly string[] = ['edit.undo', 'edit.redo']
 
-/** Builds the native menu from the palette's command table, plus the desktop-only items. */
-export function menuTemplate(platform: string, switches: Switches, acts: MenuActs): Item[] {
+/**
+ * Builds the native menu from the palette's command table, plus the desktop-only items. Roles get labels too, because Electron's
+ * own are always English.
+ */
+export function menuTemplate(platform: string, state: MenuState, acts: MenuActs): Item[] {
   const isMac = platform === 'darwin'
-  const own = ownItems(platform, switches, acts)
+  const own = ownItems(isMac, state.options, acts)
+  const itemsOf = (isWanted: (command: Command) => boolean): Item[] =>
+    commands.filter(isWanted).map((command) => item(command, isMac, state.shortcuts, acts))
+  const isInAppMenu = ({ id }: Command): boolean => isMac && id === settingsCommand
+  const titles: readonly (readonly [CommandEntry['menu'], string])[] = [
+    ['file', tIn('menu', 'File')],
+    ['edit', tIn('menu', 'Edit')],
+    ['note', tIn('menu', 'Note')],
+    ['format', tIn('menu', 'Format')],
+    ['view', tIn('menu', 'View')],
+    ['devices', t('Devices')],
+  ]
   const menus = titles.map(([menu, label]) => ({
     label,
     submenu: [
-      ...commands
-        .filter((command) => command.menu === menu)
-        .map((command) => item(command, isMac, acts)),
+      ...itemsOf((command) => command.menu === menu && !isInAppMenu(command)),
       ...(own[menu] ?? []),
     ],
   }))
-  const mac: Item[] = isMac ? [{ role: 'appMenu' }] : []
-  return [...mac, ...menus, { role: 'windowMenu' }, helpMenu(isMac, acts)]
+  const mac = isMac ? [appMenu(itemsOf(isInAppMenu))] : []
+  return [...mac, ...menus, windowMenu(isMac), helpMenu(isMac, acts)]
 }
 
-function item(
-  command: CommandEntry & { readonly id: CommandId },
-  isMac: boolean,
-  acts: MenuActs,
-): Item {
-  const isEverywhere = command.keys === 'everywhere'
+function item(command: Command, isMac: boolean, changed: ChangedShortcuts, acts: MenuActs): Item {
+  const accelerator = Object.hasOwn(changed, command.id) ? changed[command.id] : command.accelerator
+  const isRegistered =
+    command.keys === 'everywhere' || (isMac && fieldCommands.includes(command.id))
   // Shortcuts that mean something else while typing must reach the page. Windows and Linux can show a shortcut without
-  // registering it; macOS intercepts every shortcut that it shows.
-  const isShown = command.accelerator !== null && (isEverywhere || !isMac)
+  // registering it; macOS registers every shortcut that it shows.
   return {
     id: command.id,
-    label: command.label,
-    ...(isShown ? { accelerator: command.accelerator } : {}),
-    registerAccelerator: isEverywhere,
+    label: t(command.label),
+    ...(accelerator && (isRegistered || !isMac) ? { accelerator } : {}),
+    registerAccelerator: isRegistered,
     click: () => acts.run(command.id),
   }
 }
 
 type OwnItems = Partial<Record<CommandEntry['menu'], readonly Item[]>>
 
-/** The shortcut with each platform's key names; elsewhere the key is called Super. */
-const quickNoteKeysOn: Readonly<Record<string, string>> = { darwin: '⌥⌘N', win32: 'Windows+Alt+N' }
-
-function ownItems(platform: string, switches: Switches, acts: MenuActs): OwnItems {
-  const isMac = platform === 'darwin'
-  const toggle = (name: keyof Switches, label: string): Item => ({
-    id: `switch.${name}`,
-    type: 'checkbox',
-    label,
-    checked: switches[name] === true,
-    click: ({ checked }) => acts.turn(name, checked),
-  })
+function ownItems(isMac: boolean, options: DesktopOptions, acts: MenuActs): OwnItems {
+  const toggle = (name: DesktopOptionName, label: string): Item[] => {
+    const checked = options[name]
+    if (checked === null) return []
+    const click: Item['click'] = (clicked) => acts.turn(name, clicked.checked)
+    return [{ id: `switch.${name}`, type: 'checkbox', label, checked, click }]
+  }
+  const keys = options.quickNoteKeysLabel
   return {
     file: [
-      { type: 'separator' },
-      { id: 'quick-note', label: 'Quick note', click: () => acts.quickNote() },
-      toggle(
-        'quickNoteKeys',
-        `Quick note from anywhere (${quickNoteKeysOn[platform] ?? 'Super+Alt+N'})`,
-      ),
-      { type: 'separator' },
-      ...(isMac ? [] : [toggle('keepsRunning', 'Keep running when the window is closed')]),
-      toggle('atLogin', 'Start at login'),
-      { type: 'separator' },
+      separator,
+      { id: 'quick-note', label: t('Quick note'), click: () => acts.quickNote() },
+      ...toggle('quickNoteKeys', t('Quick note shortcut ({keys})', { keys })),
+      separator,
+      ...toggle('keepsRunning', t('Keep running when the window is closed')),
+      ...toggle('atLogin', t('Start at login')),
+      separator,
       // Only on macOS does the Window menu lack a Close item.
-      isMac ? { role: 'close' } : { role: 'quit' },
+      isMac
+        ? { role: 'close', label: t('Close window') }
+        : { role: 'quit', label: t('Quit Quire') },
     ],
     edit: [
-      { type: 'separator' },
-      { role: 'cut' },
-      { role: 'copy' },
-      { role: 'paste' },
-      { role: 'pasteAndMatchStyle', label: 'Paste as plain text' },
-      { role: 'selectAll' },
-      ...(switches.spelling === null ? [] : [toggle('spelling', 'Check spelling')]),
+      separator,
+      { role: 'cut', label: t('Cut') },
+      { role: 'copy', label: t('Copy') },
+      { role: 'paste', label: t('Paste') },
+      { role: 'pasteAndMatchStyle', label: t('Paste as plain text') },
+      { role: 'selectAll', label: t('Select all') },
+      ...toggle('spelling', t('Check spelling')),
     ],
     view: [
-      { type: 'separator' },
-      { role: 'zoomIn' },
+      separator,
+      { role: 'zoomIn', label: t('Zoom in') },
       // The plus key without Shift, as in browsers.
-      { role: 'zoomIn', accelerator: 'CommandOrControl+=', visible: false },
-      { role: 'zoomOut' },
-      { role: 'resetZoom' },
-      { type: 'separator' },
-      { role: 'togglefullscreen' },
+      { role: 'zoomIn', label: t('Zoom in'), accelerator: 'CommandOrControl+=', visible: false },
+      { role: 'zoomOut', label: t('Zoom out') },
+      { role: 'resetZoom', label: t('Actual size') },
+      separator,
+      { role: 'togglefullscreen', label: t('Toggle full screen') },
     ],
+  }
+}
+
+function appMenu(settings: readonly Item[]): Item {
+  return {
+    role: 'appMenu',
+    submenu: [
+      { role: 'about', label: t('About Quire') },
+      separator,
+      ...settings,
+      separator,
+      { role: 'services', label: t('Services') },
+      separator,
+      { role: 'hide', label: t('Hide Quire') },
+      { role: 'hideOthers', label: t('Hide others') },
+      { role: 'unhide', label: t('Show all') },
+      separator,
+      { role: 'quit', label: t('Quit Quire') },
+    ],
+  }
+}
+
+function windowMenu(isMac: boolean): Item {
+  const rest: Item[] = isMac
+    ? [
+        { role: 'zoom', label: tIn('window', 'Zoom') },
+        separator,
+        { role: 'front', label: t('Bring all to front') },
+      ]
+    : [{ role: 'close', label: t('Close window') }]
+  return {
+    role: 'windowMenu',
+    label: tIn('menu', 'Window'),
+    submenu: [{ role: 'minimize', label: t('Minimise') }, ...rest],
   }
 }
 
 function helpMenu(isMac: boolean, acts: MenuActs): Item {
   return {
     role: 'help',
+    label: tIn('menu', 'Help'),
     submenu: [
-      { label: 'Open the folder of the notes', click: () => acts.notesFolder() },
-      { label: 'Licences', click: () => acts.licences() },
-      ...(isMac ? [] : [{ label: 'About Quire', click: () => acts.about() }]),
+      { label: t('Open data folder'), click: () => acts.notesFolder() },
+      { label: t('Licences'), click: () => acts.licences() },
+      ...(isMac ? [] : [{ label: t('About Quire'), click: () => acts.about() }]),
     ],
   }
 }

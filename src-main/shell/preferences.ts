@@ -1,13 +1,23 @@
 import { join } from 'node:path'
 import { app, clipboard, globalShortcut, Menu, nativeTheme, type WebContents } from 'electron'
+import type { LanguageSetting } from '../../src-shared/i18n/languages.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type {
+  ChangedShortcuts,
+  DesktopOptionName,
+  DesktopOptions,
+} from '../../src-shared/ipc/desktop.ts'
 import { appVersion } from '../app/version.ts'
+import { optionsChangedChannel } from './channels.ts'
 import { contextTemplate } from './context-menu.ts'
 import type { Colours, SettingsFile } from './desktop-settings.ts'
+import { applyLanguage } from './language.ts'
 import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
-import { menuTemplate, type Switches } from './menu.ts'
+import { menuTemplate } from './menu.ts'
 import { openOutside, openPath } from './outside.ts'
 import { checkSpelling } from './pages.ts'
-import { ask, type Question } from './question.ts'
+import { ask, notice, type Question } from './question.ts'
+import { quickNoteShortcut } from './quick-note-shortcut.ts'
 import type { Windows } from './windows.ts'
 
 export interface PreferencesPorts {
@@ -17,11 +27,11 @@ export interface PreferencesPorts {
   readonly notes: string
   /** The folder of the built files. */
   readonly built: string
+  languageChanged(): void
 }
 
-/** Not used by the three platforms' desktops. Ctrl+Alt is avoided: on Windows it acts as AltGr, which types ń and €. */
-export const quickNoteKeys = 'Super+Alt+N'
 const { platform } = process
+const quickNote = quickNoteShortcut(platform)
 
 /** The user's desktop settings and the menus that change them. */
 export class Preferences {
@@ -30,12 +40,6 @@ export class Preferences {
   constructor(ports: PreferencesPorts) {
     this.#ports = ports
     const { colours, spelling, quickNoteKeys: hasKeys } = ports.settings.get()
-    app.setAboutPanelOptions({
-      applicationName: 'Quire',
-      applicationVersion: appVersion,
-      copyright: 'MIT licence, the Quire authors. What others wrote: Help, Licences.',
-      iconPath: join(ports.built, 'icons/icon.png'),
-    })
     nativeTheme.themeSource = colours
     checkSpelling(platform, spelling)
     if (hasKeys) this.#takeKeys()
@@ -43,13 +47,41 @@ export class Preferences {
     this.#showMenu()
   }
 
+  get options(): DesktopOptions {
+    const { keepsRunning, quickNoteKeys, spelling } = this.#ports.settings.get()
+    const isMac = platform === 'darwin'
+    return {
+      keepsRunning: isMac ? null : keepsRunning === 'yes',
+      atLogin: opensAtLogin(platform),
+      quickNoteKeys,
+      spelling: isMac ? null : spelling,
+      quickNoteKeysLabel: quickNote.label,
+    }
+  }
+
   choose(colours: Colours): void {
     this.#ports.settings.change({ colours })
     nativeTheme.themeSource = colours
   }
 
-  async turn(name: keyof Switches, on: boolean): Promise<void> {
+  async setLanguage(language: LanguageSetting): Promise<void> {
+    const { settings, languageChanged } = this.#ports
+    if (language === settings.get().language) return
+    settings.change({ language })
+    await applyLanguage(language)
+    this.#showMenu()
+    languageChanged()
+  }
+
+  setShortcuts(shortcuts: ChangedShortcuts): void {
     const { settings } = this.#ports
+    if (JSON.stringify(shortcuts) === JSON.stringify(settings.get().shortcuts)) return
+    settings.change({ shortcuts })
+    this.#showMenu()
+  }
+
+  async turn(name: DesktopOptionName, on: boolean): Promise<void> {
+    const { settings, windows } = this.#ports
     switch (name) {
       case 'keepsRunning':
         settings.change({ keepsRunning: on ? 'yes' : 'no' })
@@ -58,15 +90,19 @@ export class Preferences {
         await this.#openAtLogin(on)
         break
       case 'quickNoteKeys':
-        globalShortcut.unregister(quickNoteKeys)
+        globalShortcut.unregister(quickNote.accelerator)
         settings.change({ quickNoteKeys: on && this.#takeKeys() })
-        if (on && !settings.get().quickNoteKeys) await ask(keysRefused)
+        if (on && !settings.get().quickNoteKeys) await ask(keysRefused(), windows.front)
         break
-      case 'spelling':
-        settings.change({ spelling: on && (await ask(dictionariesQuestion)) === 'fetch' })
-        checkSpelling(platform, settings.get().spelling)
+      case 'spelling': {
+        const isAgreed = on && (await ask(dictionariesQuestion(), windows.front)) === 'download'
+        settings.change({ spelling: isAgreed })
+        checkSpelling(platform, isAgreed)
+      }
     }
     this.#showMenu()
+    const { options } = this
+    for (const { webContents } of windows.all) webContents.send(optionsChangedChannel, options)
   }
 
   /** Installs the window's context menu. */
@@ -88,70 +124,64 @@ export class Preferences {
     try {
       openAtLogin(platform, on)
     } catch (error) {
-      await ask(loginRefused(error instanceof Error ? error.message : String(error)))
+      const reason = error instanceof Error ? error.message : String(error)
+      await ask(notice(t('Couldn’t change “Start at login”'), reason), this.#ports.windows.front)
     }
   }
 
   /** False: another app has the shortcut, or a Wayland desktop cannot identify this app. Electron gives no reason. */
   #takeKeys(): boolean {
-    return globalShortcut.register(quickNoteKeys, () => this.#ports.windows.openQuick())
+    return globalShortcut.register(quickNote.accelerator, () => this.#ports.windows.openQuick())
   }
 
   #showMenu(): void {
     const { settings, windows, notes, built } = this.#ports
-    const { keepsRunning, quickNoteKeys: hasKeys, spelling } = settings.get()
-    const switches = {
-      keepsRunning: keepsRunning === 'yes',
-      atLogin: opensAtLogin(platform),
-      quickNoteKeys: hasKeys,
-      spelling: platform === 'darwin' ? null : spelling,
-    }
-    const template = menuTemplate(platform, switches, {
+    app.setAboutPanelOptions({
+      applicationName: 'Quire',
+      applicationVersion: appVersion,
+      copyright: t('© The Quire authors. MIT licence.'),
+      iconPath: app.isPackaged ? besideArchive('icon.png') : join(built, 'icons/icon.png'),
+    })
+    const licences = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')
+    const state = { options: this.options, shortcuts: settings.get().shortcuts }
+    const template = menuTemplate(platform, state, {
       run: (id) => windows.run(id),
       turn: (name, on) => void this.turn(name, on),
       quickNote: () => windows.openQuick(),
       about: () => app.showAboutPanel(),
-      licences: () => void openPath(licencesFile(built)),
+      licences: () => void openPath(licences),
       notesFolder: () => void openPath(notes),
     })
     Menu.setApplicationMenu(Menu.buildFromTemplate(template))
   }
 }
 
-/** Other programs cannot read inside the app's archive, so the file is stored next to it. */
-function licencesFile(built: string): string {
-  return join(app.isPackaged ? process.resourcesPath : built, 'licences.txt')
+/** GTK and other programs cannot read inside the app's archive, so electron-builder.yml puts their files next to it. */
+function besideArchive(name: string): string {
+  return join(process.resourcesPath, name)
 }
 
-const dictionariesQuestion: Question<'fetch' | 'no'> = {
-  message: 'Fetch dictionaries to check spelling?',
-  detail:
-    'Quire has none of its own. It would fetch one file for each of your languages, once, from a server of Google’s (redirector.gvt1.com). Nothing of your notes leaves this device.',
-  ways: [
-    ['Fetch', 'fetch'],
-    ['Not now', 'no'],
-  ],
-  usual: 'fetch',
-  cancel: 'no',
-}
-
-function loginRefused(why: string): Question<'fine'> {
+function dictionariesQuestion(): Question<'download' | 'no'> {
   return {
-    type: 'info',
-    message: 'The system’s list of what starts at login could not be changed',
-    detail: `${why}\n\nNothing else was changed.`,
-    ways: [['OK', 'fine']],
-    usual: 'fine',
-    cancel: 'fine',
+    message: t('Download dictionaries to check spelling?'),
+    detail: t(
+      'Quire downloads one dictionary for each of your languages from Google (redirector.gvt1.com). Your notes are not sent anywhere.',
+    ),
+    ways: [
+      [t('Download'), 'download'],
+      [t('Not now'), 'no'],
+    ],
+    usual: 'download',
+    cancel: 'no',
   }
 }
 
-const keysRefused: Question<'fine'> = {
-  type: 'info',
-  message: 'The system did not give Quire these keys',
-  detail:
-    'Another app may have them. Under Wayland you can set keys of your own in the system’s settings, for this command: quire --quick-note',
-  ways: [['OK', 'fine']],
-  usual: 'fine',
-  cancel: 'fine',
+function keysRefused(): Question<'ok'> {
+  return notice(
+    t('Couldn’t set the quick note shortcut'),
+    t(
+      'Another app may be using it. You can assign your own shortcut in the system settings, with this command: {command}',
+      { command: 'quire --quick-note' },
+    ),
+  )
 }

@@ -1,7 +1,7 @@
 import { contextBridge, ipcRenderer } from 'electron'
 import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../src-shared/ipc/contract.ts'
-import type { DesktopBridge, Unconfirmed } from '../../src-shared/ipc/desktop.ts'
+import type { DesktopBridge, DesktopOptions, Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import {
   callChannel,
   chooseFolderChannel,
@@ -9,16 +9,22 @@ import {
   commandChannel,
   eventChannel,
   exportChannel,
+  getOptionsChannel,
   isEventName,
+  languageChannel,
   leavingChannel,
   leftChannel,
   openFileChannel,
   openLinkChannel,
   openNoteChannel,
+  optionsChangedChannel,
+  pauseShortcutsChannel,
   readFileChannel,
   saveFileChannel,
   saveHtmlChannel,
   savePdfChannel,
+  setOptionChannel,
+  shortcutsChannel,
   shownFilesAt,
 } from './channels.ts'
 
@@ -41,6 +47,15 @@ const desktop: DesktopBridge = {
   hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
     if (!isEventName(name)) throw new Error('no such event')
     return listen(eventChannel(name), (event) => listener(event as Events[N]))
+  },
+  preferences: {
+    getOptions: () => ipcRenderer.invoke(getOptionsChannel),
+    setOption: (name, on) => ipcRenderer.invoke(setOptionChannel, name, on),
+    onOptions: (listener) =>
+      listen(optionsChangedChannel, (options) => listener(options as DesktopOptions)),
+    setLanguage: (setting) => ipcRenderer.invoke(languageChannel, setting),
+    setShortcuts: (changed) => ipcRenderer.invoke(shortcutsChannel, changed),
+    pauseShortcuts: (isPaused) => ipcRenderer.invoke(pauseShortcutsChannel, isPaused),
   },
   filesAt: shownFilesAt,
   saveFile: (file) => ipcRenderer.invoke(saveFileChannel, file),

@@ -1,4 +1,5 @@
 import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
+import { t } from '../../src-shared/i18n/translate.ts'
 
 /** A message box whose answers are names instead of button indices. */
 export interface Question<Answer extends string> {
@@ -11,6 +12,11 @@ export interface Question<Answer extends string> {
   readonly usual: Answer
   /** For the Escape key and a dialog that is closed. */
   readonly cancel: Answer
+}
+
+/** A message with only an OK button. */
+export function notice(message: string, detail: string): Question<'ok'> {
+  return { type: 'info', message, detail, ways: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
 export async function ask<Answer extends string>(

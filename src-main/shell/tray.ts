@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
+import { t } from '../../src-shared/i18n/translate.ts'
 
 export interface TrayActs {
   open(): void
@@ -13,10 +14,10 @@ export function trayTemplate(sentence: string, acts: TrayActs): MenuItemConstruc
   return [
     { label: sentence, enabled: false },
     { type: 'separator' },
-    { label: 'Open Quire', click: () => acts.open() },
-    { label: 'Quick note', click: () => acts.quickNote() },
+    { label: t('Open Quire'), click: () => acts.open() },
+    { label: t('Quick note'), click: () => acts.quickNote() },
     { type: 'separator' },
-    { label: 'Quit Quire', click: () => acts.quit() },
+    { label: t('Quit Quire'), click: () => acts.quit() },
   ]
 }
 
@@ -34,11 +35,16 @@ export class TrayIcon {
     if (platform !== 'darwin') this.#tray.on('click', () => acts.open())
   }
 
-  /** Linux shows a changed menu only when it is set again. */
   say(sentence: string): void {
-    if (sentence === this.#sentence || this.#tray.isDestroyed()) return
+    if (sentence === this.#sentence) return
     this.#sentence = sentence
-    this.#tray.setContextMenu(Menu.buildFromTemplate(trayTemplate(sentence, this.#acts)))
+    this.redraw()
+  }
+
+  /** Linux shows a changed menu only when it is set again. */
+  redraw(): void {
+    if (this.#sentence === null || this.#tray.isDestroyed()) return
+    this.#tray.setContextMenu(Menu.buildFromTemplate(trayTemplate(this.#sentence, this.#acts)))
   }
 
   remove(): void {

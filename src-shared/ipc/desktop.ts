@@ -1,5 +1,6 @@
 import type { NoteId } from '../base/ids.ts'
 import type { Outcome } from '../base/outcome.ts'
+import type { LanguageSetting } from '../i18n/languages.ts'
 import type { Bridge } from './calls.ts'
 import type { CommandId } from './commands.ts'
 import type { Refusal } from './contract.ts'
@@ -14,11 +15,41 @@ export interface OutsideFile {
 /** How many notes have edits that closing the window would lose, and why. Null: none. */
 export type Unconfirmed = { readonly notes: number; readonly why: string } | null
 
+/** The settings that only the desktop app has. Null: not offered on this system. */
+export interface DesktopOptions {
+  readonly keepsRunning: boolean | null
+  readonly atLogin: boolean
+  readonly quickNoteKeys: boolean
+  readonly spelling: boolean | null
+  /** The quick note shortcut with this system's key names. */
+  readonly quickNoteKeysLabel: string
+}
+
+export const desktopOptionNames = ['keepsRunning', 'atLogin', 'quickNoteKeys', 'spelling'] as const
+export type DesktopOptionName = (typeof desktopOptionNames)[number]
+
+/** The shortcuts that the user changed, by command id, in Electron's syntax. Null: the command has none. */
+export type ChangedShortcuts = Readonly<Record<string, string | null>>
+
+/** What the Settings dialog reads from the shell and tells it. */
+export interface DesktopPreferences {
+  getOptions(): Promise<DesktopOptions>
+  /** Returns the options afterwards. The user or the system may decline the change. */
+  setOption(name: DesktopOptionName, on: boolean): Promise<DesktopOptions>
+  /** Listens for changes made in a menu or in any window. Returns a function that unsubscribes. */
+  onOptions(listener: (options: DesktopOptions) => void): () => void
+  setLanguage(setting: LanguageSetting): Promise<void>
+  setShortcuts(changed: ChangedShortcuts): Promise<void>
+  /** While paused, the native menu leaves all keys to this window, so that it can record a shortcut. */
+  pauseShortcuts(isPaused: boolean): Promise<void>
+}
+
 /**
  * The preload's `window.quire`: the bridge plus the desktop-only actions. Each action is one function; no channel, event object
  * or other Electron object reaches the page.
  */
 export interface DesktopBridge extends Bridge {
+  readonly preferences: DesktopPreferences
   /** Shows a save dialog and writes these notes (null: all) as a zip of Markdown. Returns the file name, or null if cancelled. */
   export(ids: readonly NoteId[] | null): Promise<Outcome<string | null, Refusal>>
   /** URL prefix of attached files. Append the content hash. */

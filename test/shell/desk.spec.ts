@@ -135,7 +135,7 @@ test('details are copied, spelling is checked after a yes, and the tray says how
     BrowserWindow.getAllWindows()[0]?.webContents.emit('context-menu', {}, params)
     stand.choose('popup', 'Check spelling…')
   })
-  expect(await shell.answer('Fetch')).toContain('dictionaries')
+  expect(await shell.answer('Download')).toContain('dictionaries')
   await shell.until('it is on', ({ stand }) => stand.spelling.enabled)
 
   const tray = await shell.run(({ stand }) => stand.menus.tray?.items[0]?.label)

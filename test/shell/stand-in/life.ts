@@ -47,6 +47,7 @@ class App extends EventEmitter {
   relaunch = ({ args }: { args: readonly string[] }): void =>
     void process.stdout.write(`again: ${args.join(' ')}\n`)
 
+  getPreferredSystemLanguages = (): readonly string[] => stand.setting.languages ?? ['en-GB']
   getLocaleCountryCode = (): string => 'GB'
 
   getPath(name: string): string {

@@ -16,6 +16,7 @@ export interface MenuLike {
 export interface Setting {
   /** The system's key ring: a secret service with the key of this number, or none. */
   readonly ring: number | null
+  readonly languages?: readonly string[]
   /** The system refuses this. */
   readonly refuses?: 'tray'
   /** The desktop shows icons in a tray; plain GNOME does not. */

@@ -77,6 +77,8 @@ class WebContents extends EventEmitter {
   isCrashed = (): boolean => false
   isLoadingMainFrame = (): boolean => this.#isLoading
   getURL = (): string => (this.page === null ? this.#address : inner(this.page.url()))
+  setIgnoreMenuShortcuts = (ignore: boolean): void =>
+    stand.say(`menu shortcuts ${ignore ? 'off' : 'on'}`)
   setWindowOpenHandler = (): void => undefined
   replaceMisspelling = (word: string): void => void this.page?.keyboard.insertText(word)
   /** It promises nothing, as Electron's. */
