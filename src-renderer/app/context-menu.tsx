@@ -1,3 +1,4 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 import type { MenuAsked, Notes } from '../notes/notes.ts'
 import { Menu } from '../ui/menu.tsx'
@@ -51,7 +52,7 @@ export function ContextMenu({ notes, keysOf, blockedOf, run }: ContextMenuProps)
   const items = commands
     .filter(({ id }) => about[asked.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
     .filter(({ id }) => blockedOf(id) === null)
-    .map(({ id, label }) => ({ key: id, label, keys: keysOf(id) }))
+    .map(({ id, label }) => ({ key: id, label: t(label), keys: keysOf(id) }))
   return (
     <Menu
       label={isSeveral ? count(picked.size, 'note') : null}

@@ -1,3 +1,4 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 import { useNoteChoices } from '../notes/list/switcher.tsx'
 import { useNotes } from '../notes/notes.ts'
@@ -24,6 +25,7 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
     const words = typed.toLowerCase().split(/\s+/)
     const found = commands
       .filter(({ id }) => id !== 'app.commands')
+      .map(({ id, label }) => ({ id, label: t(label) }))
       .filter(({ label }) => words.every((word) => label.toLowerCase().includes(word)))
       .map(({ id, label }) => ({
         key: id,

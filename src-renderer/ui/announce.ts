@@ -1,3 +1,4 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import { plainly } from './number-format.ts'
 import { createStore, type Readable } from './store.ts'
 
@@ -5,7 +6,18 @@ import { createStore, type Readable } from './store.ts'
 export interface Notice {
   readonly id: number
   readonly text: string
-  readonly act: { readonly label: string; readonly run: () => void } | null
+  readonly act: NoticeAction | null
+}
+
+export interface NoticeAction {
+  readonly label: string
+  readonly run: () => void
+  /** The Undo shortcut runs it too. */
+  readonly isUndo?: true
+}
+
+export function undoAction(run: () => void): NoticeAction {
+  return { label: t('Undo'), run, isUndo: true }
 }
 
 export interface Notices extends Readable<Notice | null> {

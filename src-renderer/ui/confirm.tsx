@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from './button.tsx'
 import { Dialog, DialogActions } from './dialog.tsx'
 import { first } from './first-focus.ts'
@@ -22,7 +23,7 @@ export function Confirm(props: ConfirmProps) {
       <div className="dialog-body">{children}</div>
       <DialogActions>
         <Button {...(destroys ? first : {})} onClick={onClose}>
-          Cancel
+          {t('Cancel')}
         </Button>
         <Button
           {...(destroys ? {} : first)}

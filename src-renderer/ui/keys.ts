@@ -1,8 +1,9 @@
-/** Matches and formats shortcuts written in Electron's accelerator syntax. */
+/** Matches, records and formats shortcuts written in Electron's accelerator syntax. */
+import { tIn } from '../../src-shared/i18n/translate.ts'
 
 export const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.platform)
 
-interface Pressed {
+export interface Pressed {
   readonly key: string
   readonly code: string
   readonly ctrlKey: boolean
@@ -11,51 +12,120 @@ interface Pressed {
   readonly shiftKey: boolean
 }
 
-/** Whether the event matches the accelerator. Letters are compared by character, to respect the keyboard layout. */
+/** The physical keys of punctuation, as on a US keyboard. */
+const punctuation: Readonly<Record<string, string>> = {
+  Backquote: '`',
+  Minus: '-',
+  Equal: '=',
+  BracketLeft: '[',
+  BracketRight: ']',
+  Backslash: '\\',
+  Semicolon: ';',
+  Quote: "'",
+  Comma: ',',
+  Period: '.',
+  Slash: '/',
+}
+
+const namedKey =
+  /^(?:F(?:[1-9]|1\d|2[0-4])|Enter|Tab|Escape|Backspace|Delete|Insert|Home|End|PageUp|PageDown)$/
+
+/** The event as an accelerator; null for a modifier alone or a key without a name. */
+export function acceleratorOf(event: Pressed, apple = isApple()): string | null {
+  const key = keyOf(event)
+  if (key === null) return null
+  const held = [
+    (apple ? event.metaKey : event.ctrlKey) && 'CmdOrCtrl',
+    apple ? event.ctrlKey && 'Ctrl' : event.metaKey && 'Super',
+    event.altKey && 'Alt',
+    event.shiftKey && 'Shift',
+  ]
+  return [...held.filter(Boolean), key].join('+')
+}
+
+/** Characters follow the keyboard layout. Where a modifier or a script changes the character, the physical key counts. */
+function keyOf({ key, code, shiftKey }: Pressed): string | null {
+  if (key.startsWith('Arrow')) return key.slice('Arrow'.length)
+  if (namedKey.test(key)) return key
+  if (code === 'Space') return 'Space'
+  if (/^[a-z]$/i.test(key)) return key.toUpperCase()
+  if (/^Digit\d$/.test(code)) return code.slice(-1)
+  if (!shiftKey && /^[!-~]$/.test(key)) return key === '+' ? 'Plus' : key
+  return /^Key[A-Z]$/.test(code) ? code.slice(-1) : (punctuation[code] ?? null)
+}
+
 export function matches(accelerator: string, event: Pressed, apple = isApple()): boolean {
+  return acceleratorOf(event, apple) === accelerator
+}
+
+/** Whether `acceleratorOf` can return this text. */
+export function isAccelerator(text: string): boolean {
+  const key = text.replace(/^(?:CmdOrCtrl\+)?(?:Ctrl\+|Super\+)?(?:Alt\+)?(?:Shift\+)?/, '')
+  return namedKey.test(key) || /^(?:Up|Down|Left|Right|Space|Plus|[!-*,-`{-~])$/.test(key)
+}
+
+/** The key press that an accelerator stands for. */
+export function pressOf(accelerator: string, apple = isApple()): Pressed {
   const parts = accelerator.split('+')
-  const key = parts.at(-1) ?? ''
-  const main = parts.includes('CmdOrCtrl')
-  return (
-    (apple ? event.metaKey : event.ctrlKey) === main &&
-    !(apple ? event.ctrlKey : event.metaKey) &&
-    event.altKey === parts.includes('Alt') &&
-    event.shiftKey === parts.includes('Shift') &&
-    isKey(key, event)
-  )
+  const name = parts.at(-1) ?? ''
+  const isMain = parts.includes('CmdOrCtrl')
+  const character = name.length === 1 ? name.toLowerCase() : name
+  return {
+    key: /^(?:Up|Down|Left|Right)$/.test(name) ? `Arrow${name}` : character,
+    code: Object.keys(punctuation).find((code) => punctuation[code] === name) ?? '',
+    ctrlKey: apple ? parts.includes('Ctrl') : isMain,
+    metaKey: apple ? isMain : parts.includes('Super'),
+    altKey: parts.includes('Alt'),
+    shiftKey: parts.includes('Shift'),
+  }
 }
 
-function isKey(key: string, event: Pressed): boolean {
-  if (/^(?:Up|Down|Left|Right)$/.test(key)) return event.key === `Arrow${key}`
-  if (/^\d$/.test(key)) return event.code === `Digit${key}` || event.key === key
-  // With Alt, macOS types another character, so compare the physical key.
-  if (/^[A-Z]$/.test(key) && event.altKey) return event.code === `Key${key}`
-  return event.key.toLowerCase() === key.toLowerCase()
+const signs: Readonly<Record<string, string>> = {
+  Up: '↑',
+  Down: '↓',
+  Left: '←',
+  Right: '→',
+  Plus: '+',
 }
 
-/** "Ctrl-Shift-F" or "⇧⌘F". */
+const appleSigns: Readonly<Record<string, string>> = {
+  Ctrl: '⌃',
+  Alt: '⌥',
+  Shift: '⇧',
+  CmdOrCtrl: '⌘',
+  Backspace: '⌫',
+  Delete: '⌦',
+  Enter: '↩',
+  Tab: '⇥',
+}
+
+/** What keyboards print on these keys differs by language. */
+function keyName(part: string): string {
+  const names: Readonly<Record<string, () => string>> = {
+    CmdOrCtrl: () => tIn('key', 'Ctrl'),
+    Alt: () => tIn('key', 'Alt'),
+    Shift: () => tIn('key', 'Shift'),
+    Super: () => (/Win/.test(navigator.platform) ? 'Win' : tIn('key', 'Super')),
+    Enter: () => tIn('key', 'Enter'),
+    Tab: () => tIn('key', 'Tab'),
+    Escape: () => tIn('key', 'Esc'),
+    Space: () => tIn('key', 'Space'),
+    Backspace: () => tIn('key', 'Backspace'),
+    Delete: () => tIn('key', 'Delete'),
+    Insert: () => tIn('key', 'Insert'),
+    Home: () => tIn('key', 'Home'),
+    End: () => tIn('key', 'End'),
+    PageUp: () => tIn('key', 'Page Up'),
+    PageDown: () => tIn('key', 'Page Down'),
+  }
+  return signs[part] ?? names[part]?.() ?? part
+}
+
+/** "Ctrl+Shift+F" or "⇧⌘F". */
 export function shownKeys(accelerator: string, apple = isApple()): string {
   const parts = accelerator.split('+')
-  if (!apple) {
-    return parts.map((part) => (part === 'CmdOrCtrl' ? 'Ctrl' : part)).join('-')
-  }
-  const signs: Readonly<Record<string, string>> = {
-    CmdOrCtrl: '⌘',
-    Ctrl: '⌃',
-    Shift: '⇧',
-    Alt: '⌥',
-    Up: '↑',
-    Down: '↓',
-    Left: '←',
-    Right: '→',
-    Backspace: '⌫',
-  }
-  const order = ['Alt', 'Shift', 'CmdOrCtrl']
-  const sorted = parts.toSorted((a, b) => rank(order, a) - rank(order, b))
-  return sorted.map((part) => signs[part] ?? part).join('')
-}
-
-function rank(order: readonly string[], part: string): number {
-  const at = order.indexOf(part)
-  return at === -1 ? order.length : at
+  if (!apple) return parts.map(keyName).join('+')
+  const key = parts.pop() ?? ''
+  const held = Object.keys(appleSigns).filter((modifier) => parts.includes(modifier))
+  return [...held, key].map((part) => appleSigns[part] ?? keyName(part)).join('')
 }

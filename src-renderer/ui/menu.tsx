@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import './menu.css'
 
 export interface MenuItem {
@@ -63,7 +64,7 @@ export function Menu({ label, at, items, onChoose, onClose }: MenuProps) {
       ref={box}
       className="menu"
       role="menu"
-      aria-label={label ?? 'What to do'}
+      aria-label={label ?? t('Actions')}
       tabIndex={-1}
       onKeyDown={keys}
     >

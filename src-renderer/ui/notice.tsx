@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Notice, Notices } from './announce.ts'
 import { Button, IconButton } from './button.tsx'
 import { matches } from './keys.ts'
@@ -30,7 +31,7 @@ export function NoticeBar({ notices }: { readonly notices: Notices }) {
               {notice.act.label}
             </Button>
           )}
-          <IconButton label="Dismiss" onClick={() => notices.clear()}>
+          <IconButton label={t('Dismiss')} onClick={() => notices.clear()}>
             <X size={15} aria-hidden />
           </IconButton>
         </div>
@@ -53,7 +54,7 @@ function goInTime(notices: Notices): () => void {
 /** Ctrl/Cmd-Z runs the notice's Undo until the user types again; after that it applies to the text. */
 function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | undefined {
   const act = notice?.act
-  if (act?.label !== 'Undo') return undefined
+  if (!act || !(act.isUndo || act.label === t('Undo'))) return undefined
   let isTyping = false
   const listener = (event: KeyboardEvent): void => {
     if (document.querySelector('dialog[open]') !== null) return

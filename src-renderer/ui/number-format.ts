@@ -1,7 +1,10 @@
-const numbers = new Intl.NumberFormat('en')
+import { currentLocale } from '../../src-shared/i18n/translate.ts'
+
+let numbers: Intl.NumberFormat | undefined
 
 /** "1,204". Reuses one formatter, because a locale lookup per number is slow. */
 export function inFigures(number: number): string {
+  numbers ??= new Intl.NumberFormat(currentLocale())
   return numbers.format(number)
 }
 
@@ -12,8 +15,9 @@ export function count(number: number, one: string, many: string = `${one}s`): st
 
 /** "A", "A and B", "A, B and C". */
 export function listed(names: readonly string[]): string {
-  if (names.length <= 1) return names[0] ?? ''
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  const locale = currentLocale()
+  // British English has no comma before "and".
+  return new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).format(names)
 }
 
 const turning = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu

@@ -1,29 +1,70 @@
 import { useSyncExternalStore } from 'react'
+import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
 
 const minute = 60_000
 const hour = 60 * minute
 const day = 24 * hour
 
+type Age =
+  | { readonly kind: 'unknown' | 'now' | 'yesterday' }
+  | { readonly kind: 'minutes' | 'hours'; readonly count: number }
+  | { readonly kind: 'date'; readonly date: string }
+
+function ageOf(iso: string, now: number): Age {
+  const at = Date.parse(iso)
+  if (Number.isNaN(at)) return { kind: 'unknown' }
+  const age = now - at
+  if (age < minute) return { kind: 'now' }
+  if (age < hour) return { kind: 'minutes', count: Math.floor(age / minute) }
+  if (age < 12 * hour || sameDay(at, now)) return { kind: 'hours', count: Math.floor(age / hour) }
+  if (sameDay(at, now - day)) return { kind: 'yesterday' }
+  if (age < 6 * day) return { kind: 'date', date: format(at, manners.weekday) }
+  const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear()
+  return { kind: 'date', date: format(at, isThisYear ? manners.day : manners.dayOfYear) }
+}
+
 /** The shortest unambiguous form: "now", "5 min", "3 h", "yesterday", "Tue", "14 Mar", "14 Mar 2024". */
 export function relativeTime(iso: string, now: number): string {
-  const at = Date.parse(iso)
-  if (Number.isNaN(at)) return ''
-  const age = now - at
-  if (age < minute) return 'now'
-  if (age < hour) return `${Math.floor(age / minute)} min`
-  if (age < 12 * hour || sameDay(at, now)) return `${Math.floor(age / hour)} h`
-  if (sameDay(at, now - day)) return 'yesterday'
-  if (age < 6 * day) return format(at, manners.weekday)
-  if (new Date(at).getFullYear() === new Date(now).getFullYear()) return format(at, manners.day)
-  return format(at, manners.dayOfYear)
+  const age = ageOf(iso, now)
+  switch (age.kind) {
+    case 'unknown':
+      return ''
+    case 'now':
+      return t('now')
+    case 'minutes':
+      return t('{count} min', { count: age.count })
+    case 'hours':
+      return t('{count} h', { count: age.count })
+    case 'yesterday':
+      return t('yesterday')
+    case 'date':
+      return age.date
+  }
 }
 
 /** The same for the middle of a sentence: "just now", "5 min ago", "yesterday", "on 14 Mar". */
 export function relativeTimeInWords(iso: string, now: number): string {
-  const short = relativeTime(iso, now)
-  if (short === 'now') return 'just now'
-  if (/^\d+ (min|h)$/.test(short)) return `${short} ago`
-  return short === 'yesterday' || short === '' ? short : `on ${short}`
+  const age = ageOf(iso, now)
+  switch (age.kind) {
+    case 'unknown':
+      return ''
+    case 'now':
+      return t('just now')
+    case 'minutes':
+      return t('{count} min ago', { count: age.count })
+    case 'hours':
+      return t('{count} h ago', { count: age.count })
+    case 'yesterday':
+      return t('yesterday')
+    case 'date':
+      return t('on {date}', { date: age.date })
+  }
+}
+
+/** "14 Mar 2024", in local time. */
+export function calendarDate(iso: string): string {
+  const at = Date.parse(iso)
+  return Number.isNaN(at) ? '' : format(at, manners.dayOfYear)
 }
 
 /** Local date and time with weekday and seconds, for a tooltip. */
@@ -39,7 +80,7 @@ export function clockTime(iso: string): string {
   return Number.isNaN(at) ? '' : format(at, manners.clock)
 }
 
-function sameDay(a: number, b: number): boolean {
+export function sameDay(a: number, b: number): boolean {
   return new Date(a).toDateString() === new Date(b).toDateString()
 }
 
@@ -54,12 +95,13 @@ const manners = {
 /** Cached, because creating a formatter takes longer than rendering a row of the list. */
 const formats = new WeakMap<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>()
 
-/** Uses the user's English locale, or else en-GB, because the surrounding text is English. */
+/** Writes in the window's language, in the user's regional variant of it if there is one. */
 function format(at: number, options: Intl.DateTimeFormatOptions): string {
   const known = formats.get(options)
   if (known !== undefined) return known.format(at)
-  const language = globalThis.navigator?.languages?.find((tag) => tag.startsWith('en')) ?? 'en-GB'
-  const made = new Intl.DateTimeFormat(language, options)
+  const locale = currentLocale()
+  const regional = globalThis.navigator?.languages?.find((tag) => tag.startsWith(locale))
+  const made = new Intl.DateTimeFormat(regional ?? (locale === 'en' ? 'en-GB' : locale), options)
   formats.set(options, made)
   return made.format(at)
 }

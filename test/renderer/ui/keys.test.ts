@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { matches, shownKeys } from '../../../src-renderer/ui/keys.ts'
+import { acceleratorOf, isAccelerator, matches, shownKeys } from '../../../src-renderer/ui/keys.ts'
 import { commands, isCommandId } from '../../../src-shared/ipc/commands.ts'
 
 const pressed = (
@@ -25,8 +25,28 @@ test('an accelerator means Command on one system and Control on the others', () 
   expect(matches('F6', pressed('F6', { shiftKey: true }), false)).toBe(false)
 })
 
+test.each([
+  [pressed('j', { ctrlKey: true, altKey: true }), false, 'CmdOrCtrl+Alt+J'],
+  [pressed('j', { ctrlKey: true, metaKey: true }), true, 'CmdOrCtrl+Ctrl+J'],
+  [{ ...pressed('т', { ctrlKey: true }), code: 'KeyN' }, false, 'CmdOrCtrl+N'],
+  [{ ...pressed('Dead', { altKey: true }), code: 'KeyN' }, true, 'Alt+N'],
+  [{ ...pressed('z', { ctrlKey: true }), code: 'KeyY' }, false, 'CmdOrCtrl+Z'],
+  [{ ...pressed('<', { altKey: true, shiftKey: true }), code: 'Comma' }, false, 'Alt+Shift+,'],
+  [{ ...pressed('&', { ctrlKey: true }), code: 'Digit1' }, false, 'CmdOrCtrl+1'],
+  [pressed('+', { ctrlKey: true }), false, 'CmdOrCtrl+Plus'],
+  [pressed('Control', { ctrlKey: true }), false, null],
+])('a key press on any layout is recorded as an accelerator (%#)', (event, apple, expected) => {
+  expect(acceleratorOf(event, apple)).toBe(expected)
+  if (expected !== null) expect(isAccelerator(expected)).toBe(true)
+})
+
+test('every default shortcut is written as it would be recorded', () => {
+  const all = commands.flatMap(({ accelerator, inBrowser }) => [accelerator, inBrowser])
+  expect(all.filter((keys) => keys !== null && !isAccelerator(keys))).toEqual([])
+})
+
 test('keys are shown as each system writes them', () => {
-  expect(shownKeys('CmdOrCtrl+Shift+F', false)).toBe('Ctrl-Shift-F')
+  expect(shownKeys('CmdOrCtrl+Shift+F', false)).toBe('Ctrl+Shift+F')
   expect(shownKeys('CmdOrCtrl+Shift+F', true)).toBe('⇧⌘F')
 })
 
