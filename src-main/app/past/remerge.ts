@@ -1,6 +1,7 @@
 /** A receipt holds what went into a merge, not its conflicts. They are found by merging again. */
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
-import { merge, type Span } from '../../../src-shared/notes/editing/merging/merge.ts'
+import { merge } from '../../../src-shared/notes/editing/merging/merge.ts'
+import type { Span } from '../../../src-shared/notes/editing/merging/merged-text.ts'
 import type { TextReceipt } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { type NotePast, textAt } from '../../history/past.ts'

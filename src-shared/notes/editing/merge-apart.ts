@@ -10,7 +10,8 @@ import {
   weightOf,
 } from '../replicated/splice.ts'
 import { diff } from './diff.ts'
-import { type MergedText, merge } from './merging/merge.ts'
+import { merge } from './merging/merge.ts'
+import type { MergedText } from './merging/merged-text.ts'
 import { mapOver, splitSectionsMax, textAfter } from './queue.ts'
 import { compose } from './text.ts'
 

@@ -1,7 +1,7 @@
 /** Maps a text range through a change set. */
 
 import { type Changes, insertedLength } from '../replicated/splice.ts'
-import type { Span } from './merging/merge.ts'
+import type { Span } from './merging/merged-text.ts'
 
 /** The mapped range includes insertions at its edges, but not replacements of adjacent text. */
 export function placeAfter(place: Span, changes: Changes): Span {

@@ -1,0 +1,110 @@
+/** What becomes of one block of the base: it goes, stands as one text, or is kept in two versions. */
+import { type Addition, additionOf } from './additions.ts'
+import type { Block, Range } from './blocks.ts'
+import { mergeRows } from './columns.ts'
+import { mergeWords } from './merge-words.ts'
+import type { MergedPlace, Span } from './merged-text.ts'
+import { type Piece, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
+import { isHeadOfTable, levelOf, type Unit } from './units.ts'
+
+/** Consecutive pieces of the result. `place` is null if they are not a conflict. */
+export interface Stretch {
+  readonly pieces: readonly Piece[]
+  readonly place: Omit<MergedPlace, 'merged'> | null
+}
+
+/** Whether one side deleted the block and the other deleted or changed it. New units beside it may then be versions of it. */
+export function isContested(block: Block | undefined, result: Result | undefined): boolean {
+  if (block === undefined) return false
+  const deleters = Number(block.committed === null) + Number(block.own === null)
+  return deleters === 2 || (deleters === 1 && result?.kind === 'stands')
+}
+
+export function isMoved({ committed, own }: Block): boolean {
+  return committed?.isMoved === true || own?.isMoved === true
+}
+
+/** The merge result of one block. */
+export type Result =
+  | { readonly kind: 'gone' }
+  | ({ readonly kind: 'stands' } & Stretch)
+  /** Both versions are kept whole. */
+  | { readonly kind: 'versions' }
+
+export function resultOf(versions: TextVersions, block: Block, isKept: boolean): Result {
+  const { committed, own } = block
+  const piece = { base: block, committed, own, isVersion: false }
+  const stands = (text: string, place: Stretch['place'] = null): Result => ({
+    kind: 'stands',
+    pieces: [{ ...piece, text }],
+    place,
+  })
+  if (committed === null || own === null) {
+    const left = committed ?? own
+    if (left === null || !isKept) return { kind: 'gone' }
+    return stands(textOfRange(versions[committed === null ? 'own' : 'committed'], left))
+  }
+  const before = textOfRange(versions.base, block)
+  const [text, ownText] = [
+    textOfRange(versions.committed, committed),
+    textOfRange(versions.own, own),
+  ]
+  if (text === ownText || ownText === before) return stands(text)
+  if (text === before) return stands(ownText)
+  const place = {
+    base: spanOf(versions.base, block),
+    committed: spanOf(versions.committed, committed),
+    own: spanOf(versions.own, own),
+  }
+  const { units } = versions.base
+  const isNamed = isHead(units, block)
+  const isRow = block.to - block.from === 1 && units[block.from]?.form === 'row'
+  const merged = isRow
+    ? mergeRows(before, text, ownText, isNamed)
+    : mergeWords(before, text, ownText)
+  if (merged !== null) {
+    // A header is always reported, because an own column name may have replaced the committed one.
+    const isOfOne = !isNamed && (merged === text || merged === ownText)
+    return stands(merged, isOfOne ? null : place)
+  }
+  // Front matter keys are unique, so the later value wins.
+  if (versions.base.units[block.from]?.form === 'field') return stands(ownText, place)
+  return { kind: 'versions' }
+}
+
+/** One side's version of a block, without the units that it left unchanged and the other side deleted or rewrote. */
+export function versionsIn(
+  versions: TextVersions,
+  side: 'committed' | 'own',
+  block: Block,
+): readonly Addition[] {
+  const rival = side === 'own' ? 'committed' : 'own'
+  const { from, to } = block[side] ?? { from: 0, to: 0 }
+  const made = Array.from({ length: to - from }, (_, at) =>
+    additionOf(side, versions[side], from + at, true),
+  )
+  const other = block[rival]
+  if (other === null) return made
+  const textsIn = ({ units }: TextVersion, range: Range) =>
+    new Set(units.slice(range.from, range.to).map(({ text }) => text))
+  const [before, others] = [textsIn(versions.base, block), textsIn(versions[rival], other)]
+  return made.filter(({ pieces }) => {
+    const text = pieces[0]?.text ?? ''
+    return !before.has(text) || others.has(text)
+  })
+}
+
+export function spanOf({ text, units }: TextVersion, { from, to }: Range): Span {
+  const start = units[from]?.from ?? text.length
+  return { from: start, to: units[to - 1]?.to ?? start }
+}
+
+/** Whether the range is a table's header row or delimiter row. */
+function isHead(units: readonly Unit[], { from, to }: Range): boolean {
+  return to - from === 1 && (isHeadOfTable(units, from) || isHeadOfTable(units, from - 1))
+}
+
+export function isHeading({ units }: TextVersion, at: number): boolean {
+  const unit = units[at]
+  return unit !== undefined && levelOf(unit) > 0
+}

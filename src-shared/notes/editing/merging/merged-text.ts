@@ -1,0 +1,19 @@
+export interface MergedText {
+  readonly text: string
+  /** The conflicts, in order: both sides changed one sentence, item, row or line, and the result equals neither version. */
+  readonly places: readonly MergedPlace[]
+}
+
+/** The range of one conflict in the three inputs and in the result. */
+export interface MergedPlace {
+  readonly base: Span
+  readonly committed: Span
+  readonly own: Span
+  readonly merged: Span
+}
+
+/** In UTF-16 units. */
+export interface Span {
+  readonly from: number
+  readonly to: number
+}

@@ -1,0 +1,98 @@
+/** Groups the insertions and conflicting versions that stand at one position of the base. */
+import { type Addition, type Placed, together } from './additions.ts'
+import { type Stretch, spanOf } from './block-result.ts'
+import type { Block, Range } from './blocks.ts'
+import { type Piece, structureOf, type TextVersion, type TextVersions } from './pieces.ts'
+import type { Unit } from './units.ts'
+
+/** The insertions and conflicting versions at one position of the base. */
+export interface Point {
+  readonly committed: Placed[]
+  readonly own: Placed[]
+  /** Blocks that both sides replaced, or that are kept in two versions. */
+  readonly blocks: Block[]
+  areVersions: boolean
+  /** An own front matter value replaced a committed one. */
+  isShortened: boolean
+}
+
+export function newPoint(): Point {
+  return { committed: [], own: [], blocks: [], areVersions: false, isShortened: false }
+}
+
+/**
+ * Moves the paragraphs and sections that were inserted at `place` into a new point. Null if there are none, if each side wrote
+ * under its own version of a heading, or if the cut would part a line from its equal on the other side.
+ */
+export function cutOffNew(point: Point, place: number, isUnderHeading: boolean): Point | null {
+  const split = (all: readonly Placed[]) => {
+    const first = all.findIndex((each) => each.place === place && each.isFirst)
+    const at = first < 0 ? all.length : first
+    return { kept: all.slice(0, at), cut: all.slice(at) }
+  }
+  const [committed, own] = [split(point.committed), split(point.own)]
+  const writers = Number(committed.cut.length > 0) + Number(own.cut.length > 0)
+  if (writers === 0 || (writers === 2 && isUnderHeading)) return null
+  if (shareUnit(committed.cut, own.kept) || shareUnit(own.cut, committed.kept)) return null
+  point.committed.length = committed.kept.length
+  point.own.length = own.kept.length
+  return { ...newPoint(), committed: committed.cut, own: own.cut }
+}
+
+function shareUnit(some: readonly Addition[], others: readonly Addition[]): boolean {
+  const nameOf = ({ line, pieces }: Addition) => line ?? pieces[0]?.text
+  const names = new Set(some.map(nameOf))
+  return others.some((each) => names.has(nameOf(each)))
+}
+
+/** Whether a list, table, section or prose begins at a unit. A conflict block ends there: its rows would leave their table. */
+export function beginsStructure({ units }: TextVersion, at: number): boolean {
+  const [last, next] = [units[at - 1], units[at] as Unit]
+  return last !== undefined && last.form !== 'heading' && structureOf(last) !== structureOf(next)
+}
+
+/** Whether a paragraph ends among the new units at the end of the point. */
+export function hasBreakAfterNew(point: Point): boolean {
+  return (['committed', 'own'] as const).some((side) =>
+    point[side]
+      .slice(point[side].findLastIndex(({ pieces }) => pieces[0]?.isVersion) + 1)
+      .some(({ isLast }) => isLast),
+  )
+}
+
+/** The side that kept a block which the other side replaced. Both texts then count as versions of the block. */
+export function rivalTo(point: Point, { committed, own }: Block): 'committed' | 'own' | null {
+  if (committed === null && own !== null && point.committed.length > 0) return 'own'
+  return own === null && committed !== null && point.own.length > 0 ? 'committed' : null
+}
+
+export function stretchAt(versions: TextVersions, point: Point): Stretch {
+  const pieces = together(point.committed, point.own, point.areVersions)
+  return { pieces, place: placeAt(versions, point, pieces) }
+}
+
+/** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
+function placeAt(versions: TextVersions, point: Point, pieces: readonly Piece[]): Stretch['place'] {
+  const isMoved = [...point.committed, ...point.own].some(({ isShared }) => isShared)
+  const isShared = point.blocks.length > 0 || versions.base.units.length === 0
+  const areAllOf = (side: 'committed' | 'own') => pieces.every((piece) => piece[side] !== null)
+  const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('own'))
+  if (!isMixed && !point.isShortened) return null
+  const within = (side: 'committed' | 'own') => {
+    const ranges = point[side].flatMap((addition) =>
+      addition.pieces.flatMap((piece) => piece[side] ?? []),
+    )
+    return spanOf(versions[side], rangeOver(ranges))
+  }
+  return {
+    base: spanOf(versions.base, rangeOver(point.blocks)),
+    committed: within('committed'),
+    own: within('own'),
+  }
+}
+
+function rangeOver(ranges: readonly Range[]): Range {
+  const [first, last] = [ranges[0], ranges.at(-1)]
+  if (first === undefined || last === undefined) return { from: 0, to: 0 }
+  return { from: first.from, to: Math.max(first.from, last.to) }
+}

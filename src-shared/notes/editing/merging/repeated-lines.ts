@@ -1,0 +1,79 @@
+/** Finds inserted lines that the result already has for another reason. */
+import { type Lists, lineOf, type Placed } from './additions.ts'
+import { isHeading, isMoved, versionsIn } from './block-result.ts'
+import type { Block } from './blocks.ts'
+import { type TextVersions, textOfRange } from './pieces.ts'
+import { isListed } from './units.ts'
+
+/** Whether an added line is one that its side deleted nearby, and that the other side's edit brings back. */
+export function restoredLines(
+  versions: TextVersions,
+  restored: ReadonlyMap<number, Block>,
+  lists: readonly Lists[],
+): (addition: Placed) => boolean {
+  const names = new Set<string>()
+  for (const [at, block] of restored) {
+    const isOwnDeletion = block.own === null
+    for (const { line, pieces } of versionsIn(
+      versions,
+      isOwnDeletion ? 'committed' : 'own',
+      block,
+    )) {
+      if (line !== null) names.add(`${isOwnDeletion} ${lists[at]?.stretch} ${pieces[0]?.text}`)
+    }
+  }
+  return ({ line, isLine, place, pieces: [piece] }) =>
+    line !== null &&
+    !isLine &&
+    names.has(`${piece?.own !== null} ${lists[place >> 1]?.stretch} ${piece?.text}`)
+}
+
+/** The lines that one side made of lines which the other side left unchanged. A tick does not make another line. */
+export function rewordedBy(
+  versions: TextVersions,
+  side: 'committed' | 'own',
+  blocks: readonly Block[],
+): readonly Placed[] {
+  const rival = side === 'own' ? 'committed' : 'own'
+  return blocks.flatMap((block, at) => {
+    const [changed, left] = [block[side], block[rival]]
+    if (changed === null || left === null || isMoved(block)) return []
+    const before = textOfRange(versions.base, block)
+    if (textOfRange(versions[rival], left) !== before) return []
+    if (textOfRange(versions[side], changed) === before) return []
+    const old = new Set<string | null>()
+    for (let unit = block.from; unit < block.to; unit++) old.add(lineOf(versions.base, unit))
+    return versionsIn(versions, side, block)
+      .filter(({ line }) => !old.has(line))
+      .map((addition) => ({ ...addition, place: 2 * at + 1 }))
+  })
+}
+
+/** The context of the position before each block, and after the last. */
+export function listsOf(versions: TextVersions, blocks: readonly Block[]): readonly Lists[] {
+  let open = -1
+  const listAt = versions.base.units.map((unit, at) => {
+    if (!isListed(unit) && unit.head < 0) open = -1
+    else if (open < 0) open = at
+    return open
+  })
+  let stretch = 0
+  return Array.from({ length: blocks.length + 1 }, (_, at) => {
+    const [before, after] = [blocks[at - 1], blocks[at]]
+    if (before !== undefined && isLeft(versions, before)) stretch = at
+    const list = listAt[(before?.to ?? 0) - 1] ?? -1
+    return { list: list >= 0 ? list : (listAt[after?.from ?? -1] ?? -1), stretch }
+  })
+}
+
+/** Whether the block separates its neighbours: it is unchanged, or a heading. */
+function isLeft(versions: TextVersions, block: Block): boolean {
+  const { committed, own } = block
+  if (isHeading(versions.base, block.from)) return true
+  if (committed === null || own === null || isMoved(block)) return false
+  const before = textOfRange(versions.base, block)
+  return (
+    textOfRange(versions.committed, committed) === before &&
+    textOfRange(versions.own, own) === before
+  )
+}

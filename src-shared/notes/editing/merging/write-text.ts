@@ -1,0 +1,63 @@
+import type { Stretch } from './block-result.ts'
+import type { Range } from './blocks.ts'
+import type { MergedPlace, MergedText } from './merged-text.ts'
+import { numbering } from './numbering.ts'
+import {
+  isBreakBefore,
+  type Piece,
+  sharesLineWith,
+  spaceAt,
+  spaceBetween,
+  type TextVersion,
+  type TextVersions,
+} from './pieces.ts'
+import type { Unit } from './units.ts'
+
+export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
+  const before: Piece[] = []
+  const places: MergedPlace[] = []
+  const numbered = numbering()
+  let text = spaceAt('start', versions)
+  for (const { pieces, place } of stretches) {
+    let from = text.length
+    pieces.forEach((piece, at) => {
+      const last = before.at(-1)
+      if (last !== undefined && isSameLine(versions, last, piece, at === 0 || place !== null)) {
+        const { committed, own } = piece
+        before.splice(-1, 1, { ...last, ...(own === null ? { committed } : { own }) })
+        return
+      }
+      const space = before.length > 0 ? spaceBetween(versions, before, piece) : '\n'
+      if (before.length > 0) text += space
+      if (at === 0) from = text.length
+      text += numbered(piece.text, space.includes('\n'))
+      before.push(piece)
+    })
+    if (place !== null && text.length > from)
+      places.push({ ...place, merged: { from, to: text.length } })
+  }
+  return { text: before.length === 0 ? '' : text + spaceAt('end', versions), places }
+}
+
+/** Whether both sides inserted the same line, and the two end up adjacent. The first line of a new entry counts only if `mayBegin`. */
+function isSameLine(versions: TextVersions, last: Piece, next: Piece, mayBegin: boolean): boolean {
+  const [own, committed] = last.own === null ? [next, last] : [last, next]
+  if (last.text !== next.text || own.committed !== null || committed.own !== null) return false
+  const side = next === own ? 'own' : 'committed'
+  if (!mayBegin && isBreakBefore(versions[side], next[side]?.from ?? 0)) return false
+  const [line, other] = [
+    lineAt(versions.own, own.own),
+    lineAt(versions.committed, committed.committed),
+  ]
+  return line !== null && line.indent === other?.indent
+}
+
+/** The unit, if it fills its line. Null in a code block, where equal lines are not duplicates. */
+function lineAt(version: TextVersion, range: Range | null): Unit | null {
+  const unit = version.units[range?.from ?? -1]
+  if (range === null || unit === undefined || unit.form === 'code') return null
+  const isAlone = [range.from - 1, range.from + 1].every(
+    (at) => !sharesLineWith(version, range.from, at),
+  )
+  return isAlone ? unit : null
+}
