@@ -3,7 +3,7 @@
  * Messages are sent at once, except votes and acknowledgements: raft attaches those to the append as responses, so that they wait
  * for the disk (thesis §3.8). Requests for votes wait for it too [R3].
  *
- * Appends and applies each have a queue and one worker. Appends that arrive during a write share the next fsync.
+ * Appends (log-writer.ts) and applies each have a queue and one worker.
  */
 
 import { assert } from '../../src-shared/base/assert.ts'
@@ -12,7 +12,6 @@ import {
   type ConfChangeV2,
   type ConfState,
   type Entry,
-  type HardState,
   type NodeId,
   nobody,
   type Snapshot,
@@ -23,8 +22,8 @@ import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
 import { batched, Repetitions } from './batching.ts'
 import { decodedConfChange } from './conf-change.ts'
-import { isTransient, type TransientFailure } from './failure.ts'
-import { type Append, hardStateOf, needsSync } from './hard-state.ts'
+import type { Append } from './hard-state.ts'
+import { LogWriter } from './log-writer.ts'
 import { Node, type NodeRefused } from './node.ts'
 import type { Agreed, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
 import type { StagedSnapshot } from './ports.ts'
@@ -33,14 +32,6 @@ import { Snapshots } from './snapshots.ts'
 import { StagedSnapshots } from './staged-snapshots.ts'
 import { entriesAfter, logEndOf } from './stored-log.ts'
 import { successor } from './successor.ts'
-
-/**
- * Ticks until an unsaved commit index is written, so that a member that restarts offline still applies those entries. Longer than
- * the time between two keystrokes, so that the next entry usually carries it without another fsync.
- */
-export const commitFlushTicks = 5
-/** Ticks between retries while the disk is full. */
-export const fullDiskRetryTicks = 10
 
 type Apply = Extract<Message, { type: 'MsgStorageApply' }>
 
@@ -51,13 +42,12 @@ export class Replica {
   readonly #events: ReplicaEvents
   readonly #reads: Reads
   readonly #snapshots: Snapshots
-  readonly #appends: Append[] = []
+  readonly #writer: LogWriter
   readonly #applies: Apply[] = []
   readonly #repetitions = new Repetitions()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
   /** They wait until their term is durable. */
   #voteRequests: Message[] = []
-  #appending: Promise<void> | null = null
   #applying: Promise<void> | null = null
   #confState: ConfState
   #applied: number
@@ -66,15 +56,8 @@ export class Replica {
   #isHolding = false
   /** The state machine may be ahead of `#applied`. */
   #isAhead = false
-  /** Why writes fail at present, and the ticks until the next retry. */
-  #blocked: TransientFailure | null = null
-  #retryIn = 0
   /** A write has failed, and no successor was found for this leader yet. */
   #isHandOverDue = false
-  /** The hard state last saved to the journal, and a newer commit index that is not saved yet. */
-  #saved: HardState
-  #owedCommit = 0
-  #owedTicks = 0
   #running: Promise<void> | null = null
 
   constructor(options: ReplicaOptions) {
@@ -84,8 +67,22 @@ export class Replica {
     this.#events = options.events
     this.#confState = options.confState
     this.#applied = options.applied
-    this.#saved = options.storage.initialState().hardState
-    this.#term = this.#saved.term
+    this.#writer = new LogWriter(options.ports.journal, options.storage, {
+      isStopped: () => this.#stopped,
+      install: (append) => this.#install(append),
+      written: (responses) => {
+        this.#askForVotes()
+        this.#respond(responses)
+      },
+      idle: () => this.#kickApply(),
+      blocked: (failure) => {
+        if (failure === null) this.#isHandOverDue = false
+        this.#events.blocked(failure)
+      },
+      postponed: () => this.#handOver(),
+      failed: (error) => this.#halt(error),
+    })
+    this.#term = this.#writer.saved.term
     this.#reads = new Reads(options.nonce, options.applied, (context) =>
       this.#node.readIndex(context),
     )
@@ -117,11 +114,10 @@ export class Replica {
     if (this.#stopped) return
     this.#node.tick()
     this.#reads.tick()
-    if (this.#retryIn > 0) this.#retryIn--
-    if (this.#owedCommit > 0 && ++this.#owedTicks >= commitFlushTicks) this.#flushCommit()
+    this.#writer.tick()
     if (this.#isHandOverDue) this.#handOver()
     if (this.#confState.autoLeave) this.#leaveJoint()
-    this.#kickAppend()
+    this.#writer.kick()
     if (this.#applying === null) this.#snapshotIfDue()
   }
 
@@ -152,9 +148,7 @@ export class Replica {
   /** Passes a fully received snapshot to raft. It is installed if raft accepts it, and discarded otherwise. */
   receiveSnapshot(message: Message, staged: StagedSnapshot): void {
     // Raft decides on a snapshot at once, so an earlier one that is not queued for installation was refused.
-    this.#staged.discardAllBut(
-      new Set(this.#appends.flatMap((append) => append.snapshot?.metadata.index ?? [])),
-    )
+    this.#staged.discardAllBut(this.#writer.queuedSnapshots())
     this.#staged.add(staged)
     this.receive(message)
   }
@@ -245,7 +239,7 @@ export class Replica {
 
   /** A restart applies the log up to this index without hearing from anybody. */
   get savedCommit(): number {
-    return this.#saved.commit
+    return this.#writer.saved.commit
   }
 
   /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
@@ -266,13 +260,9 @@ export class Replica {
     this.#stopped = true
     this.#node.stop()
     this.#reads.stop()
-    await Promise.allSettled([this.#running, this.#appending, this.#applying])
+    await Promise.allSettled([this.#running, this.#writer.writing, this.#applying])
     // The newest commit index may still be queued. Applied entries are committed, so save at least that index.
-    if (isSound) this.#owedCommit = Math.max(this.#owedCommit, this.#applied)
-    if (this.#owedCommit > 0) {
-      this.#flushCommit()
-      await this.#appending
-    }
+    if (this.#writer.flushCommit(isSound ? this.#applied : 0)) await this.#writer.writing
     await this.#snapshots.settled()
     // Take a due snapshot now, or the next start would replay all these entries.
     if (isSound && this.#snapshots.isDue && !this.#isAhead) {
@@ -294,7 +284,7 @@ export class Replica {
   #route(ready: Ready): void {
     this.#term = ready.hardState?.term ?? this.#term
     for (const message of batched(ready.messages)) {
-      if (message.type === 'MsgStorageAppend') this.#appends.push(message)
+      if (message.type === 'MsgStorageAppend') this.#writer.add(message)
       else if (message.type === 'MsgStorageApply') this.#applies.push(message)
       else if (message.type === 'MsgSnap') this.#snapshots.send(message)
       else if (message.type === 'MsgVote') this.#voteRequests.push(message)
@@ -302,7 +292,7 @@ export class Replica {
     }
     this.#askForVotes()
     for (const read of ready.readStates) this.#reads.confirm(read.requestContext, read.index)
-    this.#kickAppend()
+    this.#writer.kick()
     this.#kickApply()
     if (ready.softState !== null || ready.hardState !== null) this.#events.changed()
     if (!ready.messages.every(isPlainHeartbeat)) this.#events.working?.()
@@ -313,95 +303,8 @@ export class Replica {
     const term = this.#voteRequests.at(-1)?.term
     if (term === undefined) return
     this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)
-    if (term > this.#saved.term) return
+    if (term > this.#writer.saved.term) return
     for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
-  }
-
-  #kickAppend(): void {
-    if (this.#appending !== null || this.#appends.length === 0 || this.#stopped) return
-    if (this.#retryIn > 0) return
-    this.#appending = this.#appendAll()
-      .catch((error) => this.#appendFailed(error))
-      .finally(() => this.#appendDone())
-  }
-
-  /** Writes the queued appends with one fsync, then delivers their responses. */
-  async #appendAll(): Promise<void> {
-    const cut = this.#appends.findIndex((append) => append.snapshot !== null)
-    const first = this.#appends[0]
-    if (cut === 0 && first !== undefined) {
-      await this.#install(first)
-      this.#appends.shift()
-      return this.#settleAppends([first])
-    }
-    const batch = this.#appends.slice(0, cut === -1 ? undefined : cut)
-    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)
-    else this.#owe(batch)
-    this.#appends.splice(0, batch.length)
-    for (const { entries } of batch) this.#storage.append(entries)
-    this.#settleAppends(batch)
-  }
-
-  async #save(batch: readonly Append[]): Promise<void> {
-    const { journal } = this.#ports
-    const hardStates = batch.map((append) => this.#hardStateFor(append))
-    await Promise.all(
-      batch.map((append, at) => journal.save(hardStates[at] ?? null, append.entries)),
-    )
-    for (const hardState of hardStates) this.#saved = hardState ?? this.#saved
-  }
-
-  /** An append without a hard state still carries the commit index that was left unwritten before it. */
-  #hardStateFor(append: Append): HardState | null {
-    const own = hardStateOf(append)
-    const owed = this.#owedCommit
-    this.#owedCommit = 0
-    // A newer hard state may already have covered the unsaved commit index.
-    return own !== null || owed <= this.#saved.commit ? own : { ...this.#saved, commit: owed }
-  }
-
-  #owe(batch: readonly Append[]): void {
-    for (const { commit } of batch) {
-      if (commit === 0) continue
-      this.#owedCommit = commit
-      this.#owedTicks = 0
-    }
-  }
-
-  #flushCommit(): void {
-    if (this.#appending !== null || this.#retryIn > 0) return
-    this.#appending = this.#saveCommit(this.#owedCommit)
-      .catch((error) => this.#appendFailed(error))
-      .finally(() => this.#appendDone())
-  }
-
-  async #saveCommit(commit: number): Promise<void> {
-    if (commit > this.#saved.commit) {
-      const hardState = { ...this.#saved, commit }
-      await this.#ports.journal.save(hardState, [])
-      this.#saved = hardState
-    }
-    if (this.#owedCommit <= commit) this.#owedCommit = 0
-    this.#unblock()
-  }
-
-  #appendDone(): void {
-    this.#appending = null
-    this.#kickApply()
-    this.#kickAppend()
-  }
-
-  #unblock(): void {
-    if (this.#blocked === null) return
-    this.#blocked = null
-    this.#isHandOverDue = false
-    this.#events.blocked(null)
-  }
-
-  #settleAppends(batch: readonly Append[]): void {
-    this.#unblock()
-    this.#askForVotes()
-    this.#respond(batched(batch.flatMap(({ responses }) => responses)))
   }
 
   /** Installs a received snapshot: first its file, then the new start of the log, then the hard state. */
@@ -430,7 +333,7 @@ export class Replica {
     const isIt = reader !== null && reader.metadata.index === metadata.index
     assert(isIt, 'raft accepts only a snapshot that has arrived whole')
     this.#staged.installed(metadata.index)
-    await this.#save([append])
+    await this.#writer.save([append])
     // Set before the restore: listeners to membership changes read the outgoing voters from it.
     this.#confState = metadata.confState
     await machine.restore(reader.metadata, reader.records())
@@ -440,16 +343,6 @@ export class Replica {
     this.#storage.append(append.entries)
     this.#snapshots.installed(metadata)
     this.#moveApplied(metadata.index)
-  }
-
-  #appendFailed(error: unknown): void {
-    if (!isTransient(error)) return this.#halt(error)
-    const { failure } = error
-    // The batch stays queued and unacknowledged, so raft sees only a slow disk. A leader transfers leadership.
-    this.#retryIn = fullDiskRetryTicks
-    if (this.#blocked !== failure) this.#events.blocked(failure)
-    this.#blocked = failure
-    this.#handOver()
   }
 
   /** Right after a quorum check nobody counts as active, so the following ticks look again. */
@@ -471,9 +364,9 @@ export class Replica {
   #kickApply(): void {
     if (this.#applying !== null || this.#stopped) return
     const decided = this.#decidedNext()
-    if (decided > this.#saved.commit) {
-      this.#owedCommit = Math.max(this.#owedCommit, decided)
-      return this.#flushCommit()
+    if (decided > this.#writer.saved.commit) {
+      this.#writer.flushCommit(decided)
+      return
     }
     const apply = this.#applies.shift()
     if (apply === undefined) return
@@ -498,7 +391,8 @@ export class Replica {
   async #appliesAreDone(): Promise<void> {
     while (!this.#stopped && (this.#applying !== null || this.#applies.length > 0)) {
       const decided = this.#decidedNext()
-      if (this.#applying === null && decided > this.#saved.commit) await this.#saveCommit(decided)
+      if (this.#applying === null && decided > this.#writer.saved.commit)
+        await this.#writer.saveCommit(decided)
       this.#kickApply()
       await this.#applying
     }

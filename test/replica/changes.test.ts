@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { ConfChangeSingle, Entry } from '../../src-main/raft/entry.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import { encodeConfChangeV2 } from '../../src-main/raft/wire/conf-change.ts'
-import { commitFlushTicks, fullDiskRetryTicks } from '../../src-main/replica/replica.ts'
+import { commitFlushTicks, fullDiskRetryTicks } from '../../src-main/replica/log-writer.ts'
 import {
   diskBroken,
   diskFull,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { SnapshotMetadata } from '../../src-main/raft/entry.ts'
 import { emptyConfState } from '../../src-main/raft/log/memory-storage.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
-import { fullDiskRetryTicks } from '../../src-main/replica/replica.ts'
+import { fullDiskRetryTicks } from '../../src-main/replica/log-writer.ts'
 import type { SnapshotLimits } from '../../src-main/replica/snapshots.ts'
 import { diskFull, type Member, ReplicaWorld, stagedOf } from '../support/replica-world.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { commitFlushTicks } from '../../src-main/replica/replica.ts'
+import { commitFlushTicks } from '../../src-main/replica/log-writer.ts'
 import { snapshotEntries } from '../../src-main/replica/snapshots.ts'
 import { diskBroken, ReplicaWorld } from '../support/replica-world.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { transferContext } from '../../src-main/raft/election.ts'
 import { type Message, newMessage } from '../../src-main/raft/message.ts'
-import { commitFlushTicks, fullDiskRetryTicks } from '../../src-main/replica/replica.ts'
+import { commitFlushTicks, fullDiskRetryTicks } from '../../src-main/replica/log-writer.ts'
 import { diskBroken, diskFull, diskReadOnly, ReplicaWorld } from '../support/replica-world.ts'
 
 /** Asks member 2 for its vote, lease or no lease. */

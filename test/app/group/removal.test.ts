@@ -4,7 +4,7 @@ import type { Device } from '../../../src-main/app/device.ts'
 import { tickMs } from '../../../src-main/app/member/raft-settings.ts'
 import { DiskFailed } from '../../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../../src-main/host/node-disk.ts'
-import { commitFlushTicks } from '../../../src-main/replica/replica.ts'
+import { commitFlushTicks } from '../../../src-main/replica/log-writer.ts'
 import { applied, Household, textOf, until, value, wait } from '../support/devices.ts'
 
 let house = new Household()

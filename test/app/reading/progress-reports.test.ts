@@ -3,7 +3,7 @@ import { Holdings } from '../../../src-main/app/reading/holdings.ts'
 import { NotesByIndex } from '../../../src-main/app/reading/notes-by-index.ts'
 import { ProgressReports } from '../../../src-main/app/reading/progress-reports.ts'
 import type { StatusTable } from '../../../src-main/net/network.ts'
-import { commitFlushTicks } from '../../../src-main/replica/replica.ts'
+import { commitFlushTicks } from '../../../src-main/replica/log-writer.ts'
 import { ReplicaWorld } from '../../support/replica-world.ts'
 
 test('a new leader does not say that it holds what its own disk has yet to take', async () => {

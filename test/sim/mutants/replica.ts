@@ -1,18 +1,19 @@
 import type { Mutant } from './mutant.ts'
 
 const replica = 'src-main/replica/replica.ts'
+const logWriter = 'src-main/replica/log-writer.ts'
 
 export const replicaMutants: readonly Mutant[] = [
   {
     name: 'a vote leaves before it is on disk',
-    file: replica,
-    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)',
-    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgVoteResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)",
+    file: logWriter,
+    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)',
+    to: "    for (const { responses } of batch) this.#host.written(responses.filter(({ type }) => type === 'MsgVoteResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)",
   },
   {
     name: 'a candidate asks for votes before its term is on disk',
     file: replica,
-    from: '    if (term > this.#saved.term) return\n',
+    from: '    if (term > this.#writer.saved.term) return\n',
     to: '',
   },
   {
@@ -45,9 +46,9 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'an entry is acknowledged before it is on disk',
-    file: replica,
-    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)',
-    to: "    for (const { responses } of batch) this.#respond(responses.filter(({ type }) => type === 'MsgAppResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.#save(batch)",
+    file: logWriter,
+    from: '    if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)',
+    to: "    for (const { responses } of batch) this.#host.written(responses.filter(({ type }) => type === 'MsgAppResp'))\n    if (batch.some((append) => needsSync(append, this.#saved))) await this.save(batch)",
   },
   {
     name: 'a vote in a term that is known is not written',
@@ -58,21 +59,21 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a vote that a full disk refused counts as written',
-    file: replica,
+    file: logWriter,
     from: '    const hardStates = batch.map((append) => this.#hardStateFor(append))\n',
     to: '    const hardStates = batch.map((append) => this.#hardStateFor(append))\n    for (const hardState of hardStates) this.#saved = hardState ?? this.#saved\n',
     tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
   },
   {
     name: 'only the last hard state of a batch is written',
-    file: replica,
+    file: logWriter,
     from: 'journal.save(hardStates[at] ?? null, append.entries)',
     to: 'journal.save(at === batch.length - 1 ? (hardStates[at] ?? null) : null, append.entries)',
     tests: ['test/replica/replica.test.ts', 'test/replica/replica-restarts.test.ts'],
   },
   {
     name: 'a batch is written without its last append',
-    file: replica,
+    file: logWriter,
     from: '      batch.map((append, at) => journal.save(hardStates[at] ?? null, append.entries)),',
     to: '      batch.slice(0, Math.max(1, batch.length - 1)).map((append, at) => journal.save(hardStates[at] ?? null, append.entries)),',
   },
@@ -80,7 +81,7 @@ export const replicaMutants: readonly Mutant[] = [
     name: 'the hard state that speaks of a snapshot is written before it',
     file: replica,
     from: '    const staged = this.#staged.get(metadata.index)\n',
-    to: '    const staged = this.#staged.get(metadata.index)\n    await this.#save([append])\n',
+    to: '    const staged = this.#staged.get(metadata.index)\n    await this.#writer.save([append])\n',
     tests: ['test/sim/scenarios/logs.test.ts'],
   },
   {
@@ -93,7 +94,7 @@ export const replicaMutants: readonly Mutant[] = [
   {
     name: 'a change of the configuration counts before its commit is durable',
     file: replica,
-    from: '    if (decided > this.#saved.commit) {',
+    from: '    if (decided > this.#writer.saved.commit) {',
     to: '    if (decided > Number.MAX_SAFE_INTEGER) {',
     tests: ['test/replica/changes.test.ts'],
   },
