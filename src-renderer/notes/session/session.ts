@@ -2,7 +2,7 @@
  * An open note: a collaboration client of the main process, which owns the text. Local edits show at once, are sent as steps, and
  * are rebased over remote steps. The session outlives its editor, so switching notes loses neither keystrokes nor the undo
  * history. It also survives a lost connection or a killed main process: it keeps its steps until they are durable, and rebases
- * them onto the current text if version numbers restart. It is one state machine, which is why it is one file.
+ * them onto the current text if version numbers restart.
  */
 
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
@@ -14,26 +14,19 @@ import { LostConnection } from '../../bridge.ts'
 import { createStore } from '../../ui/store.ts'
 import { actDone } from '../editor/acts.ts'
 import { collab, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
-import {
-  difference,
-  fromOldEnds,
-  hasOldEnds,
-  sizeOf,
-  textOf,
-  toOldEnds,
-  undoes,
-} from './difference.ts'
+import { fromOldEnds, hasOldEnds, textOf, toOldEnds } from './difference.ts'
 import { firstState } from './first-state.ts'
 import { sessionNote } from './note-of.ts'
+import { PendingTitle } from './pending-title.ts'
+import { pushEnds, pushStepsMax, resynchronise } from './resynchronise.ts'
 import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
+import { decodeSteps, encodeSteps } from './step-codec.ts'
 
 /** The draft could not become a note. The message is meant for the user. */
 export class NotCreated extends Error {
   override readonly name = 'NotCreated'
 }
 
-/** Steps in one push; the rest follows in the next. */
-export const pushStepsMax = 200
 /** Minimum interval between updates of `status.foreign` for the same author, in ms. */
 export const foreignGapMs = 1_000
 /** How long a refused push waits before it is tried again, in ms. */
@@ -52,6 +45,7 @@ export class NoteSession {
   readonly edits = createStore(0)
   /** A typed title that the main process has not confirmed yet. */
   readonly title = createStore<string | null>(null)
+  readonly #title: PendingTitle
   readonly #ports: SessionPorts
   #id: NoteId | null
   #state: EditorState
@@ -84,6 +78,11 @@ export class NoteSession {
   constructor(ports: SessionPorts, id: NoteId | null) {
     this.#ports = ports
     this.#id = id
+    this.#title = new PendingTitle(this.title, ports, {
+      isOver: () => this.#isOver,
+      ensureNote: () => this.ensureNote(),
+      changed: () => this.#countUnsent(),
+    })
     this.#state = this.#stateOf(Text.empty)
     if (id === null) this.status.merge({ phase: 'open' })
   }
@@ -99,17 +98,10 @@ export class NoteSession {
     this.#isRestored = true
     this.title.set(title)
     if (steps.length > 0) {
-      let doc = textOf(text)
-      const forward: ChangeSet[] = []
-      for (const step of steps.toReversed()) {
-        const back = ChangeSet.fromJSON(step)
-        forward.push(back.invert(doc))
-        doc = back.apply(doc)
-      }
-      this.#base = doc
-      this.#state = this.#stateOf(doc)
-      for (const changes of forward.toReversed())
-        this.#state = this.#state.update({ changes }).state
+      const { base, edits } = decodeSteps(text, steps)
+      this.#base = base
+      this.#state = this.#stateOf(base)
+      for (const changes of edits) this.#state = this.#state.update({ changes }).state
       this.#offset = version
       this.#epoch = epoch
       this.#unanswered = sent
@@ -132,12 +124,8 @@ export class NoteSession {
   get unsentWords(): UnsentWords | null {
     const { author, draftId } = this.#ports
     const title = this.title.get()
-    let doc = this.#base
-    const steps = sendableUpdates(this.#state).map(({ changes }) => {
-      const back = changes.invert(doc)
-      doc = changes.apply(doc)
-      return back.toJSON() as Changes
-    })
+    const edits = sendableUpdates(this.#state).map(({ changes }) => changes)
+    const { text, steps } = encodeSteps(this.#base, edits)
     if (steps.length === 0 && title === null) return null
     return {
       author,
@@ -145,7 +133,7 @@ export class NoteSession {
       isDraft: this.#id === null,
       epoch: this.#epoch,
       version: this.version,
-      text: steps.length === 0 ? '' : doc.toString(),
+      text,
       steps,
       sent: this.#unanswered,
       title,
@@ -233,31 +221,8 @@ export class NoteSession {
    * Renames the note; '' makes the title follow the first line again. Without a connection, the title is sent on reconnect. Returns the
    * refusal, if any. Rejects with NotCreated.
    */
-  async retitle(title: string, done?: (renamed: Renamed) => void): Promise<Refusal | null> {
-    this.#keepTitle(title)
-    const refused = await this.#sendTitle(done)
-    if (refused !== null) this.#keepTitle(null)
-    return refused
-  }
-
-  async #sendTitle(done?: (renamed: Renamed) => void): Promise<Refusal | null> {
-    const title = this.title.get()
-    if (title === null || this.#isOver) return null
-    try {
-      const id = await this.ensureNote()
-      const answer = await this.#ports.call('links/rename', { id, name: title || null })
-      if (!answer.ok) return answer.error
-      if (this.title.get() === title) this.#keepTitle(null)
-      done?.(answer.value)
-    } catch (error) {
-      if (!(error instanceof LostConnection)) throw error // kept; the next connection resumes
-    }
-    return null
-  }
-
-  #keepTitle(title: string | null): void {
-    this.title.set(title)
-    this.#countUnsent()
+  retitle(title: string, done?: (renamed: Renamed) => void): Promise<Refusal | null> {
+    return this.#title.rename(title, done)
   }
 
   #countUnsent(): void {
@@ -277,7 +242,7 @@ export class NoteSession {
     const id = this.#id
     if (id === null) {
       if (this.status.get().unsent > 0) await this.#becomeNote()
-      if (this.#id !== null) await this.#sendTitle()
+      if (this.#id !== null) await this.#title.send()
       return
     }
     this.#resumes++
@@ -292,7 +257,7 @@ export class NoteSession {
     }
     this.#release()
     await this.#push()
-    if (this.#creating === null) await this.#sendTitle()
+    if (this.#creating === null) await this.#title.send()
   }
 
   /** Shows the text while the device is still starting. */
@@ -366,30 +331,15 @@ export class NoteSession {
     return this.#ports.call('notes/pull', { id, version: this.version })
   }
 
-  /**
-   * Resynchronises without a common version: the diff from our base to `text` becomes one remote step. Steps sent without a reply
-   * may already be in `text`. The case with the smallest diff is assumed, because another user is unlikely to have typed exactly
-   * the same words.
-   */
+  /** Without a common version, the diff from our base to `text` becomes one remote step. */
   #resyncByDiff(version: number, text: Text): void {
     const steps = sendableUpdates(this.#state)
     const maybeThere = this.#isRestored
       ? pushEnds(this.#unanswered, steps.length)
       : [this.#unanswered]
-    let [there, changes] = [0, difference(this.#base, text)]
-    let withSent = this.#base
-    let sent = ChangeSet.empty(withSent.length)
-    for (const [at, step] of steps.slice(0, Math.max(...maybeThere)).entries()) {
-      const count = at + 1
-      withSent = step.changes.apply(withSent)
-      sent = sent.compose(step.changes)
-      // An earlier, shorter push may have arrived in place of the last. Its length is unknown, so it must match exactly.
-      if (!maybeThere.includes(count) && !withSent.eq(text)) continue
-      const rest = difference(withSent, text)
-      // Words that are missing may never have arrived, and to double them is better than to lose them.
-      if (sizeOf(rest) < sizeOf(changes) && !undoes(rest, sent)) [there, changes] = [count, rest]
-    }
-    if (there > 0) this.#dispatch(receiveUpdates(this.#state, steps.slice(0, there)))
+    const edits = steps.map(({ changes }) => changes)
+    const { arrived, changes } = resynchronise(this.#base, edits, maybeThere, text)
+    if (arrived > 0) this.#dispatch(receiveUpdates(this.#state, steps.slice(0, arrived)))
     this.#receiveForeign(changes)
     this.#base = text
     this.#unanswered = 0
@@ -549,11 +499,4 @@ export class NoteSession {
       ],
     })
   }
-}
-
-/** After how many of these steps a push of the previous page may have ended. It had `sent` under way, which may have been refused. */
-function pushEnds(sent: number, steps: number): readonly number[] {
-  const ends = [sent, steps]
-  for (let end = pushStepsMax; end < steps; end += pushStepsMax) ends.push(end, sent + end)
-  return ends
 }

@@ -1,0 +1,47 @@
+/** Finds out which unconfirmed edits have arrived, when version numbers cannot tell. */
+import { ChangeSet, type Text } from '@codemirror/state'
+import { difference, sizeOf, undoes } from './difference.ts'
+
+/** Steps in one push; the rest follows in the next. */
+export const pushStepsMax = 200
+
+export interface Resynchronised {
+  /** How many of the first edits are in the text already. */
+  readonly arrived: number
+  /** What others changed besides. */
+  readonly changes: ChangeSet
+}
+
+/**
+ * Edits that were sent without a reply may already be in `text`; `counts` says how many of them. The case with the smallest diff is
+ * assumed, because another user is unlikely to have typed exactly the same words.
+ */
+export function resynchronise(
+  base: Text,
+  edits: readonly ChangeSet[],
+  counts: readonly number[],
+  text: Text,
+): Resynchronised {
+  let best: Resynchronised = { arrived: 0, changes: difference(base, text) }
+  let withSent = base
+  let sent = ChangeSet.empty(base.length)
+  for (const [at, edit] of edits.slice(0, Math.max(...counts)).entries()) {
+    const arrived = at + 1
+    withSent = edit.apply(withSent)
+    sent = sent.compose(edit)
+    // An earlier, shorter push may have arrived in place of the last. Its length is unknown, so it must match exactly.
+    if (!counts.includes(arrived) && !withSent.eq(text)) continue
+    const changes = difference(withSent, text)
+    // Words that are missing may never have arrived, and to double them is better than to lose them.
+    if (sizeOf(changes) < sizeOf(best.changes) && !undoes(changes, sent))
+      best = { arrived, changes }
+  }
+  return best
+}
+
+/** After how many of these steps a push of the previous page may have ended. It had `sent` under way, which may have been refused. */
+export function pushEnds(sent: number, steps: number): readonly number[] {
+  const ends = [sent, steps]
+  for (let end = pushStepsMax; end < steps; end += pushStepsMax) ends.push(end, sent + end)
+  return ends
+}
