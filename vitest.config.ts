@@ -5,7 +5,7 @@ import { skipReporter } from './test/support/skip-reporter.ts'
 const own = 'test/{lan,launch,processes,shell,sim,torture}/**/*.test.ts'
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
-  'test/tidy.test.ts',
+  'test/{documents,tidy}.test.ts',
   'test/{base,disk,files,links,markdown,members,notes,raft,renderer,replica,serve,store}/**/*.test.ts',
 ]
 

@@ -53,7 +53,7 @@ test('splice does what the change set says, unit by unit, lone CRs and pairs inc
   )
 })
 
-test('[T1] what is generated is in the one form, and the one form parses to itself', () => {
+test('[X1] what is generated is in the one form, and the one form parses to itself', () => {
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(parseChanges(JSON.parse(JSON.stringify(changes)))).toEqual(changes)

@@ -119,7 +119,7 @@ test.each([11, 12, 13, 14, 15, 16, 17, 18])(
   },
 )
 
-/** [E1] No term has two leaders, at one time or one after the other (paper §5.2). */
+/** [T3] No term has two leaders, at one time or one after the other (paper §5.2). */
 function expectOneLeaderATerm(group: Group, known: Map<number, NodeId>): void {
   for (const id of group.leaders) {
     const { term } = group.member(id)

@@ -30,7 +30,7 @@ export const splicedUnitsMax = 4 * 1024 * 1024
 /** Composing a section or an inserted line takes about as long as copying this many units. */
 const unitsPerPart = 1_000
 
-/** Applies consecutive canonical change sets [T1]. */
+/** Applies consecutive canonical change sets [X1]. */
 export function spliceAll(text: string, changes: readonly Changes[]): string {
   const [first, ...rest] = changes
   const copied = rest.reduce((sum, each) => sum + lengthBefore(each), 0)

@@ -2,9 +2,9 @@
  * Change sets as the state machine sees them: checked, then spliced, never merged. This is all the code for text that
  * runs on every member, so it is small and uses no library. Positions are UTF-16 units; CR is a unit like any other.
  *
- * [T1] A change set is canonical: kept lengths are at least 1 and never adjacent, a replaced section removes or inserts
+ * [X1] A change set is canonical: kept lengths are at least 1 and never adjacent, a replaced section removes or inserts
  *      something, no inserted line holds "\n".
- * [T2] No boundary splits a surrogate pair and every inserted line is well-formed, so a well-formed text stays so.
+ * [X2] No boundary splits a surrogate pair and every inserted line is well-formed, so a well-formed text stays so.
  */
 import { assert } from '../../base/assert.ts'
 import { isCount } from '../../base/json.ts'
@@ -19,7 +19,7 @@ export type Changes = readonly (number | readonly [number, ...string[]])[]
 
 export type Section = Changes[number]
 
-/** Parses untrusted input. Null unless it is a canonical change set [T1] with at most `sectionsMax` sections. */
+/** Parses untrusted input. Null unless it is a canonical change set [X1] with at most `sectionsMax` sections. */
 export function parseChanges(value: unknown): Changes | null {
   if (!Array.isArray(value) || value.length > sectionsMax) return null
   let afterKept = false
@@ -58,7 +58,7 @@ export function readChanges(value: unknown): Changes | null {
   return isReadable ? parseChanges(normalise(value as unknown as Changes)) : null
 }
 
-/** The canonical form [T1]: drops empty sections, joins adjacent kept sections, and splits lines at "\n". */
+/** The canonical form [X1]: drops empty sections, joins adjacent kept sections, and splits lines at "\n". */
 export function normalise(changes: Changes): Changes {
   const sections: Section[] = []
   for (const section of changes) {

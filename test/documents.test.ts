@@ -1,0 +1,102 @@
+/** Checks that the README, the manual and the module READMEs refer only to things that exist. */
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
+import { GFM, parser } from '@lezer/markdown'
+import { expect, test } from 'vitest'
+
+const root = resolve(import.meta.dirname, '..')
+const markdown = parser.configure(GFM)
+
+function filesMatching(...patterns: string[]): string[] {
+  return execFileSync('git', ['ls-files', '-co', '--exclude-standard', ...patterns], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+    .split('\n')
+    .filter((file) => file !== '' && existsSync(join(root, file)))
+}
+
+const documents = filesMatching('*README.md', 'docs/*.md', 'test/raft/*.md')
+
+function read(file: string): string {
+  return readFileSync(join(root, file), 'utf8')
+}
+
+/** The source of each syntax node that matches, as `Parent/Name`. Examples inside code are not nodes. */
+function nodesOf(text: string, pattern: RegExp): string[] {
+  const found: string[] = []
+  markdown.parse(text).iterate({
+    enter: ({ node }) => {
+      if (pattern.test(`${node.parent?.name}/${node.name}`))
+        found.push(text.slice(node.from, node.to))
+    },
+  })
+  return found
+}
+
+/** The anchors that GitHub gives the headings. */
+function anchorsOf(text: string): string[] {
+  return nodesOf(text, /\/ATXHeading\d$/).map((heading) =>
+    heading
+      .replace(/^#+ +/, '')
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}_ -]/gu, '')
+      .replaceAll(' ', '-'),
+  )
+}
+
+function brokenLinks(file: string, text: string): string[] {
+  return nodesOf(text, /^(Link|Image|LinkReference)\/URL$/).filter((link) => {
+    if (/^[a-z]+:/.test(link)) return false
+    const [path = '', anchor] = decodeURI(link).split('#')
+    if (path === '') return !anchorsOf(text).includes(anchor ?? '')
+    const target = relative(root, resolve(root, dirname(file), path))
+    if (target.startsWith('..') || !existsSync(join(root, target))) return true
+    return anchor !== undefined && !anchorsOf(read(target)).includes(anchor)
+  })
+}
+
+test('the link check reports missing files and anchors, and ignores examples in code', () => {
+  const text = [
+    '# What’s `new`?',
+    '[a](#whats-new) [b](#old) [c](../README.md#quire) [d](../README.md#nowhere) `[e](code.md)`',
+    '| table |\n|---|\n| ![f](missing.png) [g](https://example.org/missing) |',
+  ].join('\n\n')
+  expect(brokenLinks('docs/example.md', text)).toEqual([
+    '#old',
+    '../README.md#nowhere',
+    'missing.png',
+  ])
+})
+
+test('every relative link and anchor in a document resolves', () => {
+  expect(documents).toContain('README.md')
+  const broken = documents.flatMap((file) =>
+    brokenLinks(file, read(file)).map((link) => `${file}: ${link}`),
+  )
+  expect(broken).toEqual([])
+})
+
+test('every npm script that a document names exists', () => {
+  const { scripts } = JSON.parse(read('package.json'))
+  const missing = documents.flatMap((file) =>
+    [...read(file).matchAll(/npm run (?:-s |--silent )?([a-z][\w:-]*\w)/g)]
+      .filter(([, name = '']) => !(name in scripts))
+      .map(([command]) => `${file}: ${command}`),
+  )
+  expect(missing).toEqual([])
+})
+
+test('every invariant is stated once, and every cited one is stated', () => {
+  const stated = documents.flatMap((file) =>
+    [...read(file).matchAll(/^[-|] \**(\[[A-Z]\d+\])/gm)].map(([, id]) => id),
+  )
+  expect(stated.filter((id, at) => stated.indexOf(id) !== at)).toEqual([])
+  const unknown = filesMatching('*.ts', '*.tsx').flatMap((file) =>
+    [...read(file).matchAll(/(?<=[\s'"`(])\[[A-Z]\d+\]/g)]
+      .filter(([id]) => !stated.includes(id))
+      .map(([id]) => `${file}: ${id}`),
+  )
+  expect(unknown).toEqual([])
+})
