@@ -6,7 +6,8 @@ const own = 'test/{lan,launch,processes,shell,sim,torture}/**/*.test.ts'
 /** `npm run test:unit`: logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
-  'test/{base,disk,files,links,markdown,members,notes,raft,renderer,replica,serve,store}/**/*.test.ts',
+  'test/{disk,raft,renderer,replica,serve,shared,store}/**/*.test.ts',
+  'test/attachments/storage/*.test.ts',
 ]
 
 export default defineConfig({

@@ -33,10 +33,29 @@ const belowShells = [
   'identity',
   'store',
   'outbox',
-  'history',
-  'files',
   'upgrade',
   'host',
+].map((folder) => `src-main/${folder}`)
+
+const device = [
+  'app',
+  'attachments',
+  'backup',
+  'cluster',
+  'daily',
+  'data-dir',
+  'export',
+  'history',
+  'import/apply',
+  'links',
+  'mirror',
+  'notes',
+  'pairing',
+  'requests',
+  'search',
+  'state',
+  'tasks',
+  'threads',
 ].map((folder) => `src-main/${folder}`)
 
 /** Everybody may import from the own folder. The most specific entry counts. */
@@ -110,6 +129,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [
       'ws',
       'bonjour-service',
+      'zod',
       'node:tls',
       'node:http',
       'node:https',
@@ -126,8 +146,8 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['@noble/curves', '@noble/hashes', 'node:crypto', 'node:zlib'],
   },
   'src-main/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
-  'src-main/history': { modules: stores, packages: ['node:zlib'] },
-  'src-main/files': {
+  'src-main/history/storage': { modules: stores, packages: ['node:zlib'] },
+  'src-main/attachments/storage': {
     modules: [...base, 'src-shared/files', 'src-main/disk'],
     packages: ['node:crypto'],
   },
@@ -160,17 +180,22 @@ const rules: Readonly<Record<string, Rule>> = {
       'node:*',
     ],
   },
-  'src-main/app': {
-    modules: ['src-main/import', 'src-shared', ...belowShells],
-    packages: ['zod', 'yazl', 'yauzl', 'node:*'],
-  },
+  ...Object.fromEntries(
+    device.map((folder) => [
+      folder,
+      {
+        modules: ['src-main/import', 'src-shared', ...belowShells, ...device],
+        packages: ['zod', 'yazl', 'yauzl', 'node:*'],
+      },
+    ]),
+  ),
   'src-main/serve': {
     modules: [
       'src-main/import/limits.ts',
       ...base,
       'src-shared/files',
       'src-shared/ipc',
-      'src-main/app',
+      ...device,
       'src-main/disk',
       'src-main/host',
       'src-main/replica/ports.ts',
@@ -183,7 +208,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/files',
       'src-shared/ipc',
       'src-shared/notes/replicated/limits.ts',
-      'src-main/app',
+      ...device,
       'src-main/host/busy-retry.ts',
       'src-main/host/system-random.ts',
       'src-main/identity/vault.ts',
@@ -201,7 +226,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/disk',
       'src-main/journal',
       'src-main/host',
-      'src-main/app',
+      ...device,
       ...base,
     ],
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],

@@ -108,7 +108,7 @@ async function build(into: string): Promise<void> {
       // As an entry of its own, a thread loads only the code that it shares with the main program.
       input: {
         main: join(root, 'src-main/serve/main.ts'),
-        worker: join(root, 'src-main/app/threads/worker.ts'),
+        worker: join(root, 'src-main/threads/worker.ts'),
       },
       output: {
         format: 'cjs',

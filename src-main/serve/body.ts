@@ -3,7 +3,7 @@ import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/prom
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
-import { offloadUnitsMin } from '../app/threads/threads.ts'
+import { offloadUnitsMin } from '../threads/threads.ts'
 import { jsonLimitError } from './json-limits.ts'
 import { problemResponse } from './problem.ts'
 

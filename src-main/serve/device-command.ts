@@ -15,7 +15,7 @@ import type {
   Status,
   Unsent,
 } from '../../src-shared/ipc/contract.ts'
-import { openDevice } from '../app/device.ts'
+import { openDevice } from '../app/device/open-device.ts'
 import { type Call, reach } from './api-call.ts'
 import { importFile } from './import-command.ts'
 import { followJoining, joiningLines } from './joining-lines.ts'

@@ -1,5 +1,5 @@
 import { shownAs, unknownType } from '../../src-shared/files/media.ts'
-import type { FileApi, OpenedFile } from '../app/attachments/file-api.ts'
+import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { refusal } from './answer.ts'
 import { problemResponse } from './problem.ts'
 import { streamed } from './streamed.ts'

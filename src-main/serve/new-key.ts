@@ -1,5 +1,5 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { type DeviceOptions, openDevice } from '../app/device.ts'
+import { type DeviceOptions, openDevice } from '../app/device/open-device.ts'
 
 /** The error message for a headless start when the desktop app has sealed the device's key in the key ring. */
 export function lockedWords(dataDir: string): string {

@@ -1,4 +1,4 @@
-import { leavingDetail } from '../app/group/status-sentence.ts'
+import { leavingDetail } from '../cluster/status-sentence.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 

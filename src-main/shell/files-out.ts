@@ -11,7 +11,7 @@ import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { outsideFileShape } from '../../src-shared/ipc/shapes.ts'
-import type { FileApi, OpenedFile } from '../app/attachments/file-api.ts'
+import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 
 export async function saveFile(

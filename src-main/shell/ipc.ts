@@ -8,8 +8,8 @@ import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { chosenNotesShape, describeIssues } from '../../src-shared/ipc/shapes.ts'
 import type { DeviceEvent } from '../app/api/device-api.ts'
-import { handlers } from '../app/api/handlers.ts'
-import type { Device } from '../app/device.ts'
+import type { Device } from '../app/device/open-device.ts'
+import { handlers } from '../app/device/window-handlers.ts'
 import {
   callChannel,
   chooseFolderChannel,

@@ -5,7 +5,7 @@ import { app, dialog, type WebContents } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
-import type { FileApi } from '../app/attachments/file-api.ts'
+import type { FileApi } from '../attachments/file-api.ts'
 import { writeWhole } from './files-out.ts'
 
 type Saved = Outcome<string | null, Refusal>

@@ -1,4 +1,4 @@
-import type { DeviceRefused } from '../app/device-refusals.ts'
+import type { DeviceRefused } from '../app/device/open-errors.ts'
 import type { Question } from './question.ts'
 
 /** The user's options when Quire could not start or had to stop. */

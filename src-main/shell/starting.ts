@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { app, clipboard, safeStorage } from 'electron'
-import { type Device, isKeyLocked, openDevice } from '../app/device.ts'
+import { type Device, isKeyLocked, openDevice } from '../app/device/open-device.ts'
 import { appVersion } from '../app/version.ts'
 import type { ServeOptions } from '../serve/options.ts'
 import type { SettingsFile } from './desktop-settings.ts'

@@ -5,9 +5,14 @@ import { isNoteCommand } from '../../src-shared/notes/replicated/command-tuple.t
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readIfThere } from '../disk/durable.ts'
-import { type HistoryFrame, headerBytes, type StepFrame, versionIn } from '../history/frames.ts'
-import { completeName, partName, pieceBytes } from '../history/history-file.ts'
-import { after, beginning, type Walk } from '../history/walk.ts'
+import {
+  type HistoryFrame,
+  headerBytes,
+  type StepFrame,
+  versionIn,
+} from '../history/storage/frames.ts'
+import { completeName, partName, pieceBytes } from '../history/storage/history-file.ts'
+import { after, beginning, type Walk } from '../history/storage/walk.ts'
 import { commandFromOldTuple } from './old-commands.ts'
 
 export interface ConvertedHistory {

@@ -2,7 +2,7 @@
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { openDevice } from '../../src-main/app/device.ts'
+import { openDevice } from '../../src-main/app/device/open-device.ts'
 import { applied, Household, refusal, textOf, until, value, wait } from './support/devices.ts'
 
 let house = new Household()

@@ -1,7 +1,7 @@
 /** What people complain about in other notes apps, with real devices and their windows: none of it may be possible here. */
 import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
-import type { Device } from '../../src-main/app/device.ts'
+import type { Device } from '../../src-main/app/device/open-device.ts'
 import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { DeskWindow } from './support/desk-window.ts'
 import { applied, Household, textOf, until, value, wait } from './support/devices.ts'

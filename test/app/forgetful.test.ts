@@ -1,7 +1,7 @@
 import { copyFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { openDevice } from '../../src-main/app/device.ts'
+import { openDevice } from '../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from './support/devices.ts'
 
 let household = new Household()

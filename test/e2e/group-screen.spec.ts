@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { leftBehind } from '../../src-main/app/joining/inviting.ts'
+import { leftBehind } from '../../src-main/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/upgrade/upgrade-notice.ts'
 import { type FakeMain, startFakeMain } from './support/fake-main.ts'
 import { groups } from './support/worlds.ts'

@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import iconv from 'iconv-lite'
-import { rawZip } from '../app/transfer/raw-zip.ts'
+import { rawZip } from '../export/raw-zip.ts'
 import { enexNote, enexOf, enexResource, md5 } from '../import/exports.ts'
 import { type Device, Devices } from './support/real-members.ts'
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { rawZip } from '../app/transfer/raw-zip.ts'
+import { rawZip } from '../export/raw-zip.ts'
 import { startGroup } from '../support/headless-device.ts'
 
 const vault = join(import.meta.dirname, '../../../shared/import/obsidian/kepano')

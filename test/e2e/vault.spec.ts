@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers'
 import { crc32, deflateSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
 import { fromBufferPromise } from 'yauzl'
-import { rawZip } from '../app/transfer/raw-zip.ts'
+import { rawZip } from '../export/raw-zip.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
 /** A vault of 60 notes and 150 pictures, on a real device. */

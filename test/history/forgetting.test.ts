@@ -1,292 +1,115 @@
-/** Older versions that were forgotten by command: gone from the disk, and what is kept is whole, proven and shared. */
-import { expect, test } from 'vitest'
-import type { HistoryFrame } from '../../src-main/history/frames.ts'
-import { fetchedBytesMax, type History } from '../../src-main/history/history.ts'
-import { encodeFile } from '../../src-main/history/history-file.ts'
-import { textAt, versionsOf } from '../../src-main/history/past.ts'
-import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
-import { Dice } from '../sim/editing/dice.ts'
-import { LyingDisk } from '../support/lying-disk.ts'
-import { Author, noteId, openHistory, readHistory } from './support.ts'
+/** Older versions of a note, forgotten by command: on every device, off or new, and never what a review needs. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
 
-const complete = `history/${noteId}.hist`
-const part = `history/${noteId}.part`
+let household = new Household()
 
-async function bytesOf(disk: LyingDisk, name: string): Promise<string> {
-  return new TextDecoder().decode(await disk.read(name, 0, fetchedBytesMax))
-}
+afterEach(async () => {
+  await household.close()
+  household = new Household()
+})
 
-async function framesOf(disk: LyingDisk, name = complete): Promise<HistoryFrame[]> {
-  const frames: HistoryFrame[] = []
-  await readHistory(disk, [name], (frame) => frames.push(frame))
-  return frames
-}
+const page = { limit: 100, cursor: null }
 
-async function fileOf(history: History): Promise<Uint8Array> {
-  const piece = await history.piece(noteId, 0, fetchedBytesMax)
-  if (piece === null) throw new Error('not complete')
-  return piece.bytes.slice()
-}
-
-/** Revision n puts "<n>" at the end and takes out what the one before put there: only its history has that. */
-function writeUpTo(author: Author, rev: number, ...listening: readonly History[]): Author {
-  while (author.note.rev < rev) {
-    const { body, rev: before } = author.note
-    author.edit(body.length - `<${before}>`.length, body.length, `<${before + 1}>`, ...listening)
+/** A note whose revision n says "secret n". */
+async function written(device: Awaited<ReturnType<Household['start']>>, revs: number) {
+  const { id } = applied(await device.notes.create({ body: 'secret 1' }, wait))
+  for (let rev = 2; rev <= revs; rev++) {
+    applied(await device.notes.putText(id, { body: `secret ${rev}`, baseRev: null }, wait))
   }
-  return author
+  return id
 }
 
-/** What of the past is there, as it must be: nothing before the kept version, and all since. */
-async function expectKept(history: History, author: Author, from: number): Promise<void> {
-  const past = await history.read(author.note)
-  expect(past.isComplete).toBe(true)
-  expect(versionsOf(past).map(({ rev }) => rev)).toEqual(
-    author.texts.slice(from).map((_, at) => author.note.rev - at),
+test('forgotten on one device is forgotten on all, on the disk as well, and over a restart', async () => {
+  const dirs = [await household.newDir(), await household.newDir()] as const
+  const laptop = await household.start('Laptop', dirs[0])
+  const id = await written(laptop, 12)
+  const desktop = await household.start('Desktop', dirs[1])
+  await household.pair(laptop, desktop)
+  const files = dirs.map((dir) => join(dir, 'history', `${id}.hist`))
+  await until('both have its past', () => files.every((file) => existsSync(file)))
+  expect(value(await desktop.versions.list(id, page)).kept).toMatchObject({
+    from: 1,
+    policy: 'everything',
+  })
+  expect(applied(await desktop.versions.forget(id, 9, wait)).rev).toBe(12)
+  for (const device of [laptop, desktop]) {
+    const history = await until('it is forgotten', async () => {
+      const found = value(await device.versions.list(id, page))
+      return found.versions.length === 4 && found
+    })
+    expect(history).toMatchObject({ isComplete: true, kept: { from: 9, policy: 'since' } })
+    expect(history.kept.at).toBe(history.versions.at(-1)?.at)
+    expect(value(await device.versions.read(id, 9)).text).toBe('secret 9')
+    expect(refusal(await device.versions.read(id, 8)).kind).toBe('not-found')
+    expect(refusal(await device.versions.revert(id, 8, wait)).kind).toBe('not-found')
+    expect(await textOf(device, id)).toBe('secret 12')
+  }
+  await until('both files are cut', () =>
+    files.every((file) => !readFileSync(file, 'utf8').includes('"create"')),
   )
-  for (const [rev, text] of author.texts.entries()) {
-    if (rev > 0) expect(textAt(past, rev), `revision ${rev}`).toBe(rev < from ? null : text)
-  }
-}
-
-const begun = (...listening: readonly History[]) => new Author(3).begin('<1>', ...listening)
-
-test('[H5] older versions are gone from the disk, and the kept ones are as they were, over restarts', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 100, history)
-  author.title('T', history).forget(90, history)
-  await history.flush()
-  const bytes = await bytesOf(disk, complete)
-  for (const rev of [1, 50, 88, 89]) expect(bytes).not.toContain(`<${rev}>`)
-  for (const rev of [90, 99, 100]) expect(bytes).toContain(`<${rev}>`)
-  await expectKept(history, author, 90)
-  writeUpTo(author, 105, history)
-  await history.close(1_000)
-  const again = openHistory(disk, [author.note])
-  await expectKept(again.history, author, 90)
-  writeUpTo(author, 110, again.history)
-  await expectKept(again.history, author, 90)
-  expect(await disk.list('history')).toHaveLength(2) // with the mark
-})
-
-test('at the edges: nothing before the first, all but the newest, and once more further on', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 5, history)
-  author.forget(1, history)
-  await expectKept(history, author, 1)
-  author.forget(2, history)
-  await expectKept(history, author, 2)
-  author.forget(5, history)
-  await expectKept(history, author, 5)
-  expect((await framesOf(disk)).map(({ kind }) => kind).slice(0, 3)).toEqual([
-    'kept',
-    'step',
-    'text',
+  await household.stop(desktop)
+  const again = await household.start('Desktop', dirs[1])
+  expect(value(await again.versions.list(id, page)).versions.map(({ rev }) => rev)).toEqual([
+    12, 11, 10, 9,
   ])
-  author.forget(3, history)
-  await expectKept(history, author, 5)
+  expect(applied(await again.versions.revert(id, 9, wait)).rev).toBe(13)
 })
 
-test('a power cut at any moment leaves the old file or the new one, and the next start goes on with it', async () => {
-  for (let cut = 1; cut < 40; cut++) {
-    const disk = new LyingDisk()
-    const before = openHistory(disk)
-    const author = writeUpTo(begun(before.history), 20, before.history)
-    await before.history.close(1_000)
-    for (const { name } of await disk.list('history')) await disk.sync(`history/${name}`)
-    await disk.syncDir('history')
-    disk.fault = ({ number }) => (number >= cut ? { kind: 'cut' } : null)
-    author.forget(15, before.history)
-    const { history } = openHistory(disk, [author.note])
-    await history.flush().catch(() => undefined)
-    const dice = new Dice(cut)
-    const healed = disk.crash(() => dice.chance(50))
-    const after = openHistory(healed, [author.note])
-    await after.history.flush()
-    for (const { name } of await healed.list('history')) {
-      if (name.endsWith('.tmp')) continue
-      expect(await bytesOf(healed, `history/${name}`), `cut at ${cut}`).not.toContain('<14>')
-    }
-    const past = await after.history.read(author.note)
-    for (let rev = 15; rev <= 20; rev++) expect(textAt(past, rev)).toBe(author.texts[rev])
-    expect(textAt(past, 14)).toBeNull()
+test('a device that joins afterwards gets what is kept, and a device that was asleep forgets when it hears of it', async () => {
+  const dir = await household.newDir()
+  const laptop = await household.start('Laptop')
+  const id = await written(laptop, 12)
+  const sleeper = await household.start('Desktop', dir)
+  await household.pair(laptop, sleeper)
+  await until('it has it', async () => (await textOf(sleeper, id)) === 'secret 12')
+  await household.settled([laptop, sleeper])
+  const file = join(dir, 'history', `${id}.hist`)
+  await until('its past is there', () => existsSync(file))
+  const third = await household.start('NAS')
+  await household.pair(laptop, third)
+  await household.settled([laptop, sleeper, third])
+  await until(
+    'all have said what they read',
+    async () => (await laptop.versions.forget(id, 1, wait)).ok,
+  )
+  await household.stop(sleeper)
+  applied(await laptop.versions.forget(id, 11, wait))
+  const newcomer = await household.start('Phone')
+  await household.pair(laptop, newcomer)
+  const back = await household.start('Desktop', dir)
+  for (const device of [third, newcomer, back]) {
+    await until('only what is kept', async () => {
+      const { versions, isComplete } = value(await device.versions.list(id, page))
+      return isComplete && versions.length === 2
+    })
+    expect(value(await device.versions.read(id, 11)).text).toBe('secret 11')
   }
 })
 
-test('a start with a file that has everything still cuts it; one that is cut already is only looked at', async () => {
-  const disk = new LyingDisk()
-  const first = openHistory(disk)
-  const author = writeUpTo(begun(first.history), 9, first.history)
-  await first.history.flush()
-  author.forget(6) // nobody here heard of it before the power went
-  const second = openHistory(disk, [author.note])
-  await second.history.flush()
-  expect(await bytesOf(disk, complete)).not.toContain('<5>')
-  const written: string[] = []
-  disk.fault = ({ verb, name }) => {
-    if (verb === 'write') written.push(name)
-    return null
+test('at the edges: what is not there is refused, as much once more changes nothing, and never less', async () => {
+  const device = await household.start('Laptop')
+  const id = await written(device, 3)
+  expect(refusal(await device.versions.forget(id, 0, wait)).kind).toBe('does-not-fit')
+  expect(refusal(await device.versions.forget(id, 4, wait)).kind).toBe('does-not-fit')
+  expect(refusal(await device.versions.forget('a'.repeat(32), 1, wait)).kind).toBe('not-found')
+  const forget = async (before: number) => {
+    const written = value(await device.versions.forget(id, before, wait))
+    return written.state === 'applied' ? written.index : 0
   }
-  await openHistory(disk, [author.note]).history.flush()
-  expect(written).toEqual([])
-})
-
-test('what is forgotten while the file is being written waits for the changes that came with it', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 3, history)
-  let isFirst = true
-  disk.fault = ({ verb, name }) => {
-    if (verb === 'write' && name === complete && isFirst) {
-      isFirst = false
-      writeUpTo(author, 9, history).forget(7, history)
-    }
-    return null
-  }
-  await history.flush()
-  expect(isFirst).toBe(false)
-  await expectKept(history, author, 7)
-  expect(await bytesOf(disk, complete)).not.toContain('<6>')
-})
-
-test('[H5] a full disk is tried again, and until then nothing older is listed or given away', async () => {
-  const disk = new LyingDisk()
-  const { history, failures } = openHistory(disk)
-  const author = writeUpTo(begun(history), 9, history)
-  await history.flush()
-  author.forget(6, history)
-  disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
-  expect(await history.piece(noteId, 0, fetchedBytesMax)).toBeNull()
-  await expectKept(history, author, 6)
-  disk.fault = () => null
-  await fileOf(history)
-  expect(await bytesOf(disk, complete)).not.toContain('<5>')
-  expect(failures).toEqual([])
-})
-
-/** A holder's file, of a note with a hundred revisions of which those before 90 are forgotten. */
-async function holderOf(isCut: 'whole' | 'earlier' | 'cut') {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 60, history)
-  if (isCut !== 'whole') author.forget(50, history)
-  writeUpTo(author, 100, history)
-  await history.flush()
-  // It writes on, and has no space for a second file.
-  const isFull = ({ verb, name }: { verb: string; name: string }) =>
-    verb === 'write' && name.endsWith('.tmp')
-  disk.fault = (step) =>
-    isCut !== 'cut' && isFull(step) ? { kind: 'fail', failure: 'full' } : null
-  author.forget(90, history).title('T', history)
-  writeUpTo(author, 103, history)
-  await history.flush()
-  return { author, disk, file: () => disk.read(complete, 0, fetchedBytesMax) }
-}
-
-test.each(['whole', 'earlier', 'cut'] as const)(
-  'a device with a snapshot takes in what is kept and not a word of what is older, from a file that is %s',
-  async (isCut) => {
-    const { author, file } = await holderOf(isCut)
-    const disk = new LyingDisk()
-    const { history } = openHistory(disk, [author.note])
-    expect(await history.lacking(10)).toEqual([noteId])
-    expect(await history.adopt(noteId, await file())).toBe(true)
-    await expectKept(history, author, 90)
-    expect(await bytesOf(disk, complete)).not.toContain('<89>')
-    expect(await history.lacking(10)).toEqual([])
-    writeUpTo(author, 105, history)
-    await expectKept(history, author, 90)
-    const third = openHistory(new LyingDisk(), [author.note])
-    expect(await third.history.adopt(noteId, await fileOf(history))).toBe(true)
-    await expectKept(third.history, author, 90)
-  },
-)
-
-test('what is here since a gap is kept, and only what came before is taken in', async () => {
-  const { author, file } = await holderOf('cut')
-  const { history } = openHistory(new LyingDisk(), [author.note])
-  const before = await file()
-  writeUpTo(author, 103 + recentChangesMax + 5, history)
-  expect((await history.read(author.note)).isComplete).toBe(false)
-  expect(await history.adopt(noteId, before)).toBe(true)
-  await expectKept(history, author, 90)
-})
-
-test('a beginning that is not the one that was kept is refused: another link, text, author, change, or less than we keep', async () => {
-  const { author, disk, file } = await holderOf('cut')
-  const frames = await framesOf(disk)
-  const [first, second, third, ...rest] = frames
-  if (first?.kind !== 'kept' || second?.kind !== 'step' || third?.kind !== 'text') {
-    throw new Error('not what a cut file begins with')
-  }
-  const { command } = second
-  const forged: readonly (readonly HistoryFrame[])[] = [
-    [{ ...first, chain: first.chain.replace(/^./, '!') }, second, third, ...rest],
-    [{ ...first, rev: first.rev - 1 }, second, { ...third, rev: third.rev - 1 }, ...rest],
-    [{ ...first, rev: first.rev + 1 }, second, { ...third, rev: third.rev + 1 }, ...rest],
-    [first, second, { ...third, body: third.body.replace('9', '8') }, ...rest],
-    [first, { ...second, command: { ...command, client: '1002' } }, third, ...rest],
-    [first, { ...second, index: second.index - 1 }, third, ...rest],
-    [first, second, ...rest],
-    [first, third, ...rest],
-    [second, third, ...rest],
-    [first, first, second, third, ...rest],
-    rest,
-    [],
-  ]
-  const { history } = openHistory(new LyingDisk(), [author.note])
-  for (const [at, each] of forged.entries()) {
-    expect(await history.adopt(noteId, encodeFile(each)), `forged ${at}`).toBe(false)
-  }
-  const bytes = await file()
-  expect(await history.adopt(noteId, bytes.subarray(0, bytes.length - 1))).toBe(false)
-  // One that has to keep more takes no less.
-  const more = { ...author.note, kept: { rev: 89, text: author.note.kept?.text ?? '' } }
-  expect(await openHistory(new LyingDisk(), [more]).history.adopt(noteId, bytes)).toBe(false)
-  const { kept: _kept, ...all } = author.note
-  expect(await openHistory(new LyingDisk(), [all]).history.adopt(noteId, bytes)).toBe(false)
-  expect(await history.adopt(noteId, bytes)).toBe(true)
-})
-
-test('a kept text that is not the one that was agreed on is not shown as whole: the rest is, and another device has it', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 9, history)
-  await history.flush()
-  const { note } = author
-  const recent = note.recent.filter(({ rev }) => rev > 6)
-  const rotten = { ...note, recent, kept: { rev: 6, text: 'f'.repeat(64) } }
-  const again = openHistory(disk, [rotten])
-  const past = await again.history.read(rotten)
-  expect((await disk.list('history')).map(({ name }) => name)).toEqual([`${noteId}.part`])
-  expect(await bytesOf(disk, part)).not.toContain('<5>')
-  expect(versionsOf(past).map(({ rev }) => rev)).toEqual([9, 8, 7])
-  expect(await again.history.lacking(10)).toEqual([noteId])
-})
-
-test('a file of which all was forgotten goes, and what the device lacks is fetched', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 5, history)
-  await history.flush()
-  const holder = await holderOf('cut')
-  history.replaced([holder.author.note])
-  await history.flush()
-  expect(await disk.list('history')).toEqual([])
-  expect(await history.lacking(10)).toEqual([noteId])
-  expect(await history.adopt(noteId, await holder.file())).toBe(true)
-  await expectKept(history, holder.author, 90)
-  expect(author.note.rev).toBe(5)
-})
-
-test('a note that is deleted for ever after that leaves nothing behind', async () => {
-  const disk = new LyingDisk()
-  const { history } = openHistory(disk)
-  const author = writeUpTo(begun(history), 5, history).forget(4, history)
-  const said = { noteId, client: '1001', seq: author.seq(), at: author.note.createdAt }
-  author.do({ kind: 'note.purge', ...said }, history)
-  await history.flush()
-  expect(await disk.list('history')).toEqual([])
+  const first = await forget(1)
+  expect(value(await device.versions.list(id, page)).versions).toHaveLength(3)
+  const index = await forget(3)
+  expect(index).toBeGreaterThan(first)
+  for (const before of [1, 2, 3]) expect(await forget(before)).toBe(index)
+  expect(value(await device.versions.list(id, page)).versions.map(({ rev }) => rev)).toEqual([3])
+  await device.notes.trash(id, wait)
+  expect(value(await device.versions.list(id, page)).kept.from).toBe(3)
+  await device.notes.restore(id, wait)
+  applied(await device.notes.putText(id, { body: 'on it goes', baseRev: null }, wait))
+  expect(value(await device.versions.list(id, page)).versions).toHaveLength(2)
+  applied(await device.notes.purge(id, wait))
+  expect(refusal(await device.versions.forget(id, 1, wait)).kind).toBe('not-found')
 })

@@ -5,9 +5,9 @@ import { join, relative } from 'node:path'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { pack } from 'tar-stream'
-import type { Device } from '../../src-main/app/device.ts'
-import type { UploadFrom } from '../../src-main/app/transfer/import.ts'
-import { rawZip } from '../app/transfer/raw-zip.ts'
+import type { Device } from '../../src-main/app/device/open-device.ts'
+import type { UploadFrom } from '../../src-main/import/apply/import.ts'
+import { rawZip } from '../export/raw-zip.ts'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>
 

@@ -4,7 +4,7 @@ import { readDate } from '../../src-main/import/text/dates.ts'
 import { decodeText } from '../../src-main/import/text/encoding.ts'
 import { tagLengthMax, tagsMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Shelf } from '../app/support/shelf.ts'
-import { rawZip } from '../app/transfer/raw-zip.ts'
+import { rawZip } from '../export/raw-zip.ts'
 import { read } from './items.ts'
 
 const local = (hours = 0, minutes = 0, day = 4) =>

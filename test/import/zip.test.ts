@@ -9,7 +9,7 @@ import {
   uploadBytesMax,
 } from '../../src-main/import/limits.ts'
 import { mergedBodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
-import { type RawEntry, rawZip } from '../app/transfer/raw-zip.ts'
+import { type RawEntry, rawZip } from '../export/raw-zip.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
 import { withItems } from './items.ts'
 

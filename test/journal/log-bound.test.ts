@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makeRaft } from '../../src-main/app/member/raft-settings.ts'
+import { makeRaft } from '../../src-main/cluster/timing/raft-settings.ts'
 import { segmentBytesMax } from '../../src-main/journal/limits.ts'
 import { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
 import type { Message } from '../../src-main/raft/message.ts'

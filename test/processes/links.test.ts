@@ -11,12 +11,14 @@ import {
   linksOf,
   listNotes,
   textOf,
-} from '../links/vault.ts'
+} from '../shared/links/vault.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-links-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'data'))
-const cases = JSON.parse(readFileSync(join(import.meta.dirname, '../links/cases.json'), 'utf8'))
+const cases = JSON.parse(
+  readFileSync(join(import.meta.dirname, '../shared/links/cases.json'), 'utf8'),
+)
 
 beforeAll(() => device.start())
 afterEach(removeNotes)

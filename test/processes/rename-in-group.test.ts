@@ -1,6 +1,6 @@
 /** A rename with 500 links while two other devices, one of them offline, write in fifty of the linking notes. */
 import { expect, test } from 'vitest'
-import { exportVault, importVault, linksOf, listNotes } from '../links/vault.ts'
+import { exportVault, importVault, linksOf, listNotes } from '../shared/links/vault.ts'
 import { here, startGroup, until } from '../support/headless-device.ts'
 import { releaseOrSkip } from '../support/releases.ts'
 

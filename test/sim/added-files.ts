@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
+import { fileOf } from '../../src-main/attachments/storage/content-file.ts'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
-import { fileOf } from '../../src-main/files/content-file.ts'
 import { type FileRecord, fileKey } from '../../src-shared/files/file.ts'
 import type { Life } from './agenda.ts'
 import type { Member } from './member.ts'

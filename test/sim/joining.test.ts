@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { forgetful } from '../../src-main/app/member/trouble.ts'
+import { forgetful } from '../../src-main/cluster/failure.ts'
 import type { Machine } from './joining/machine.ts'
 import { reunite } from './joining/reunion.ts'
 import { runJoining } from './joining/run.ts'

@@ -1,4 +1,4 @@
-import type { MemberNetwork } from '../../src-main/app/member/member-options.ts'
+import type { MemberNetwork } from '../../src-main/app/membership/membership-options.ts'
 import {
   type AskAnswer,
   decodeFrame,

@@ -1,4 +1,4 @@
-import { votersWanted } from '../../src-main/app/group/roles.ts'
+import { votersWanted } from '../../src-main/cluster/roles.ts'
 import type { StateRecord } from '../../src-main/replica/ports.ts'
 import type { NoteStore } from '../../src-main/store/note-store.ts'
 import { votersWish } from '../../src-shared/members/table.ts'

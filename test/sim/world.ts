@@ -3,8 +3,8 @@
  * scenarios/ drive the same world by hand.
  */
 
+import type { Contents } from '../../src-main/attachments/storage/contents.ts'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
-import type { Contents } from '../../src-main/files/contents.ts'
 import type { ByeReason } from '../../src-main/net/hello.ts'
 import type { Message } from '../../src-main/raft/message.ts'
 import { InvariantBroken } from '../../src-shared/base/assert.ts'

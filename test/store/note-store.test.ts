@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { roundNotesMax } from '../../src-main/store/file-store.ts'
 import { settleMs, settleMsMax, waitingUnitsMax } from '../../src-main/store/waiting-notes.ts'
-import { originAt } from '../notes/commands.ts'
+import { originAt } from '../shared/notes/commands.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
 import { begun, count, fileOf, loaded, note, noteId, opened, settled } from './examples.ts'
 

@@ -1,14 +1,14 @@
 /** A data directory of one device that was used for long, made by the parts that would have made it. */
 
-import { type Recovery, recover } from '../../src-main/app/directory/recover.ts'
-import { makeRaft } from '../../src-main/app/member/raft-settings.ts'
-import { StateMachine } from '../../src-main/app/state/machine.ts'
+import { makeRaft } from '../../src-main/cluster/timing/raft-settings.ts'
+import { type Recovery, recover } from '../../src-main/data-dir/recover.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import { createIdentity, soloIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault } from '../../src-main/identity/vault.ts'
 import type { Log, Transport } from '../../src-main/replica/ports.ts'
 import { Replica } from '../../src-main/replica/replica.ts'
+import { StateMachine } from '../../src-main/state/machine.ts'
 import { encodeMemberContext } from '../../src-shared/members/context.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'

@@ -1,11 +1,11 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import { withFormerName } from '../links/text-edits.ts'
-import type { Member } from '../member/member.ts'
-import { rejectionOf } from '../member/trouble.ts'
-import type { NoteSource } from '../transfer/note-outlines.ts'
-import { Writes, woken } from '../writing/writes.ts'
+import { rejectionOf } from '../../cluster/failure.ts'
+import type { NoteSource } from '../../export/note-outlines.ts'
+import { withFormerName } from '../../links/text-edits.ts'
+import { Writes, woken } from '../../notes/writes/writes.ts'
+import type { Member } from '../membership/membership.ts'
 import type { Refused } from './device-api.ts'
 
 /** What every API class needs. */

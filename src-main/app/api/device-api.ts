@@ -15,7 +15,7 @@ import type {
 import type { FieldValues } from '../../../src-shared/notes/fields.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import type { UploadPiece } from '../transfer/uploads.ts'
+import type { UploadPiece } from '../../requests/uploads.ts'
 
 /** The window's steps are based on an older version: it must first apply the steps that it missed. */
 export interface Behind {

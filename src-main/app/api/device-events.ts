@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Coalesced } from '../../../src-shared/base/coalesce.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type {
   MemberStatus,
@@ -6,7 +7,6 @@ import type {
   Presence,
   Status,
 } from '../../../src-shared/ipc/contract.ts'
-import { Coalesced } from '../writing/coalesce.ts'
 import type { DeviceEvent } from './device-api.ts'
 
 export type EventNames = readonly DeviceEvent['name'][]

@@ -8,17 +8,17 @@ import type {
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../../src-shared/members/member.ts'
+import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
+import { examined } from '../../cluster/discovery/network-diagnosis.ts'
+import { isLeftBehind } from '../../cluster/failure.ts'
+import { removalConsequences } from '../../cluster/status-sentence.ts'
 import { cleanName } from '../../identity/name.ts'
-import type { Neighbourhood } from '../group/neighbourhood.ts'
-import { examined } from '../group/network-examination.ts'
-import { removalConsequences } from '../group/status-sentence.ts'
-import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../joining/starting-over.ts'
-import type { Member } from '../member/member.ts'
-import { groupView } from '../member/member-status.ts'
-import { isLeftBehind } from '../member/trouble.ts'
-import type { Memberships } from '../memberships.ts'
+import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../../pairing/recovery.ts'
+import type { Memberships } from '../membership/current-membership.ts'
+import type { Member } from '../membership/membership.ts'
 import { type Access, refusalOf } from './access.ts'
 import type { Refused } from './device-api.ts'
+import { groupView } from './status.ts'
 
 /** Before a recovery, the device waits this long in case the old group still elects a leader. */
 export const recoverLookMs = 3_000

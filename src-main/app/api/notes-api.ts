@@ -14,12 +14,13 @@ import { keptFields } from '../../../src-shared/notes/fields.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
-import type { FileApi } from '../attachments/file-api.ts'
-import { namesTag, withInlineTags } from '../links/inline-tags.ts'
-import { movesAmong, withLinksRepaired } from '../links/moving.ts'
-import { tooLarge } from '../writing/based-edit.ts'
-import type { RenamedNames } from '../writing/renames.ts'
-import type { Writes } from '../writing/writes.ts'
+import type { FileApi } from '../../attachments/file-api.ts'
+import { namesTag, withInlineTags } from '../../links/inline-tags.ts'
+import { movesAmong, withLinksRepaired } from '../../links/moving.ts'
+import { renameAll } from '../../links/rename-all.ts'
+import type { RenamedNames } from '../../notes/renaming/renames.ts'
+import { tooLarge } from '../../notes/writes/based-edit.ts'
+import type { Writes } from '../../notes/writes/writes.ts'
 import { type Access, awakened, refusalOf, writesOf } from './access.ts'
 import {
   type ChangeText,
@@ -34,7 +35,6 @@ import {
   type Wait,
   type Written,
 } from './device-api.ts'
-import { renameAll } from './rename-all.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30

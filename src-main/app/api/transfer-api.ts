@@ -2,11 +2,11 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Disk } from '../../disk/disk.ts'
-import { filesShownIn } from '../transfer/export-files.ts'
-import type { Importing, UploadFrom } from '../transfer/import.ts'
-import { outlinesOf } from '../transfer/note-outlines.ts'
-import { Uploads } from '../transfer/uploads.ts'
-import { zipOfNotes } from '../transfer/zip-out.ts'
+import { filesShownIn } from '../../export/export-files.ts'
+import { outlinesOf } from '../../export/note-outlines.ts'
+import { zipOfNotes } from '../../export/write-zip.ts'
+import type { Importing, UploadFrom } from '../../import/apply/import.ts'
+import { Uploads } from '../../requests/uploads.ts'
 import { type Access, noteSourceOf } from './access.ts'
 import type { ImportedFile, ImportPiece, Refused } from './device-api.ts'
 
@@ -38,7 +38,7 @@ export class TransferApi {
 
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
-    this.#importing ??= import('../transfer/import.ts').then(
+    this.#importing ??= import('../../import/apply/import.ts').then(
       ({ Importing }) => new Importing(this.#access, this.#disk),
     )
     return this.#importing

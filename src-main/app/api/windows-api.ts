@@ -1,9 +1,9 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { Member } from '../member/member.ts'
-import { tooLarge } from '../writing/based-edit.ts'
-import type { WindowPlace } from '../writing/presence.ts'
+import type { WindowPlace } from '../../notes/editing/presence.ts'
+import { tooLarge } from '../../notes/writes/based-edit.ts'
+import type { Member } from '../membership/membership.ts'
 import { type Access, awakened, refusalOf } from './access.ts'
 import { type Behind, noSuchNote, type Refused } from './device-api.ts'
 

@@ -1,8 +1,14 @@
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
 import type { CodePageGuess } from '../../../src-shared/ipc/imports.ts'
 import { isLeftOut, isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import {
+  checkedName,
+  exportName,
+  folderOf,
+  joinPath,
+  nameOf,
+} from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { checkedName, exportName, folderOf, joinPath, nameOf } from '../file-path.ts'
 import { type SourceEntry, Unreadable } from '../importer.ts'
 import {
   archiveEntriesMax,

@@ -1,4 +1,4 @@
-import { stemOf } from '../file-path.ts'
+import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer } from '../importer.ts'
 import { warning } from '../refusal.ts'
 import { relativeLink } from '../text/note-paths.ts'

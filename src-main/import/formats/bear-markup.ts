@@ -1,5 +1,5 @@
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
-import { stemOf } from '../file-path.ts'
+import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import { outsideCode } from '../text/rewriting.ts'
 
 const closedTag = /(?<=^|\s)#([^\s#](?:[^#\n]{0,98}[^\s#])?)#(?=$|[\s.,;:!?)])/gm

@@ -9,7 +9,7 @@ import {
 } from '../../../src-shared/html/dom.ts'
 import { escapeMarkdown, fencedCode } from '../../../src-shared/html/escape.ts'
 import { checkedAttribute } from '../../../src-shared/html/normalize.ts'
-import { exportName, folderOf } from '../file-path.ts'
+import { exportName, folderOf } from '../../../src-shared/notes/file-path.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
 import { refusal } from '../refusal.ts'
 import { timeFrom } from '../text/dates.ts'

@@ -1,6 +1,6 @@
 import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
+import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { folderOf, nameOf } from '../file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
 import { refusal } from '../refusal.ts'
 import { timeFrom, timeFromMs } from '../text/dates.ts'

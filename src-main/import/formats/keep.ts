@@ -1,6 +1,6 @@
 import { linkDestination, linkLabel } from '../../../src-shared/html/escape.ts'
+import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { folderOf, joinPath, nameOf, stemOf } from '../file-path.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { listed, warning } from '../refusal.ts'
 import { timeFromMs } from '../text/dates.ts'

@@ -1,7 +1,7 @@
 import { parse as parseCsv } from 'csv-parse/sync'
 import { parseHtml } from '../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../src-shared/html/escape.ts'
-import { folderOf, nameOf, stemOf } from '../file-path.ts'
+import { folderOf, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'

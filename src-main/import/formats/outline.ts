@@ -1,5 +1,5 @@
 /** What Roam and Logseq share: tasks, references to pages and blocks, and macros. */
-import { stemOf } from '../file-path.ts'
+import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import { readDate } from '../text/dates.ts'
 import { type Missing, outsideCode } from '../text/rewriting.ts'
 

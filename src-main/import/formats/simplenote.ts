@@ -1,5 +1,5 @@
+import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { folderOf, joinPath } from '../file-path.ts'
 import type { Importer } from '../importer.ts'
 import { timeFrom } from '../text/dates.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'

@@ -1,6 +1,6 @@
 import { escapeMarkdown, fencedCode, markdownTable } from '../../../src-shared/html/escape.ts'
+import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
-import { folderOf, joinPath } from '../file-path.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { refusal } from '../refusal.ts'
 import { timeFrom } from '../text/dates.ts'

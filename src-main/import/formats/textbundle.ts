@@ -1,5 +1,5 @@
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
-import { folderOf, joinPath, nameOf, stemOf } from '../file-path.ts'
+import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
 import { refusal } from '../refusal.ts'
 import { timeFrom } from '../text/dates.ts'

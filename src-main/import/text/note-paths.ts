@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { withinBytes } from '../../../src-shared/base/utf8.ts'
 import { linkTo } from '../../../src-shared/files/links.ts'
 import { escapeMarkdown, linkLabel } from '../../../src-shared/html/escape.ts'
-import { folderOf, joinPath, nameOf } from '../file-path.ts'
+import { folderOf, joinPath, nameOf } from '../../../src-shared/notes/file-path.ts'
 import type { SourceEntry } from '../importer.ts'
 
 /** These leave room for a number and an extension within the limits for a name and a path. */

@@ -1,7 +1,7 @@
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, queryOf, refusal, waitOf, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { fileAnswer } from '../file-answer.ts'

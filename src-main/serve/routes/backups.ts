@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { json, outcome, refusal } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'

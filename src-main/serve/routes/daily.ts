@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { dayShape, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, queryOf, refusal, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'

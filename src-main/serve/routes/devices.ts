@@ -9,7 +9,7 @@ import {
   deviceNameShape,
   votersShape,
 } from '../../../src-shared/ipc/shapes.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { json, outcome, refusal } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'

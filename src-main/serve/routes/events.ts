@@ -1,5 +1,5 @@
 import type { DeviceEvent } from '../../app/api/device-api.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import type { Api } from '../api.ts'
 import { memberOf, statusOf } from './devices.ts'
 

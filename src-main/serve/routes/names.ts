@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, queryOf, refusal, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'

@@ -18,7 +18,7 @@ import {
   type NoteDetail,
   type Wait,
 } from '../../app/api/device-api.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import {
   badWait,
   json,

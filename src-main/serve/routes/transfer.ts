@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesShape, sourceShape } from '../../../src-shared/ipc/shapes.ts'
-import type { Device } from '../../app/device.ts'
+import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import { json, outcome, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'

@@ -1,6 +1,6 @@
 import { EditorSelection, type Transaction, type TransactionSpec } from '@codemirror/state'
-import { handlers } from '../../../src-main/app/api/handlers.ts'
-import type { Device } from '../../../src-main/app/device.ts'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { handlers } from '../../../src-main/app/device/window-handlers.ts'
 import { actHistory, redoAct, undoAct } from '../../../src-renderer/notes/editor/acts.ts'
 import { NoteSession } from '../../../src-renderer/notes/session/session.ts'
 import type { Bridge } from '../../../src-shared/ipc/calls.ts'

@@ -1,19 +1,19 @@
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
-import { Attachments } from '../../../src-main/app/attachments/attachments.ts'
-import { Peers } from '../../../src-main/app/member/peers.ts'
-import { AttachmentIntake } from '../../../src-main/app/transfer/attachment-intake.ts'
+import { Attachments } from '../../../src-main/attachments/attachments.ts'
+import { Contents } from '../../../src-main/attachments/storage/contents.ts'
 import {
   type ExportedNote,
   exportedNote,
   exportPaths,
-} from '../../../src-main/app/transfer/export-paths.ts'
-import { encodedMarkdown } from '../../../src-main/app/transfer/markdown-file.ts'
-import { NoteIntake } from '../../../src-main/app/transfer/note-intake.ts'
-import { zipOfNotes } from '../../../src-main/app/transfer/zip-out.ts'
-import { textAt } from '../../../src-main/app/writing/based-edit.ts'
-import { Contents } from '../../../src-main/files/contents.ts'
+} from '../../../src-main/export/export-paths.ts'
+import { encodedMarkdown } from '../../../src-main/export/markdown-file.ts'
+import { zipOfNotes } from '../../../src-main/export/write-zip.ts'
+import { AttachmentIntake } from '../../../src-main/import/apply/attachment-importer.ts'
+import { NoteIntake } from '../../../src-main/import/apply/note-importer.ts'
 import type { SourceFile } from '../../../src-main/import/importer.ts'
+import { Peers } from '../../../src-main/net/peer-requests.ts'
+import { textAt } from '../../../src-main/notes/writes/based-edit.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { noOffload } from '../../../src-shared/base/offload.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'

@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import { Candidates, search } from '../../../src-main/app/reading/search.ts'
 import { systemClock } from '../../../src-main/host/system-clock.ts'
+import { Candidates, search } from '../../../src-main/search/search.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'

@@ -22,7 +22,7 @@ interface Case {
   tags?: string[]
 }
 const cases: Case[] = JSON.parse(
-  readFileSync(new URL('../../links/cases.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../links/cases.json', import.meta.url), 'utf8'),
 )
 
 const paths = (text: string) => linksOf(text).map((link) => link.path)

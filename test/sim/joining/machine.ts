@@ -1,4 +1,4 @@
-import type { Device } from '../../../src-main/app/device.ts'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import type { Life } from '../agenda.ts'
 import type { Share } from './share.ts'

@@ -2,7 +2,7 @@
  * Whole devices that find together: the app's own installs with their files, codes and network, on disks, clocks and wires
  * that are made up. What is asked of them is what a window can ask.
  */
-import { checkedClock, openLocked } from '../../../src-main/app/device.ts'
+import { checkedClock, openLocked } from '../../../src-main/app/device/open-device.ts'
 import { takeOwnership } from '../../../src-main/host/ownership.ts'
 import type { Log } from '../../../src-main/replica/ports.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'

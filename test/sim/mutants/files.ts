@@ -1,9 +1,9 @@
 import type { Mutant } from './mutant.ts'
 
-const contents = 'src-main/files/contents.ts'
+const contents = 'src-main/attachments/storage/contents.ts'
 const apply = 'src-shared/files/apply.ts'
-const naming = 'src-main/app/attachments/naming.ts'
-const attachments = 'src-main/app/attachments/attachments.ts'
+const naming = 'src-main/attachments/naming.ts'
+const attachments = 'src-main/attachments/attachments.ts'
 
 /** Bugs in how pictures and attachments are kept, named and deleted. */
 export const filesMutants: readonly Mutant[] = [
@@ -12,76 +12,76 @@ export const filesMutants: readonly Mutant[] = [
     file: contents,
     from: '    await this.#synced(syncOrFail(this.#disk, temporary))\n',
     to: '',
-    tests: ['test/files/contents.test.ts'],
+    tests: ['test/attachments/storage/contents.test.ts'],
   },
   {
     name: 'the name of a content is not synced',
     file: contents,
     from: '    await this.#synced(syncDirOrFail(this.#disk, contentsDir))\n',
     to: '',
-    tests: ['test/files/contents.test.ts'],
+    tests: ['test/attachments/storage/contents.test.ts'],
   },
   {
     name: 'what was cut off is left for the next addition',
     file: contents,
     from: '      names.push(nameIn(name))\n',
     to: '      names.push(nameIn(name))\n      continue\n',
-    tests: ['test/files/contents.test.ts'],
+    tests: ['test/attachments/storage/contents.test.ts'],
   },
   {
     name: 'bytes go while somebody gives them a name',
     file: contents,
     from: '    if (this.#unnamed.has(hash)) return\n',
     to: '',
-    tests: ['test/files/contents.test.ts'],
+    tests: ['test/attachments/storage/contents.test.ts'],
   },
   {
     name: 'what another device sends is not compared with its hash',
-    file: 'src-main/files/arriving.ts',
+    file: 'src-main/attachments/storage/arriving.ts',
     from: ' || this.#file.hash() !== hash',
     to: '',
-    tests: ['test/files/contents.test.ts'],
+    tests: ['test/attachments/storage/contents.test.ts'],
   },
   {
     name: 'bytes go though another name has them',
     file: attachments,
     from: '    for (const { hash } of this.records()) this.#purged.delete(hash)\n',
     to: '',
-    tests: ['test/app/attachments/devices.test.ts'],
+    tests: ['test/attachments/devices.test.ts'],
   },
   {
     name: 'a name takes other content',
     file: apply,
     from: "if (before !== undefined && (before.state !== 'purged' || isRepeat)) continue",
     to: 'if (before !== undefined && isRepeat) continue',
-    tests: ['test/files/apply.test.ts'],
+    tests: ['test/shared/files/apply.test.ts'],
   },
   {
     name: 'a late copy of an addition brings a deleted file back',
     file: apply,
     from: "(before.state !== 'purged' || isRepeat)",
     to: "before.state !== 'purged'",
-    tests: ['test/files/apply.test.ts'],
+    tests: ['test/shared/files/apply.test.ts'],
   },
   {
     name: 'a file is deleted by somebody who had not seen that it was brought back',
     file: apply,
     from: "  if (record.changedAt !== base) return { kind: 'stale' }\n",
     to: '',
-    tests: ['test/files/apply.test.ts'],
+    tests: ['test/shared/files/apply.test.ts'],
   },
   {
     name: 'whose name was taken meanwhile gets no other one',
     file: naming,
     from: '        await this.#give([next])\n      }\n',
     to: '      }\n',
-    tests: ['test/app/attachments/naming.test.ts'],
+    tests: ['test/attachments/naming.test.ts'],
   },
   {
     name: 'a name that nobody has agreed to is forgotten at a start',
     file: naming,
     from: "if (command?.kind === 'files.add') this.#keep(file, command)",
     to: "if (command?.kind === 'files.add') void file",
-    tests: ['test/app/attachments/naming.test.ts'],
+    tests: ['test/attachments/naming.test.ts'],
   },
 ]

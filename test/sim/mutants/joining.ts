@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.ts'
 
-const layout = 'src-main/app/directory/layout.ts'
-const memberships = 'src-main/app/memberships.ts'
+const layout = 'src-main/data-dir/layout.ts'
+const memberships = 'src-main/app/membership/current-membership.ts'
 const tests = ['test/sim/joining.test.ts']
 
 /** Bugs in how devices come together, and in the way back when that went wrong. */
@@ -43,7 +43,7 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'what only the lost leader knew to be agreed is left behind',
-    file: 'src-main/app/joining/last-state.ts',
+    file: 'src-main/pairing/migration/last-state.ts',
     from: '(!isToLogEnd || applyRest(',
     to: '(isToLogEnd || applyRest(',
     tests,
@@ -57,14 +57,14 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'what a copy of a directory agreed with itself counts as known to the group',
-    file: 'src-main/app/joining/bring-along.ts',
+    file: 'src-main/pairing/migration/migrate-notes.ts',
     from: 'if (theirs === undefined) return false',
     to: 'if (theirs === undefined) return true',
     tests,
   },
   {
     name: 'a member is let into its own group under a second name',
-    file: 'src-main/app/joining/newcomer.ts',
+    file: 'src-main/pairing/joiner.ts',
     from: 'if (!isOurs || isRemoved || isDisowned) return false',
     to: "if (hostId !== '') return false",
     tests,
@@ -78,21 +78,21 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'a copy believes for ever in a leader that is gone',
-    file: 'src-main/app/member/ticks.ts',
+    file: 'src-main/app/membership/ticks.ts',
     from: '    if (!isLeader() && holdings.isSilent(silenceTicks)) replica.forgetLeader()\n',
     to: '',
     tests,
   },
   {
     name: 'a newcomer votes before it has taken over',
-    file: 'src-main/app/group/roles.ts',
+    file: 'src-main/cluster/roles.ts',
     from: "  if (learner.joined !== 'whole') return false\n",
     to: '',
     world: 'joining',
   },
   {
     name: 'two devices add each other at once',
-    file: 'src-main/app/joining/newcomer.ts',
+    file: 'src-main/pairing/joiner.ts',
     from: 'if (!isAdding()) return this.#refusal()',
     to: "if (name() !== '') return this.#refusal()",
     also: [

@@ -21,16 +21,16 @@ export const memberMutants: readonly Mutant[] = [
   },
   {
     name: 'a leader that has just started says who belongs to the group',
-    file: 'src-main/app/group/group-changes.ts',
+    file: 'src-main/cluster/group-changes.ts',
     from: '      const confirmed = await this.#confirm()\n      if (!confirmed.ok) return confirmed\n      if (!this.#isMember(id)) return ok(null)\n',
     to: '      if (!this.#isMember(id)) return ok(null)\n',
-    tests: ['test/app/group/group-changes.test.ts'],
+    tests: ['test/cluster/group-changes.test.ts'],
   },
   {
     name: 'a copy votes before the others know of it',
-    file: 'src-main/app/group/roles.ts',
+    file: 'src-main/cluster/roles.ts',
     from: '  if (!after.every((voter) => voter.match >= learner.addedAt)) return false\n',
     to: '',
-    tests: ['test/app/group/roles.test.ts'],
+    tests: ['test/cluster/roles.test.ts'],
   },
 ]

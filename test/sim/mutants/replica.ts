@@ -25,7 +25,7 @@ export const replicaMutants: readonly Mutant[] = [
   },
   {
     name: 'a start calls saved what a killed process had not synced',
-    file: 'src-main/app/directory/recover.ts',
+    file: 'src-main/data-dir/recover.ts',
     from: 'isSynced: true',
     to: 'isSynced: false',
     tests: ['test/sim/found.test.ts'],
@@ -35,7 +35,7 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/raft/raw-node.ts',
     from: 'stored > 0 && !isFoundingCutShort(raft, peers)',
     to: 'stored > 0',
-    tests: ['test/app/directory/first-write.test.ts'],
+    tests: ['test/data-dir/first-write.test.ts'],
   },
   {
     name: 'an answer to the last life of a device is taken for a new one',

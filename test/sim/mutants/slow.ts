@@ -1,8 +1,8 @@
 import type { Mutant } from './mutant.ts'
 
 const core = ['test/raft/election-tick.test.ts']
-const pace = ['test/app/election-pace.test.ts']
-const paceFile = 'src-main/app/member/election-pace.ts'
+const pace = ['test/cluster/timing/election-pace.test.ts']
+const paceFile = 'src-main/cluster/timing/election-pace.ts'
 
 /** Bugs in how long a leader is waited for where messages take long. */
 export const slowMutants: readonly Mutant[] = [

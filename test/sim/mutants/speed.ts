@@ -2,62 +2,62 @@ import type { Mutant } from './mutant.ts'
 
 const rest = ['test/sim/scenarios/rest.test.ts']
 const batching = ['test/replica/batching.test.ts']
-const index = ['test/app/reading/search-index.test.ts']
+const index = ['test/search/search-index.test.ts']
 
 /** Bugs in what saves work: a group at rest, messages in batches, the search index. */
 export const speedMutants: readonly Mutant[] = [
   {
     name: 'a follower does not rest with its leader',
-    file: 'src-main/app/member/ticker.ts',
+    file: 'src-main/cluster/timing/ticker.ts',
     from: 'this.#quiet >= followerQuietTicks && isIdle()',
     to: 'false',
     tests: rest,
   },
   {
     name: 'a follower with work lets its leader rest',
-    file: 'src-main/app/member/ticker.ts',
+    file: 'src-main/cluster/timing/ticker.ts',
     from: '      else announce()\n',
     to: '',
     tests: rest,
   },
   {
     name: 'one member wakes and the others rest on',
-    file: 'src-main/app/member/ticker.ts',
+    file: 'src-main/cluster/timing/ticker.ts',
     from: 'if (this.#isResting) this.wake()',
     to: '',
     tests: rest,
   },
   {
     name: 'a leader that is silent at rest is not missed',
-    file: 'src-main/app/member/ticker.ts',
+    file: 'src-main/cluster/timing/ticker.ts',
     from: '(isMissed && !isLeader())',
     to: 'false',
     tests: rest,
   },
   {
     name: 'a leader at rest leaves out every second heartbeat',
-    file: 'src-main/app/member/ticker.ts',
+    file: 'src-main/cluster/timing/ticker.ts',
     from: 'ticks < heartbeatTicks;',
     to: 'ticks < 1;',
     tests: rest,
   },
   {
     name: 'a read does not wake a member',
-    file: 'src-main/app/member/member.ts',
+    file: 'src-main/app/membership/membership.ts',
     from: 'working: () => this.ticker.wake(),',
     to: '',
     tests: rest,
   },
   {
     name: 'a member that is off keeps the others awake',
-    file: 'src-main/app/member/ticks.ts',
+    file: 'src-main/app/membership/ticks.ts',
     from: ' || !member.network.isOnline(id)',
     to: '',
     tests: rest,
   },
   {
     name: 'rest is taken for sleep',
-    file: 'src-main/app/member/ticks.ts',
+    file: 'src-main/app/membership/ticks.ts',
     from: 'isResting ? heartbeatMs : 0',
     to: '0',
     tests: rest,
@@ -85,7 +85,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a note that changed keeps its signature',
-    file: 'src-main/app/reading/search-index.ts',
+    file: 'src-main/search/search-index.ts',
     from: 'if (this.#rows !== null) this.#changed.add(id)',
     to: 'if (this.#rows?.every((row) => row.id !== id)) this.#changed.add(id)',
     tests: index,
@@ -99,7 +99,7 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a changed note is judged by its old signature',
-    file: 'src-main/app/reading/search-index.ts',
+    file: 'src-main/search/search-index.ts',
     from: 'return this.#rows\n    this.#candidates = null\n',
     to: 'return this.#rows\n',
     tests: index,
@@ -109,21 +109,21 @@ export const speedMutants: readonly Mutant[] = [
     file: 'src-shared/notes/resting.ts',
     from: '{ ...note, body, recent }',
     to: '{ ...note, body, recent: [] }',
-    tests: ['test/notes/resting.test.ts'],
+    tests: ['test/shared/notes/resting.test.ts'],
   },
   {
     name: 'a snapshot does not wait for the history of an import',
-    file: 'src-main/app/member/group-parts.ts',
+    file: 'src-main/app/membership/group-parts.ts',
     from: '() => member.history.hasBacklog',
     to: '() => false',
-    tests: ['test/app/past/history.test.ts'],
+    tests: ['test/history/history.test.ts'],
   },
   {
     name: 'a sound disk that is behind loses history',
-    file: 'src-main/history/history.ts',
+    file: 'src-main/history/storage/history.ts',
     from: 'this.#isRefused && this.#waitingUnits',
     to: 'this.#waitingUnits',
-    tests: ['test/history/history.test.ts'],
+    tests: ['test/history/storage/history.test.ts'],
   },
   {
     name: 'a note is written over the rest of a refused write',

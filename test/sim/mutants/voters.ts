@@ -1,8 +1,8 @@
 import type { Mutant } from './mutant.ts'
 
-const roles = 'src-main/app/group/roles.ts'
-const hours = 'src-main/app/group/hours.ts'
-const changes = 'src-main/app/group/group-changes.ts'
+const roles = 'src-main/cluster/roles.ts'
+const hours = 'src-main/cluster/uptime.ts'
+const changes = 'src-main/cluster/group-changes.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
 
 /** Bugs in who votes, and in how one takes the place of another. */
@@ -37,7 +37,7 @@ export const votersMutants: readonly Mutant[] = [
   },
   {
     name: 'nobody hears from the others how much they are on',
-    file: 'src-main/app/member/group-parts.ts',
+    file: 'src-main/app/membership/group-parts.ts',
     from: 'if (table.hours !== undefined) return inside.files.hours.told(from, table.hours)',
     to: 'if (table.hours !== undefined) return',
     tests: stories,
@@ -47,14 +47,14 @@ export const votersMutants: readonly Mutant[] = [
     file: roles,
     from: '  if (staying.filter((voter) => voter.active).length < majority(voters.length)) return null\n',
     to: '',
-    tests: ['test/app/group/roles.test.ts'],
+    tests: ['test/cluster/roles.test.ts'],
   },
   {
     name: 'a weekend in which all slept counts as one that a voter missed',
     file: hours,
     from: 'return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)',
     to: 'return noticed < 0 ? 0 : (this.silence(id) ?? 0)',
-    tests: ['test/app/group/hours.test.ts'],
+    tests: ['test/cluster/uptime.test.ts'],
   },
   {
     name: 'one voter too many votes for ever',
@@ -67,6 +67,6 @@ export const votersMutants: readonly Mutant[] = [
     file: 'src-shared/notes/replicated/record-fields.ts',
     from: 'return { ...known, wish: { most: wish.most, index: wish.index } }',
     to: 'return known',
-    tests: ['test/notes/snapshot-codec.test.ts'],
+    tests: ['test/shared/notes/snapshot-codec.test.ts'],
   },
 ]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tickMs } from '../../../src-main/app/member/raft-settings.ts'
+import { tickMs } from '../../../src-main/cluster/timing/raft-settings.ts'
 import type { Message } from '../../../src-main/raft/message.ts'
 import type { Member } from '../member.ts'
 import { readAt } from '../people.ts'

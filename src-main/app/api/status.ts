@@ -1,0 +1,192 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type {
+  DeviceRole,
+  Diagnostics,
+  MemberStatus,
+  Status,
+  SteadyStatus,
+} from '../../../src-shared/ipc/contract.ts'
+import { currentMembers, sortedMembers, votersWish } from '../../../src-shared/members/table.ts'
+import { type GroupView, sentence } from '../../cluster/status-sentence.ts'
+import { votingOf } from '../../cluster/voting.ts'
+import type { Parent } from '../../data-dir/parent-file.ts'
+import { cleanName } from '../../identity/name.ts'
+import { type UpgradeNotice, upgradeMessage } from '../../upgrade/upgrade-notice.ts'
+import type { Member } from '../membership/membership.ts'
+import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
+
+export interface StatusAbout {
+  readonly member: Member
+  readonly name: string
+  readonly version: string
+  /** "HOST:PORT" of our peer listener. */
+  readonly peerAddress: string
+  readonly dataDir: string
+  readonly parent: Parent | null
+  readonly caution: string | null
+  readonly loss: string | null
+  readonly upgrade?: UpgradeNotice | null
+  /** Whether the member is running but unreachable. */
+  isApart(id: DeviceId): boolean
+}
+
+/** The group's status for a window. Unknown numbers are null, never estimated. */
+export function statusOf(about: StatusAbout): Status {
+  const { member, name, version, caution, loss } = about
+  const basic = member.replica.basicStatus()
+  const { commands, oldest } = member.courier.sizes
+  const trouble = member.trouble?.message ?? null
+  const diagnostics = diagnosticsOf(member)
+  const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
+  return {
+    device: { id: member.selfId, name, role: roleOf(member) },
+    cluster: {
+      id: member.identity.clusterId,
+      term: hardState.term,
+      leaderId: member.leaderId,
+      commitIndex: hardState.commit,
+      appliedIndex: member.machine.index,
+    },
+    members: memberStatuses(about),
+    voting: votingStatus(member),
+    notes: { total: member.view.total },
+    outbox: { pending: commands, oldest },
+    trouble,
+    caution,
+    loss,
+    ...(about.upgrade ? { upgrade: upgradeMessage(about.upgrade) } : {}),
+    keptNotes: member.keptNotes.all,
+    sentence: sentence(groupView(about, commands)),
+    steady: steadyOf(about),
+    version,
+    details: detailsOf(about, hardState, diagnostics),
+    diagnostics,
+  }
+}
+
+function votingStatus({ roster, machine }: Member): Status['voting'] {
+  const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
+  return votingOf(members, votersWish(machine.state.members)?.most ?? null)
+}
+
+type GroupAbout = Pick<StatusAbout, 'member' | 'isApart'>
+
+function steadyOf(about: GroupAbout): SteadyStatus {
+  const { member } = about
+  const { steady, progress } = member
+  const isWaiting = steady.waiting > 0
+  const view = groupView(about, member.isRemoved ? member.courier.sizes.commands : 0)
+  const members = view.members.map((each) => {
+    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, steady.index)
+    return { ...each, holdsAll }
+  })
+  return {
+    sentence: sentence({ ...view, members, isWaiting }),
+    isWaiting,
+    whole: members.filter(({ holdsAll }) => holdsAll === true).map(({ id }) => id),
+  }
+}
+
+export function groupView({ member, isApart }: GroupAbout, pending: number): GroupView {
+  const by = member.removal?.by ?? null
+  const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
+  return {
+    members: member.roster.members().map((each) => ({
+      ...each,
+      isDisowned: member.outdatedMembers.has(each.id),
+      isApart: isApart(each.id),
+    })),
+    leaderId: member.leaderId,
+    isFileOnItsWay: member.attachments.isOnTheWay,
+    isFileInDoubt: member.attachments.isInDoubt,
+    pending,
+    trouble: member.trouble?.message ?? null,
+    removed: member.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
+  }
+}
+
+function roleOf(member: Member): DeviceRole {
+  if (member.isRemoved) return 'removed'
+  const self = BigInt(member.selfId)
+  const { voters, votersOutgoing } = member.replica.confState
+  if (!voters.includes(self) && !votersOutgoing.includes(self)) return 'learner'
+  switch (member.replica.basicStatus()?.softState.raftState) {
+    case 'StateLeader':
+      return 'leader'
+    case 'StateCandidate':
+      return 'candidate'
+    case 'StatePreCandidate':
+      return 'precandidate'
+    default:
+      return 'follower'
+  }
+}
+
+/** Everybody who is or was in the group, by id. */
+function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[] {
+  const { roster, holdings, network, selfId, leaderId } = member
+  const learners = new Set(member.replica.confState.learners.map(String))
+  return sortedMembers(member.machine.state.members).map((record) => {
+    const { id, name, removedAt } = record
+    const isSelf = id === selfId
+    const matchIndex = holdings.held(id) ?? (isSelf ? member.machine.index : null)
+    const met = network.addressesOf(id)
+    return {
+      id,
+      name: cleanName(name),
+      role: learners.has(id) ? 'learner' : 'voter',
+      online: removedAt === null ? roster.isOnline(id) : null,
+      matchIndex: removedAt === null ? matchIndex : null,
+      holds: removedAt === null ? holdsOf(member, isSelf, matchIndex) : null,
+      isLeader: id === leaderId,
+      isSelf,
+      removed: removedAt !== null,
+      ...(isApart(id) ? { isApart: true } : {}),
+      addresses: met.length > 0 ? met : roster.addressesOf(id),
+      lastSeen: network.lastSeen(id),
+    }
+  })
+}
+
+function holdsOf(member: Member, isSelf: boolean, matchIndex: number | null): number | null {
+  if (isSelf) return member.byIndex.total
+  return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
+}
+
+/** The command format that each member reads; shows which member holds back a newer one. */
+function formatsOf({ machine }: Member): string {
+  const members = currentMembers(machine.state.members)
+  return members.map(({ name, reads }) => `${name} ${reads ?? 1}`).join(', ')
+}
+
+function detailsOf(
+  { member, version, peerAddress, dataDir, parent }: StatusAbout,
+  { term, commit }: { readonly term: number; readonly commit: number },
+  diagnostics: Diagnostics,
+): Status['details'] {
+  const { identity, machine, replica } = member
+  const { voters, learners } = replica.confState
+  const details: readonly [string, string][] = [
+    ['Version', version],
+    ['Formats read', formatsOf(member)],
+    ['Format in use', String(machine.state.format)],
+    ['Device id', identity.nodeId],
+    ['Group id', identity.clusterId],
+    [
+      'Recovered from',
+      parent === null ? 'no other group' : `${parent.clusterId} at ${parent.index}, ${parent.at}`,
+    ],
+    ['Start', String(identity.bootCounter)],
+    ['Leader', member.leaderId ?? 'none'],
+    ['Term', String(term)],
+    ['Committed', String(commit)],
+    ['Applied', String(machine.index)],
+    ...diagnosticLines(diagnostics),
+    ['Voters', voters.join(', ')],
+    ['Learners', learners.join(', ') || 'none'],
+    ['Peer address', peerAddress],
+    ['Data directory', dataDir],
+    ['Notices', member.notices.join(' ') || 'none'],
+  ]
+  return details.map(([label, value]) => ({ label, value }))
+}

@@ -1,0 +1,408 @@
+/** Wires the parts of a device together. Over 300 lines, all of it wiring: each part has a file of its own. */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { FirstRow, Status, WindowId } from '../../../src-shared/ipc/contract.ts'
+import { FileApi } from '../../attachments/file-api.ts'
+import { Contents } from '../../attachments/storage/contents.ts'
+import { BackupApi } from '../../backup/backup-api.ts'
+import { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
+import { DailyApi } from '../../daily/daily-api.ts'
+import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
+import type { HostDisk } from '../../data-dir/layout.ts'
+import type { RecoverRefused } from '../../data-dir/recover.ts'
+import { RewrittenFile } from '../../disk/rewritten-file.ts'
+import { VersionsApi } from '../../history/versions-api.ts'
+import type { Identity } from '../../identity/identity.ts'
+import type { Vault } from '../../identity/vault.ts'
+import { LinksApi } from '../../links/links-api.ts'
+import { MirrorApi } from '../../mirror/mirror-api.ts'
+import type { ChannelOf } from '../../net/channel.ts'
+import type { PeerListener } from '../../net/listener.ts'
+import { FirstTexts } from '../../notes/reading/first-text.ts'
+import type { Log } from '../../replica/ports.ts'
+import type { Access } from '../api/access.ts'
+import type { DeviceEvent } from '../api/device-api.ts'
+import { DeviceEvents } from '../api/device-events.ts'
+import { GroupApi } from '../api/group-api.ts'
+import { NotesApi } from '../api/notes-api.ts'
+import { PairingApi } from '../api/pairing-api.ts'
+import { statusOf } from '../api/status.ts'
+import { TransferApi } from '../api/transfer-api.ts'
+import { WindowsApi } from '../api/windows-api.ts'
+import { Memberships } from '../membership/current-membership.ts'
+import type { Member } from '../membership/membership.ts'
+import { appVersion } from '../version.ts'
+
+export interface InstallPorts {
+  readonly dataDir: string
+  readonly disk: HostDisk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly offload: Offload
+  /** Has a port, but is not listening yet. */
+  readonly listener: PeerListener
+  /** The user has named no peer port. */
+  readonly isPortAutomatic: boolean
+  readonly channel: ChannelOf
+  readonly settings: DeviceSettings
+  /** Whether others are looked for, and found, by multicast. */
+  readonly discovery: boolean
+  /** The device's id at startup. */
+  readonly id: DeviceId
+  /** The cached first rows of the note list; null: no cache. */
+  readonly firstRows: readonly FirstRow[] | null
+  /** A name that the person chose just now. */
+  readonly wantedName: string | null
+  readonly vault: Vault
+  /** The shell's warning about this machine, if any. */
+  readonly caution: string | null
+  /** Unlocks the data directory. Called last. */
+  release(): Promise<void>
+}
+
+const nameWaitMs = 60_000
+/** Reading the log is delayed by at most this long, to leave the CPU to a window that is opening. */
+const aloneMsMax = 1_000
+
+/**
+ * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. Callers (window-handlers.ts,
+ * serve) validate the shape of a request; the API checks its meaning and returns refusals as values.
+ */
+export class Install {
+  readonly #ports: InstallPorts
+  readonly #events: DeviceEvents
+  readonly #memberships: Memberships
+  readonly #neighbourhood: Neighbourhood
+  readonly #contents: Contents
+  readonly notes: NotesApi
+  readonly links: LinksApi
+  readonly daily: DailyApi
+  readonly versions: VersionsApi
+  readonly backup: BackupApi
+  readonly mirror: MirrorApi
+  readonly transfer: TransferApi
+  readonly files: FileApi
+  readonly windows: WindowsApi
+  readonly pairing: PairingApi
+  readonly group: GroupApi
+  #settings: DeviceSettings
+  readonly #settingsFile: RewrittenFile
+  #cutOff: string | null = null
+  /** Not stored: after another crash, the same words report a new loss. */
+  #dismissedLoss: string | null = null
+  /** Ends the delay in `show`. */
+  #asked: () => void = () => undefined
+  #isClosed = false
+
+  constructor(ports: InstallPorts) {
+    this.#ports = ports
+    this.#settings = ports.settings
+    const { clock, random, log, listener, channel, disk, dataDir } = ports
+    this.#settingsFile = new RewrittenFile(
+      () => writeSettings(disk, this.#settings),
+      (error) => log.error(`app: settings: ${String(error)}`),
+    )
+    this.#events = new DeviceEvents({
+      clock,
+      status: () => this.#status(),
+      presence: () => this.windows.presence(),
+      summary: (id) => this.#memberships.current.view.shown(id),
+    })
+    this.#contents = new Contents({ disk, warn: (line) => log.warn(line) })
+    const firstTexts = new FirstTexts(disk, ports.id)
+    this.#memberships = this.#makeMemberships(firstTexts.yieldingDisk)
+    const memberships = this.#memberships
+    const current = () => memberships.current
+    const access: Access = { clock, member: () => memberships.settled() }
+    const name = () => this.#settings.name
+    this.files = new FileApi(access)
+    this.notes = new NotesApi({
+      ...access,
+      files: this.files,
+      firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
+      firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
+    })
+    this.links = new LinksApi(access)
+    this.daily = new DailyApi(access)
+    const { install } = ports.settings
+    const changed = () => this.#events.status()
+    this.backup = new BackupApi(access, { dataDir, disk, random, log, install, name, changed })
+    const subscribe = this.hear.bind(this)
+    this.mirror = new MirrorApi({ ...access, dataDir, disk, install, subscribe, changed })
+    this.versions = new VersionsApi(access)
+    this.transfer = new TransferApi(access, disk)
+    this.windows = new WindowsApi({
+      ...access,
+      current,
+      epoch: newEpoch(random),
+      isPresenceOn: () => this.#settings.presence,
+      turnPresence: (presence) => this.#keep({ presence }),
+    })
+    this.#neighbourhood = new Neighbourhood({
+      clock,
+      random,
+      log,
+      listener,
+      isDiscovering: ports.discovery,
+      member: current,
+      announced: () => this.pairing.announced(),
+      changed: () => this.#events.status(),
+    })
+    const neighbourhood = this.#neighbourhood
+    this.pairing = new PairingApi({
+      clock,
+      random,
+      log,
+      listener,
+      channel,
+      memberships,
+      neighbourhood,
+      name,
+      isPortAutomatic: ports.isPortAutomatic,
+      portChanged: () => {
+        this.#keep({ peerPort: listener.port })
+        this.#events.tell({ name: 'device', event: { id: this.id } })
+      },
+      isGuessedAt: () => this.#settings.isGuessedAt,
+      guessedAt: (isGuessedAt) => {
+        if (this.#settings.isGuessedAt !== isGuessedAt) this.#keep({ isGuessedAt })
+      },
+      tell: (event) => this.#events.tell({ name: 'pairing', event }),
+    })
+    const port = () => this.pairing.port
+    this.group = new GroupApi({ ...access, dataDir, memberships, neighbourhood, name, port })
+  }
+
+  /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
+  async show(early: (device: Install) => void): Promise<void> {
+    const asked = new Promise<void>((resolve) => {
+      this.#asked = resolve
+    })
+    const stopClock = this.#ports.clock.after(aloneMsMax, this.#asked)
+    early(this)
+    await asked
+    stopClock()
+  }
+
+  /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
+  async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverRefused>> {
+    this.#cutOff = cutOffWords(await this.#contents.cutOff())
+    const opened = isKeyLost
+      ? await this.#memberships.openWithoutKey(identity)
+      : await this.#memberships.open(identity)
+    if (!opened.ok) return opened
+    this.#memberships.begin()
+    this.#events.begin()
+    this.#startLinks(this.#memberships.current)
+    this.#keep({})
+    await this.pairing.start()
+    this.#neighbourhood.start()
+    if (this.#ports.wantedName !== null) void this.#takeName(this.#ports.wantedName)
+    return ok(null)
+  }
+
+  get id(): DeviceId {
+    return this.#opening === null ? this.#memberships.current.selfId : this.#ports.id
+  }
+
+  get #opening(): Promise<void> | null {
+    return this.#memberships.opening
+  }
+
+  /** Resolves when the log has been read; until then only the first rows are available. Null: already read. */
+  whenOpen(): Promise<void> | null {
+    this.#asked()
+    return this.#opening
+  }
+
+  /** "HOST:PORT" of the peer listener. */
+  get peerAddress(): string {
+    return this.#ports.listener.addresses[0] ?? ''
+  }
+
+  get log(): Log {
+    return this.#ports.log
+  }
+
+  /** The id of this install, which stays the same when it changes groups. */
+  get install(): string {
+    return this.#settings.install
+  }
+
+  /** Where the local API listened last; 0: nowhere yet. */
+  get apiPort(): number {
+    return this.#settings.apiPort
+  }
+
+  /** Resolves when the port is saved for the next start. */
+  async apiListens(port: number): Promise<void> {
+    if (port === this.#settings.apiPort) return
+    this.#keep({ apiPort: port })
+    await this.#settingsFile.settled()
+  }
+
+  /** Transfers leadership, flushes everything and unlocks the directory. */
+  async close(): Promise<void> {
+    if (this.#isClosed) return
+    this.#isClosed = true
+    this.pairing.stop()
+    await Promise.all([this.backup.backups.close(), this.mirror.close()])
+    await this.#neighbourhood.close()
+    await this.#memberships.close()
+    await this.pairing.closePort()
+    this.#events.close()
+    await this.#settingsFile.settled()
+    await this.#ports.release()
+  }
+
+  sleeping(): void {
+    if (this.#opening === null) void this.#memberships.current.sleeping()
+  }
+
+  /** Call before any response: ends the process if another one took the directory while this one was suspended. */
+  checkOwner(): void {
+    this.#ports.clock.now() // the clock checks the lock (`checkedClock`)
+  }
+
+  woke(): void {
+    if (this.#opening !== null) return // there are no connections yet
+    this.#memberships.current.woke()
+    this.#neighbourhood.renew()
+  }
+
+  /**
+   * Subscribes to all events, or to those in `names`, and returns the function that unsubscribes. Events without a listener are
+   * not computed. A listener must not throw or block.
+   */
+  hear(
+    listener: (event: DeviceEvent) => void,
+    names: readonly DeviceEvent['name'][] | null = null,
+  ): () => void {
+    return this.#events.hear(listener, names)
+  }
+
+  async status(): Promise<Status> {
+    await this.#memberships.settled()
+    return this.#status()
+  }
+
+  dismiss(notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void {
+    if (notice === 'caution') this.#keep({ isCautionRead: true })
+    else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
+    else if (notice === 'keptNotes') this.#memberships.current.keptNotes.dismiss()
+    else this.#dismissedLoss = this.#loss()
+    this.#events.status()
+  }
+
+  /** Closes the window's notes and cancels its uploads. */
+  windowGone(window: WindowId): void {
+    this.transfer.windowGone(window)
+    this.files.windowGone(window)
+    this.windows.windowGone(window)
+  }
+
+  #makeMemberships(disk: HostDisk): Memberships {
+    const { clock, random, log, offload, listener, channel, vault, caution } = this.#ports
+    return new Memberships({
+      disk,
+      contents: this.#contents,
+      clock,
+      random,
+      log,
+      offload,
+      listener,
+      channel,
+      name: () => this.#settings.name,
+      isPresenceOn: () => this.#settings.presence,
+      vault,
+      notices: caution === null ? [] : [caution],
+      removals: () => this.#settings.removals,
+      events: {
+        notes: (ids) => this.#events.notes(ids),
+        status: () => this.#statusMoved(),
+        stepped: (event, windows) => this.#events.tell({ name: 'note', event, windows }),
+        applied: (id, rev) => this.#events.tell({ name: 'applied', event: { id, rev } }),
+        presence: () => this.#events.presence(),
+        files: () => this.#events.files(),
+        removed: (removal) => this.#keep({ removals: [...this.#settings.removals, removal] }),
+        replaced: (before, now) => this.#replaced(before, now),
+      },
+    })
+  }
+
+  #loss(): string | null {
+    const losses = [this.#memberships.current.loss, this.#cutOff]
+    return losses.filter((each) => each !== null).join(' ') || null
+  }
+
+  #status(): Status {
+    const loss = this.#loss()
+    const status = statusOf({
+      member: this.#memberships.current,
+      name: this.#settings.name,
+      version: appVersion,
+      peerAddress: this.peerAddress,
+      dataDir: this.#ports.dataDir,
+      parent: this.#memberships.parent,
+      caution: this.#settings.isCautionRead ? null : this.#ports.caution,
+      loss: loss === this.#dismissedLoss ? null : loss,
+      upgrade: this.#memberships.upgrade,
+      isApart: this.#neighbourhood.isApart,
+    })
+    return { ...status, backup: this.backup.backups.status, mirror: this.mirror.status }
+  }
+
+  #statusMoved(): void {
+    this.#events.status()
+    this.pairing.look()
+    if (this.#memberships.current.roster.memberIds().length > 1) this.#memberships.dismissUpgrade()
+    const own = this.#memberships.current.machine.state.members.get(this.id)?.name
+    if (own !== undefined && own !== this.#settings.name) this.#keep({ name: own })
+  }
+
+  #keep(change: Partial<DeviceSettings>): void {
+    this.#settings = { ...this.#settings, ...change }
+    this.#settingsFile.changed()
+  }
+
+  #startLinks({ links }: Member): void {
+    links.start((event) => this.#events.tell({ name: 'links', event }))
+  }
+
+  #replaced(before: Member, now: Member): void {
+    this.#startLinks(now)
+    this.#ports.log.info(`app: this device is ${now.selfId} now`)
+    this.#events.tell({ name: 'device', event: { id: now.selfId } })
+    this.#events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])
+    this.#events.status()
+    this.#neighbourhood.announce()
+  }
+
+  /** Waits for a leader, because device names are replicated. */
+  async #takeName(name: string): Promise<void> {
+    const member = this.#memberships.current
+    const isReady = () =>
+      member.leaderId !== null && member.machine.state.members.has(member.selfId)
+    if (!(await member.conditions.until(isReady, nameWaitMs))) return
+    const renamed = await this.group.rename(member.selfId, name)
+    if (!renamed.ok) this.#ports.log.warn(`app: the new name waits: ${renamed.error.kind}`)
+  }
+}
+
+function cutOffWords(names: readonly string[]): string | null {
+  if (names.length === 0) return null
+  const [first, ...others] = names.slice(0, cutOffNamesMax).map((name) => `“${name}”`)
+  const more = names.length > cutOffNamesMax ? ` and ${names.length - cutOffNamesMax} more` : ''
+  const all = `${[first, ...others].join(', ')}${more}`
+  return names.length === 1
+    ? `${all} was being added when Quire stopped, and is not here. Add it again.`
+    : `${all} were being added when Quire stopped, and are not here. Add them again.`
+}
+
+/** Keeps the sentence readable. */
+const cutOffNamesMax = 5

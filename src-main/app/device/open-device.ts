@@ -1,0 +1,278 @@
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { newEpoch } from '../../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
+import { restoreInto } from '../../backup/restore.ts'
+import { convertDirectory } from '../../data-dir/convert.ts'
+import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
+import { type HostDisk, setAside, settleLayout } from '../../data-dir/layout.ts'
+import { notesDir } from '../../data-dir/recover.ts'
+import { clearLitter } from '../../data-dir/stale-files.ts'
+import { DiskFailed } from '../../disk/disk.ts'
+import { lockDirectory } from '../../host/directory-lock.ts'
+import { openFileLog } from '../../host/file-log.ts'
+import { NodeDisk, slowSyncMs } from '../../host/node-disk.ts'
+import { ownHosts, ownPlaces } from '../../host/own-hosts.ts'
+import type { DirectoryLock } from '../../host/ownership.ts'
+import { systemClock } from '../../host/system-clock.ts'
+import { systemRandom } from '../../host/system-random.ts'
+import {
+  createIdentity,
+  type Identity,
+  identityFile,
+  identityWithoutKey,
+  isFirstRelease,
+  newerDirectory,
+  openIdentity,
+  readIdentity,
+  soloIdentity,
+} from '../../identity/identity.ts'
+import { cleanName } from '../../identity/name.ts'
+import { fileVault, type Vault } from '../../identity/vault.ts'
+import { withRoom } from '../../journal/reserve.ts'
+import type { ChannelOf } from '../../net/channel.ts'
+import { PeerListener } from '../../net/listener.ts'
+import { tlsChannel } from '../../net/tls-channel.ts'
+import type { Log } from '../../replica/ports.ts'
+import { readListFile } from '../../store/list-file.ts'
+import { threads } from '../../threads/threads.ts'
+import { Install } from './device.ts'
+import {
+  type DeviceRefused,
+  identityRefusal,
+  inUse,
+  newer,
+  partMissing,
+  unusable,
+} from './open-errors.ts'
+import { withPort } from './peer-port.ts'
+
+export interface DeviceOptions {
+  readonly dataDir: string
+  /** A name that the user has just chosen. Absent: the stored name, else `defaultName`. */
+  readonly name?: string | undefined
+  readonly defaultName?: string | undefined
+  /** The peer listener's address. Host null: all addresses. Port 0: the previous port if it is free, else any. */
+  readonly listen: { readonly host: string | null; readonly port: number }
+  /** Multicast may be used to find others and be found. */
+  readonly discovery: boolean
+  /** Protects the device's private key. Default: a file that only its owner can read. */
+  readonly vault?: Vault
+  /** The private key is lost: the device keeps its notes and founds a group of one with a new key. */
+  readonly isKeyLost?: boolean
+  /** A backup, or a folder of backups, from which an empty directory starts a new group. */
+  readonly restoreFrom?: string | null
+  /** A folder to mirror the notes to from now on. */
+  readonly mirror?: string
+  /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
+  readonly caution?: string | null
+  /**
+   * Called before the log is read if the list's first rows are cached, so that a window can open early. All other calls wait,
+   * and opening the device may still fail.
+   */
+  readonly early?: (device: Device) => void
+  /** Replacements for the real host ports. The directory is still locked. */
+  readonly disk?: HostDisk
+  readonly clock?: Clock
+  readonly random?: Random
+  readonly offload?: Offload
+  readonly channel?: ChannelOf
+}
+
+/** The device of a data directory: everything behind a shell. */
+export type Device = Install
+
+/** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
+export async function openDevice(options: DeviceOptions): Promise<Outcome<Device, DeviceRefused>> {
+  const { dataDir } = options
+  const locked = await lockDirectory(dataDir).catch((error: unknown) => error)
+  if (!isLock(locked)) return fail(unusable(dataDir, locked))
+  if (!locked.ok) return fail(inUse(dataDir, locked.error.pid))
+  const log = await openFileLog(join(dataDir, 'logs'))
+  const lock = locked.value
+  const clock = checkedClock(options.clock ?? systemClock, lock)
+  const slow = (name: string, ms: number): void => log.warn(`disk: ${ms} ms to sync ${name}`)
+  const disk = options.disk ?? new NodeDisk(dataDir, slow, slowSyncMs, lock.check)
+  const release = async (): Promise<void> => {
+    await disk.close()
+    await log.close()
+    await lock.release()
+  }
+  try {
+    const real = { ...options, clock, offload: options.offload ?? threads(clock, log) }
+    const opened = await openLocked({ options: real, disk, log, release })
+    if (!opened.ok) {
+      await release()
+      return opened
+    }
+    await Promise.all([
+      opened.value.backup.backups.start(),
+      opened.value.mirror.start(options.mirror),
+    ])
+    return opened
+  } catch (error) {
+    await release()
+    return fail(unusable(dataDir, error))
+  }
+}
+
+type Locked = Awaited<ReturnType<typeof lockDirectory>>
+
+function isLock(value: unknown): value is Locked {
+  return typeof value === 'object' && value !== null && 'ok' in value
+}
+
+/** The rest of `openDevice`. The caller must have exclusive access to the directory. */
+export async function openLocked(own: {
+  readonly options: DeviceOptions
+  readonly disk: HostDisk
+  readonly log: Log
+  readonly release: () => Promise<void>
+}): Promise<Outcome<Device, DeviceRefused>> {
+  const { options, disk, log, release } = own
+  const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
+  const foreign = await newerDirectory(disk)
+  if (foreign !== null) return fail(identityRefusal(foreign))
+  await settleLayout(disk)
+  await clearLitter(disk)
+  const settings = await settingsOf(disk, options)
+  if (!settings.ok) return settings
+  const vault = options.vault ?? fileVault
+  const { isKeyLost = false } = options
+  if (typeof options.restoreFrom === 'string') {
+    const ports = { clock, random, vault, name: settings.value.name }
+    const restored = await restoreInto(disk, options.restoreFrom, ports)
+    if (!restored.ok) return fail({ kind: 'damaged', message: restored.error })
+  }
+  if (await isFirstRelease(disk)) {
+    const ports = { clock, random, vault, name: settings.value.name }
+    const converted = await convertDirectory(disk, ports)
+    if (!converted.ok) return converted
+    log.info('app: converted the directory of an earlier release; this device is a group of one')
+  }
+  const named = await identityOf({ disk, vault, random, isKeyLost }, settings.value.name)
+  if (!named.ok) return named
+  const channel = options.channel ?? ((credential) => tlsChannel(clock, credential))
+  const listener = await withPort(options, settings.value, async (listen) => {
+    const made = new PeerListener({
+      listen,
+      hosts: () => ownHosts(),
+      zones: () => ownPlaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
+      clock,
+      log,
+    })
+    const started = await made.start(channel(named.value.credential))
+    await made.close()
+    return started.ok ? ok(made) : started
+  })
+  if (!listener.ok) return listener
+  const firstRows = isKeyLost ? null : await readListFile<FirstRow>(disk, notesDir)
+  const install = new Install({
+    id: named.value.nodeId,
+    firstRows,
+    dataDir,
+    disk,
+    clock,
+    random,
+    log,
+    offload: options.offload ?? noOffload,
+    listener: listener.value,
+    isPortAutomatic: options.listen.port === 0,
+    channel,
+    settings: { ...settings.value, peerPort: listener.value.port },
+    discovery,
+    wantedName: options.name ?? null,
+    vault,
+    caution: options.caution ?? null,
+    release,
+  })
+  if (firstRows !== null && options.early !== undefined) await install.show(options.early)
+  const opened = await install.open(named.value, isKeyLost)
+  return opened.ok ? ok(install) : opened
+}
+
+/** Checks the directory lock at every timer and clock read: one of the two comes before every send. */
+export function checkedClock(clock: Clock, { check }: Pick<DirectoryLock, 'check'>): Clock {
+  const checked = (call: () => void) => () => {
+    check()
+    call()
+  }
+  return {
+    now: () => {
+      check()
+      return clock.now()
+    },
+    wall: () => clock.wall(),
+    after: (ms, call) => clock.after(ms, checked(call)),
+    every: (ms, call) => clock.every(ms, checked(call)),
+  }
+}
+
+async function settingsOf(
+  disk: HostDisk,
+  options: DeviceOptions,
+): Promise<Outcome<DeviceSettings, DeviceRefused>> {
+  const read = await readSettings(disk)
+  if (!read.ok) {
+    const { kind, file } = read.error
+    if (kind === 'newer') return fail(newer(file))
+    return fail({ kind: 'damaged', message: `${file}: ${read.error.message}. Mend or remove it.` })
+  }
+  const wanted = options.name ?? read.value?.name ?? options.defaultName ?? hostname()
+  const name = cleanName(wanted) || 'My device'
+  const settings = {
+    install: read.value?.install || newEpoch(options.random ?? systemRandom),
+    name,
+    removals: read.value?.removals ?? [],
+    peerPort: read.value?.peerPort ?? 0,
+    apiPort: read.value?.apiPort ?? 0,
+    presence: read.value?.presence ?? true,
+    isCautionRead: read.value?.isCautionRead ?? false,
+    isGuessedAt: read.value?.isGuessedAt ?? false,
+  }
+  await withRoom(disk, () => writeSettings(disk, settings))
+  return ok(settings)
+}
+
+/** Opens the identity. The first start creates one, for a group of one. */
+async function identityOf(
+  own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean },
+  name: string,
+): Promise<Outcome<Identity, DeviceRefused>> {
+  const { disk, vault, random, isKeyLost } = own
+  const opened = await withRoom(disk, () =>
+    isKeyLost ? identityWithoutKey(disk, random) : openIdentity(disk, vault),
+  )
+  if (!opened.ok) return fail(identityRefusal(opened.error))
+  const hasLog = await hasFiles(disk, 'wal')
+  if (opened.value !== null && hasLog) return ok(opened.value)
+  if (opened.value === null && hasLog) return fail(partMissing(identityFile, 'wal'))
+  // Without its log a member could break its earlier votes and acknowledgements, so the identity must not be reused.
+  for (const dir of ['snap', 'notes', 'outbox']) {
+    if (await hasFiles(disk, dir)) return fail(partMissing('wal', dir))
+  }
+  if (opened.value !== null) await setAside(disk, opened.value.nodeId)
+  return ok(await createIdentity(disk, vault, soloIdentity(random, name)))
+}
+
+/** Whether the vault refuses to release this device's key. Changes nothing. */
+export async function isKeyLocked(dataDir: string, vault: Vault): Promise<boolean> {
+  const disk = new NodeDisk(dataDir)
+  try {
+    const read = await readIdentity(disk, vault)
+    return !read.ok && read.error.kind === 'locked'
+  } catch (cause) {
+    if (cause instanceof DiskFailed) return false // openDevice reports the failure
+    throw cause
+  } finally {
+    await disk.close()
+  }
+}
+
+async function hasFiles(disk: HostDisk, dir: string): Promise<boolean> {
+  return (await disk.names(dir)).length > 0
+}

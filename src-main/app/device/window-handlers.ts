@@ -1,0 +1,231 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
+import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
+import { describeIssues } from '../../../src-shared/ipc/shapes.ts'
+import { historyPageVersions, type Refused, type Written } from '../api/device-api.ts'
+import type { Device } from './open-device.ts'
+
+/** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */
+export class MalformedAsk extends Error {
+  override readonly name = 'MalformedAsk'
+}
+
+/** A window does not wait for the group: its answer comes once the command is saved here. */
+const saved = { ms: 0 } as const
+
+type Answers = {
+  readonly [N in CallName]: (ask: Calls[N]['ask'], window: WindowId) => Promise<Calls[N]['answer']>
+}
+
+/** What the device does for each call. */
+function answersOf(device: Device): Answers {
+  return {
+    'status/get': () => device.status(),
+    'status/alive': async (_ask, window) => {
+      return { install: device.install, window }
+    },
+    'status/dismiss': async (notice) => {
+      device.dismiss(notice)
+      return null
+    },
+    'notes/first': () => device.notes.first(),
+    'notes/first-text': ({ id }) => device.notes.firstText(id),
+    'notes/list': () => device.notes.all(),
+    'notes/open': (ask, window) => device.windows.open(ask.id, window),
+    'notes/close': async (ask, window) => {
+      device.windows.close(ask.id, window)
+      return null
+    },
+    'notes/push': (ask, window) => device.windows.push(ask, window),
+    'notes/kept': ({ id }) => device.windows.kept(id),
+    'notes/pull': async (ask) => device.windows.pull(ask.id, ask.version),
+    'notes/create': async (ask) => {
+      const written = await device.notes.create(ask, saved)
+      return written.ok ? ok({ id: written.value.id }) : written
+    },
+    'notes/edit': ({ id, ...edit }) => quietly(device.notes.edit(id, edit, saved)),
+    'notes/edit-all': ({ edits }) => device.notes.editAll(edits),
+    'notes/trash': ({ ids, confirmed }) =>
+      isUnasked(ids, confirmed)
+        ? Promise.resolve(fail(askFirst(ids.length)))
+        : each(ids, (id) => device.notes.trash(id, saved)),
+    'notes/restore': ({ ids }) => each(ids, (id) => device.notes.restore(id, saved)),
+    'notes/purge': ({ ids, confirmed }) =>
+      isUnasked(ids, confirmed)
+        ? Promise.resolve(fail(askFirst(ids.length)))
+        : each(ids, (id) => device.notes.purge(id, saved)),
+    'names/rename': async (change) => {
+      const renamed = await device.notes.renameAll(change, saved)
+      return renamed.ok ? ok(null) : renamed
+    },
+    'notes/history': ({ id, cursor }) =>
+      device.versions.list(id, { limit: historyPageVersions, cursor }),
+    'notes/version': ({ id, rev }) => device.versions.read(id, rev),
+    'notes/forget': ({ id, before }) => quietly(device.versions.forget(id, before, saved)),
+    'notes/reviews': ({ id }) => device.versions.reviews(id),
+    'notes/resolve': ({ id, ...ask }, window) =>
+      quietly(device.versions.resolve(id, ask, saved, window)),
+    'notes/search': (ask) => device.notes.search(ask),
+    'mirror/choose': ({ folder }) => device.mirror.choose(folder),
+    'backups/list': ({ folder }) => device.backup.list(folder),
+    'backups/create': ({ folder }) => device.backup.create(folder),
+    'backups/schedule': ({ folder }) => device.backup.schedule(folder),
+    'backups/verify': ({ path }) => device.backup.verify(path),
+    'backups/notes': ({ path }) => device.backup.notes(path),
+    'backups/restore': ({ path, ids }) => device.backup.restore(path, ids),
+    'links/resolve': (request) => device.links.resolve(request),
+    'links/backlinks': (request) => device.links.backlinks(request),
+    'links/mentions': (request) => device.links.mentions(request),
+    'links/link-mention': (request) => device.links.linkMention(request),
+    'links/name-block': (request) => device.links.nameBlock(request),
+    'links/graph': (request) => device.links.graph(request),
+    'links/names': (request) => device.links.names(request),
+    'links/tasks': () => device.links.tasks(),
+    'links/aliases': () => device.links.aliases(),
+    'links/tags': () => device.links.tags(),
+    'links/text': ({ id }) => device.links.text(id),
+    'links/rename': ({ id, name }) => device.links.rename(id, name),
+    'links/title-left': ({ id }) => device.links.titleLeft(id),
+    'links/undo': ({ undo }) => device.links.undo(undo),
+    'daily/open': async (day) => {
+      const opened = await device.daily.open(day, saved)
+      if (!opened.ok) return opened
+      const { written: _written, ...note } = opened.value
+      return ok(note)
+    },
+    'tasks/list': (request) => device.daily.tasks(request),
+    'tasks/tick': (tick) => quietly(device.daily.tick(tick, saved)),
+    'imports/add': async ({ run, isFirst, parts }, window) => {
+      const decoded = parts.map((part) => ({ ...part, bytes: Buffer.from(part.bytes, 'base64') }))
+      return (await device.transfer.importing()).staged.add(window, run, isFirst, decoded)
+    },
+    'imports/preview': async ({ run, language, codePage = null, confirmed = false }, window) =>
+      (await device.transfer.importing()).staged.preview(window, run, {
+        language,
+        codePage,
+        isConfirmed: confirmed,
+      }),
+    'imports/start': async ({ run }, window) =>
+      (await device.transfer.importing()).staged.start(window, run),
+    'imports/progress': async (_ask, window) =>
+      (await device.transfer.importing()).staged.progress(window),
+    'imports/cancel': async (_ask, window) => {
+      ;(await device.transfer.importing()).staged.cancel(window)
+      return null
+    },
+    'imports/undo': async ({ id }) => (await device.transfer.importing()).undo(id),
+    'files/import': ({ files, ...run }, window) =>
+      device.transfer.importFiles(
+        run,
+        files.map(({ bytes, ...file }) => ({ ...file, bytes: Buffer.from(bytes, 'base64') })),
+        window,
+      ),
+    'files/zip': ({ bytes, ...piece }, window) =>
+      device.transfer.importPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/attach': ({ bytes, ...piece }, window) =>
+      device.transfer.attachPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/add': ({ bytes, ...piece }, window) =>
+      device.files.addPiece({ ...piece, bytes: Buffer.from(bytes, 'base64') }, window),
+    'files/look': ({ note, links }) => device.files.look(note, links),
+    'files/want': async ({ address }) => {
+      device.files.wanted.add(address)
+      return null
+    },
+    'files/keep': ({ note, address }) => device.files.keepFromWeb(note, address),
+    'files/missing': ({ ids }) => device.transfer.missingFiles(ids),
+    'files/list': async () => {
+      const files = await device.files.list({ note: null, unused: null })
+      return files.toSorted((a, b) => b.size - a.size)
+    },
+    'files/past': () => device.files.inOlderVersions(),
+    'files/mark': async ({ path, as }) => {
+      const marked = await device.files.mark(path, as)
+      return marked.ok ? ok(null) : marked
+    },
+    'presence/get': async () => device.windows.presence(),
+    'presence/tell': async (ask, window) => {
+      device.windows.tellPresence(ask, window)
+      return null
+    },
+    'presence/turn': async ({ on }) => device.windows.turnPresence(on),
+    'devices/nearby': () => device.pairing.nearby(),
+    'devices/add': async ({ address, code, bring }) => {
+      const added = await device.pairing.add({ ref: null, address, code, bring })
+      return added.ok ? ok({ id: added.value.deviceId }) : added
+    },
+    'devices/reach': ({ id, address }) => device.group.reach(id, address),
+    'devices/rename': ({ id, name }) => device.group.rename(id, name),
+    'devices/consequences': ({ id }) => device.group.consequences(id),
+    'devices/remove': ({ id, successor }) => device.group.remove(id, successor),
+    'devices/doctor': () => device.group.doctor(),
+    'devices/lead': ({ id }) => device.group.lead(id),
+    'devices/vote': ({ id }) => device.group.letVote(id),
+    'devices/voters': ({ most }) => device.group.wishVoters(most),
+    'devices/recovering': () => device.group.recovering(),
+    'devices/recover': ({ confirm }) => device.group.recover(confirm),
+    'devices/erasing': () => device.group.erasing(),
+    'devices/erase': ({ confirm }) => device.group.erase(confirm),
+    'devices/unsent': () => device.group.unsent(),
+    'pairing/get': () => device.pairing.state(),
+    'pairing/open': () => device.pairing.open(),
+    'pairing/close': () => device.pairing.close(),
+    'pairing/host': () => device.pairing.host(),
+    'pairing/answer': ({ welcome }) => device.pairing.answer(welcome),
+  }
+}
+
+/** Answered while the device still reads its log. */
+const early: ReadonlySet<string> = new Set<CallName>([
+  'status/alive',
+  'notes/first',
+  'notes/first-text',
+])
+
+export type Handlers = {
+  readonly [N in CallName]: (ask: unknown, window: WindowId) => Promise<Calls[N]['answer']>
+}
+
+/** One handler per call: validates the request, then passes it to the device. */
+export function handlers(device: Device): Handlers {
+  const answers = answersOf(device)
+  const gated = Object.entries(calls).map(([name, { ask: shape, mayRefuse }]) => {
+    const answer = answers[name as CallName] as (ask: unknown, window: WindowId) => Promise<unknown>
+    return [
+      name,
+      async (ask: unknown, window: WindowId) => {
+        const opening = early.has(name) ? null : device.whenOpen()
+        if (opening !== null) await opening
+        const parsed = shape.safeParse(ask)
+        if (parsed.success) return answer(parsed.data, window)
+        const message = describeIssues(parsed.error)
+        if (mayRefuse) return fail<Refused>({ kind: 'malformed', message })
+        throw new MalformedAsk(`${name}: ${message}`)
+      },
+    ]
+  })
+  return Object.fromEntries(gated) as Handlers
+}
+
+function isUnasked(ids: readonly string[], confirmed: boolean | undefined): boolean {
+  return ids.length > bulkAskMin && confirmed !== true
+}
+
+function askFirst(notes: number): Refused {
+  return { kind: 'not-now', message: `These are ${notes} notes: it has to be confirmed first.` }
+}
+
+async function quietly(
+  writing: Promise<Outcome<Written, Refused>>,
+): Promise<Outcome<null, Refused>> {
+  const written = await writing
+  return written.ok ? ok(null) : written
+}
+
+/** Tries all writes, and returns the first refusal. */
+async function each<T>(
+  ids: readonly T[],
+  write: (id: T) => Promise<Outcome<Written, Refused>>,
+): Promise<Outcome<null, Refused>> {
+  const results = await Promise.all(ids.map(write))
+  return results.find((result) => !result.ok) ?? ok(null)
+}

@@ -1,0 +1,64 @@
+/** The views that follow the notes: a new one is one more row in `derivedViews`. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { awake } from '../../../src-shared/notes/resting.ts'
+import { allOf, type NoteObserver } from '../../notes/note-observer.ts'
+import type { StateMachine } from '../../state/machine.ts'
+import type { Inside } from './context.ts'
+import type { Member } from './membership.ts'
+
+export function derivedViews(member: Member, inside: Inside): NoteObserver {
+  const { machine, byIndex, attachments } = member
+  const { events } = inside.options
+  const ofApplied = (view: AppliedView) => appliedObserver(machine, view)
+  return allOf([
+    ofApplied({
+      changed: (note) =>
+        note.index > byIndex.indexOf(note.id) && byIndex.touch(note.id, note.index),
+      purged: (id) => byIndex.remove(id),
+      reset: () => byIndex.reset(machine.state.notes.values()),
+    }),
+    ofApplied({
+      changed: (note) => attachments.wrote(note),
+      purged: (id) => attachments.links.gone(id),
+      reset: () => {
+        attachments.links.reset()
+        attachments.renamed()
+      },
+    }),
+    member.links.index,
+    cacheObserver(inside.firstRows()),
+    cacheObserver(member.view.searchIndex),
+    cacheObserver({
+      changed: (id) => events.notes([id]),
+      replaced: () => events.notes(machine.state.notes.keys()),
+    }),
+  ])
+}
+
+/** All notes. Only valid right after the state was loaded or replaced, when every text is in memory. */
+export function awakeNotes({ state }: StateMachine): readonly Note[] {
+  return Array.from(state.notes.values(), awake)
+}
+
+/** A view of the group's copy alone, without pending edits. */
+interface AppliedView extends Omit<NoteObserver, 'changed'> {
+  changed(note: Note): unknown
+}
+
+function appliedObserver(machine: StateMachine, view: AppliedView): NoteObserver {
+  return {
+    ...view,
+    changed: (id, layer) => {
+      const note = layer === 'applied' ? awakeNote(machine.state, id) : undefined
+      if (note !== undefined) view.changed(note)
+    },
+  }
+}
+
+/** For a cache that looks a note up again, and then finds out that it is gone. */
+function cacheObserver(cache: { changed(id: NoteId): void; replaced(): void }): NoteObserver {
+  const changed = (id: NoteId) => cache.changed(id)
+  return { changed, purged: changed, reset: () => cache.replaced() }
+}

@@ -1,0 +1,90 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import type { Contents } from '../../attachments/storage/contents.ts'
+import type { Disk } from '../../disk/disk.ts'
+import type { Identity } from '../../identity/identity.ts'
+import type { PeerNetworkOptions } from '../../net/network.ts'
+import type { PeerNetwork } from '../../net/peer-network.ts'
+import type { Log } from '../../replica/ports.ts'
+import type { SnapshotLimits } from '../../replica/snapshots.ts'
+import type { TextLimits } from '../../state/text-eviction.ts'
+
+export interface MemberOptions {
+  /** The membership's directory. */
+  readonly disk: Disk
+  /** The contents of attachments. They belong to the device and outlive a membership. */
+  readonly contents: Contents
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly version: string
+  readonly identity: Identity
+  /** This device's addresses, for a founder's member record. */
+  readonly addresses: () => readonly string[]
+  /** How to start without a log: found a group of one, or join the given members. */
+  readonly beginning:
+    | { readonly kind: 'found' }
+    | { readonly kind: 'join'; readonly members: readonly MemberRecord[] }
+  /** It is made ready beside the current membership, with which it shares `contents`. */
+  readonly isBeside?: boolean
+  /** Creates the network; called once. */
+  readonly network: (wiring: NetworkWiring) => MemberNetwork
+  readonly offload: Offload
+  /** Whether presence (open notes and cursors) is sent and shown. */
+  readonly isPresenceOn: () => boolean
+  readonly events: MemberEvents
+  /** Document versions start above this, so that none repeats a version that a window remembers. */
+  readonly versionFloor: number
+  /** The shell's warnings, for the diagnostics. */
+  readonly notices: readonly string[]
+  /** Default: the production limits. */
+  readonly limits?: MemberLimits
+}
+
+/** What a member tells its network about itself, and hears from it. */
+export type NetworkWiring = Pick<
+  PeerNetworkOptions,
+  'members' | 'lives' | 'lastIndex' | 'term' | 'slowdown' | 'events'
+>
+
+/** The network as a member uses it: the real one, or the simulator's. */
+export type MemberNetwork = Omit<PeerNetwork, 'cut'>
+
+/** Timing and cleanup thresholds. Only tests lower them. */
+export interface MemberLimits {
+  readonly tickMs: number
+  /** Length of an hour in the uptime statistics. */
+  readonly hourMs: number
+  /** How long the store delays writing note files while edits keep coming. */
+  readonly putOffMs: number
+  readonly segmentBytes: number
+  readonly outboxGarbageBytes: number
+  readonly snapshots: SnapshotLimits
+  /** Null: the production limits. */
+  readonly texts: TextLimits | null
+}
+
+export interface MemberEvents {
+  /** Notes whose line in the list may have changed. */
+  notes(ids: Iterable<NoteId>): void
+  /** Anything in the status may have changed. */
+  status(): void
+  stepped(steps: StepBatch, windows: readonly WindowId[]): void
+  applied(id: NoteId, rev: number): void
+  /** Another device's open notes or cursors changed. */
+  presence(): void
+  /** The names of attachments changed, or which devices hold them. */
+  files(): void
+  /** This device was removed; it must not act in this group any more. */
+  removed(removal: Removal): void
+}
+
+export interface Removal {
+  /** Log index of the removal; 0: unknown. */
+  readonly index: number
+  readonly by: DeviceId | null
+}

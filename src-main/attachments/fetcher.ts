@@ -1,0 +1,264 @@
+import { z } from 'zod'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
+import { type FileRecord, fileBytesMax, isHash } from '../../src-shared/files/file.ts'
+import { DiskFailed } from '../disk/disk.ts'
+import { paceMs } from '../net/limits.ts'
+import type { AskRefused } from '../net/network.ts'
+import type { PeerNetwork } from '../net/peer-network.ts'
+import type { Peers } from '../net/peer-requests.ts'
+import { widening } from '../net/send-window.ts'
+import type { Log } from '../replica/ports.ts'
+import type { Arriving } from './storage/arriving.ts'
+import { pieceBytes } from './storage/content-file.ts'
+import type { Contents } from './storage/contents.ts'
+
+export interface FetcherPorts {
+  readonly contents: Contents
+  readonly clock: Clock
+  readonly log: Log
+  readonly peers: Peers
+  readonly pipes: Pick<PeerNetwork, 'pipeFrom' | 'pipeTo'>
+  records(): Iterable<FileRecord>
+  arrived(hash: string): void
+}
+
+export const pieceAsk = 'files/read'
+/** Piece requests in flight: enough to hide the round trip, and a bound on memory. */
+export const piecesAhead = 8
+const pieceMs = 30_000
+
+export const rangeAsk = 'files/range'
+/** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
+export const pipedBytesMin = 4 * 1024 * 1024
+/** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
+const rangeBytesStart = 64 * 1024
+const rangeBytesMin = 16 * 1024
+export const rangeBytesMax = 4 * 1024 * 1024
+
+/** For this long after an edit, the fetcher requests one piece at a time, pauses `restMs` before each and syncs each. */
+export const givingWayMs = 1_000
+export const restMs = 160
+/** Debounce delay, so that a snapshot or a burst of new names causes only one scan for missing contents. */
+export const lookSoonMs = 200
+/** Retry interval while a content is still missing. */
+export const lookAgainMs = 15_000
+
+const askShape = z.strictObject({
+  hash: z.string().refine(isHash),
+  from: z.int().min(0).max(fileBytesMax),
+})
+
+const rangeShape = askShape.extend({ to: z.int().min(0).max(fileBytesMax) })
+
+/** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
+export class Fetcher {
+  readonly #ports: FetcherPorts
+  #cancel: () => void = () => undefined
+  #isLooking = false
+  #isDue = false
+  #isClosed = true
+  /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
+  #wanted: readonly string[] = []
+  /** The large content that is being fetched, and whether it has to make way for one that a window wants. */
+  #large: { readonly hash: string; isOvertaken: boolean } | null = null
+  #writtenAt = Number.NEGATIVE_INFINITY
+
+  constructor(ports: FetcherPorts) {
+    this.#ports = ports
+    const { contents, peers, pipes } = ports
+    peers.on(pieceAsk, askShape, async ({ hash, from }) =>
+      ok(await contents.read(hash, from, from + pieceBytes)),
+    )
+    peers.on(rangeAsk, rangeShape, async ({ hash, from, to }, member) => {
+      const pipe = pipes.pipeTo(member)
+      const into = new Uint8Array(pieceBytes)
+      for (let at = from; at < to; at += pieceBytes) {
+        const piece = await contents.read(hash, at, Math.min(to, at + pieceBytes), into)
+        if (piece === null || !(await pipe?.(piece))) return fail(notGiven)
+      }
+      return ok(null)
+    })
+  }
+
+  start(): void {
+    this.#isClosed = false
+    this.look()
+  }
+
+  look(ms: number = lookSoonMs): void {
+    this.#cancel()
+    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#look())
+  }
+
+  /** Moves these contents to the front of the queue. */
+  want(hashes: readonly string[]): void {
+    const isNews = hashes.some((hash) => !this.#wanted.includes(hash))
+    if (isNews && this.#large !== null && !hashes.includes(this.#large.hash)) {
+      this.#large.isOvertaken = true
+      this.#isDue = true
+    }
+    this.#wanted = [...new Set([...hashes, ...this.#wanted])].slice(0, wantedMax)
+    this.look(0)
+  }
+
+  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
+  giveWay(): void {
+    this.#writtenAt = this.#ports.clock.now()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancel()
+  }
+
+  async #look(): Promise<void> {
+    this.#isDue = true
+    if (this.#isLooking) return
+    this.#isLooking = true
+    try {
+      let isAll = true
+      while (this.#isDue && !this.#isClosed) {
+        this.#isDue = false
+        isAll = await this.#fetchAll()
+      }
+      if (!isAll) this.look(lookAgainMs)
+    } catch (error) {
+      this.#ports.log.error(`files: ${String(error)}`)
+      this.look(lookAgainMs)
+    } finally {
+      this.#isLooking = false
+    }
+  }
+
+  /** False: something is still missing. */
+  async #fetchAll(): Promise<boolean> {
+    const { contents, records, peers } = this.#ports
+    const here = await contents.hashes()
+    const lacking = new Map<string, number>()
+    for (const { hash, size, state } of records()) {
+      if (state !== 'purged' && !here.has(hash)) lacking.set(hash, size)
+    }
+    let missing = lacking.size
+    while (!this.#isClosed && peers.online().length > 0) {
+      const next = this.#wanted.find((hash) => lacking.has(hash)) ?? lacking.keys().next().value
+      if (next === undefined) break
+      const size = lacking.get(next) ?? 0
+      this.#large = size < pipedBytesMin ? null : { hash: next, isOvertaken: false }
+      if (await this.#fetch(next, size)) missing--
+      lacking.delete(next)
+      if (this.#isInterrupted) break // the next round resumes it
+    }
+    this.#large = null
+    return missing === 0
+  }
+
+  get #isInterrupted(): boolean {
+    return this.#isClosed || this.#large?.isOvertaken === true
+  }
+
+  async #fetch(hash: string, size: number): Promise<boolean> {
+    const { contents, peers, log, arrived } = this.#ports
+    let arriving: Arriving | null = null
+    try {
+      arriving = await contents.arriving(hash, size)
+      if (arriving === null) return false
+      for (const from of peers.online()) {
+        if (size - arriving.at >= pipedBytesMin) await this.#readPiped(from, hash, arriving, size)
+        await this.#read(from, hash, { size, arriving })
+        if (!arriving.isWhole) continue
+        if (await arriving.finish()) {
+          arrived(hash)
+          return true
+        }
+        log.warn(`files: what ${from} sent is not ${hash}`)
+      }
+    } catch (error) {
+      if (!(error instanceof DiskFailed)) throw error
+      log.warn(`files: ${error.message}`)
+      // Edits need the disk space more than a partial file does.
+      if (error.failure === 'full') await arriving?.forget().catch(() => undefined)
+    } finally {
+      arriving?.letGo()
+    }
+    return false
+  }
+
+  /** Reads as much as the peer provides, with pipelined requests over the regular link. */
+  async #read(
+    from: DeviceId,
+    hash: string,
+    { size, arriving }: { readonly size: number; readonly arriving: Arriving },
+  ): Promise<void> {
+    const ask = async (at: number): Promise<Uint8Array | null> => {
+      const answer = await this.#ports.peers.ask(from, pieceAsk, { hash, from: at }, pieceMs)
+      return answer.ok && answer.value instanceof Uint8Array ? answer.value : null
+    }
+    const underWay: Promise<Uint8Array | null>[] = []
+    let asked = arriving.at
+    while (!arriving.isWhole && !this.#isInterrupted) {
+      const isGivingWay = await this.#givesWay()
+      while (underWay.length < (isGivingWay ? 1 : piecesAhead) && asked < size) {
+        underWay.push(ask(asked))
+        asked += pieceBytes
+      }
+      const piece = await underWay.shift()
+      const isNext = piece?.length === Math.min(pieceBytes, size - arriving.at)
+      if (!isNext || piece === undefined) return
+      await arriving.take(piece, isGivingWay)
+    }
+  }
+
+  /**
+   * Reads over a dedicated connection, receiving the next range while the previous one is written. If the pipe fails, `#read`
+   * fetches the rest.
+   */
+  async #readPiped(from: DeviceId, hash: string, arriving: Arriving, size: number): Promise<void> {
+    const { clock, peers, pipes } = this.#ports
+    const pipe = await pipes.pipeFrom(from)
+    if (pipe === null) return
+    let [buffer, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
+    let asked = arriving.at
+    let rangeBytes = rangeBytesStart
+    const next = async (): Promise<Uint8Array | null> => {
+      if (asked === size || this.#isInterrupted) return null
+      const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, pieceBytes) : rangeBytes
+      const bytes = buffer.subarray(0, Math.min(bytesMax, size - asked))
+      const range = { hash, from: asked, to: asked + bytes.length }
+      const askedAt = clock.now()
+      const coming = pipe.fill(bytes)
+      void peers.ask(from, rangeAsk, range, pieceMs).then((answer) => answer.ok || pipe.close())
+      if (!(await coming)) return null
+      const wanted = rangeBytes * widening(clock.now() - askedAt, paceMs)
+      rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, wanted))
+      asked = range.to
+      ;[buffer, spare] = [spare, buffer]
+      return bytes
+    }
+    try {
+      for (let bytes = await next(); bytes !== null; ) {
+        const [following] = await Promise.all([next(), arriving.take(bytes, this.#isGivingWay)])
+        bytes = following
+      }
+    } finally {
+      pipe.close()
+    }
+  }
+
+  get #isGivingWay(): boolean {
+    return this.#ports.clock.now() - this.#writtenAt < givingWayMs
+  }
+
+  /** If a note was edited recently, pauses and returns true. */
+  async #givesWay(): Promise<boolean> {
+    const { clock } = this.#ports
+    const isGivingWay = this.#isGivingWay
+    if (isGivingWay) await new Promise<void>((resume) => void clock.after(restMs, resume))
+    return isGivingWay
+  }
+}
+
+const notGiven: AskRefused = { kind: 'not-given', message: 'These bytes are not given this way.' }
+
+const wantedMax = 1_000

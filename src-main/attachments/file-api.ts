@@ -1,0 +1,252 @@
+import { setImmediate as turn } from 'node:timers/promises'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { addressOf, type FileRecord, pathFault } from '../../src-shared/files/file.ts'
+import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.ts'
+import type { AddedFile, FileFacts, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
+import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
+import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
+import { isAwake } from '../../src-shared/notes/resting.ts'
+import { refusalOf } from '../app/api/access.ts'
+import type { Refused, Wait } from '../app/api/device-api.ts'
+import type { Member } from '../app/membership/membership.ts'
+import { portablePath } from '../export/export-paths.ts'
+import { textsBefore } from '../history/storage/note-history.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import { type UploadPiece, Uploads } from '../requests/uploads.ts'
+import type { ByteSource } from './storage/contents.ts'
+import { WantedPictures } from './web/requested-images.ts'
+import { type WebPicture, webPicture } from './web/web-image.ts'
+
+export interface FileApiPorts {
+  member(): Promise<Member>
+}
+
+export interface ListFiles {
+  /** Only files that this note links to. */
+  readonly note: NoteId | null
+  /** True: only files that no note links to. False: only linked files. Null: all. */
+  readonly unused: boolean | null
+}
+
+/** A file whose bytes are on this device and match their hash. */
+export interface OpenedFile {
+  readonly facts: FileFacts
+  stream(from: number, to: number): AsyncIterable<Uint8Array>
+}
+
+/** `applied`: the name is committed. `saved`: bytes and name are durable on this device, and will be replicated later. */
+export interface PutFile {
+  readonly facts: FileFacts
+  readonly state: 'applied' | 'saved' | 'unchanged'
+}
+
+export interface AttachmentPiece extends UploadPiece {
+  readonly note: NoteId
+  readonly name: string
+}
+
+/** Concurrent uploads, across all windows. */
+export const uploadsMax = 64
+
+export class FileApi {
+  readonly wanted = new WantedPictures()
+  readonly #ports: FileApiPorts
+  readonly #uploads: Uploads<AttachmentPiece, AddedFile>
+
+  constructor(ports: FileApiPorts) {
+    this.#ports = ports
+    this.#uploads = new Uploads({
+      take: (bytes, { note, name }) => this.#add(note, name, bytes),
+      atOnceMax: uploadsMax,
+      givenUp,
+    })
+  }
+
+  /** Returns null while more pieces are expected. */
+  addPiece(piece: AttachmentPiece, window: WindowId): Promise<Outcome<AddedFile | null, Refused>> {
+    return this.#uploads.add(piece, window)
+  }
+
+  windowGone(window: WindowId): void {
+    this.#uploads.windowGone(window)
+  }
+
+  /** Resolves a note's links to files. */
+  async look(note: NoteId, links: readonly string[]): Promise<readonly (FileFacts | null)[]> {
+    const member = await this.#ports.member()
+    return member.attachments.look(homeIn(member, note), links)
+  }
+
+  /** The distinct files that the text links to. */
+  async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
+    const { attachments } = await this.#ports.member()
+    const found = await this.look(
+      note,
+      attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : [],
+    )
+    const files = found.filter((each) => each !== null)
+    return [...new Map(files.map((each) => [each.path, each])).values()]
+  }
+
+  /** Like `of`, for the committed text, which it does not load. */
+  async linkedFrom(note: NoteId): Promise<readonly FileFacts[]> {
+    const { attachments } = await this.#ports.member()
+    return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.facts(file))
+  }
+
+  async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
+    const member = await this.#ports.member()
+    const { attachments } = member
+    const notesOf = await mentions(member)
+    const listed: ListedFile[] = []
+    for (const [record, notes] of notesOf) {
+      const isWanted = note === null || notes.includes(note)
+      if (!isWanted) continue
+      if (unused !== null && unused !== (notes.length === 0)) continue
+      listed.push({ ...attachments.facts(record), notes })
+    }
+    return listed.sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  /** For the path of each unused file: how many older note versions link to it. */
+  async inOlderVersions(): Promise<Readonly<Record<string, number>>> {
+    const member = await this.#ports.member()
+    const { attachments, machine, history } = member
+    const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
+    for (const { id } of unused.size === 0 ? [] : member.view.all()) {
+      const note = machine.state.notes.get(id)
+      if (note === undefined || !isAwake(note) || note.rev === 1) continue
+      const home = homeIn(member, id)
+      for (const text of textsBefore(await history.read(note))) {
+        for (const record of attachments.names.usedBy(text, home)) {
+          const path = addressOf(record)
+          const count = unused.get(path)
+          if (count !== undefined) unused.set(path, count + 1)
+        }
+        await turn()
+      }
+    }
+    return Object.fromEntries(unused)
+  }
+
+  async open(address: string): Promise<Outcome<OpenedFile, Refused>> {
+    const { attachments } = await this.#ports.member()
+    const record = attachments.at(address)
+    if (record === null) return fail(noSuchFile)
+    const facts = attachments.facts(record)
+    // The empty read verifies the hash before any byte is sent.
+    if ((await attachments.read(record.hash, 0, 0)) === null) return fail(notHere(facts))
+    return ok({ facts, stream: (from, to) => attachments.stream(record.hash, from, to) })
+  }
+
+  /** Fetches a web picture without storing it. Call only at the user's request. */
+  fromWeb(address: string): Promise<Outcome<WebPicture, Refused>> {
+    return webPicture(address)
+  }
+
+  /** Fetches a web picture and stores it as an attachment of the note. */
+  async keepFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, Refused>> {
+    const picture = await this.fromWeb(address)
+    return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
+  }
+
+  /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
+  async content(hash: string): Promise<OpenedFile | null> {
+    const { attachments } = await this.#ports.member()
+    const record = attachments.withHash(hash)
+    if (record === null || (await attachments.read(hash, 0, 0)) === null) return null
+    const facts = attachments.facts(record)
+    return { facts, stream: (from, to) => attachments.stream(hash, from, to) }
+  }
+
+  /** Stores under this name, or under a similar one if different content already has it. */
+  async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, Refused>> {
+    const member = await this.#ports.member()
+    const refused = refusalOf(member)
+    if (refused !== null) return fail(refused)
+    const fault = pathFault(address)
+    if (fault !== null) return fail({ kind: 'malformed', message: `It cannot be taken: ${fault}.` })
+    const { attachments, conditions } = member
+    const before = attachments.agreedAt(address)
+    if (before === null && portablePath(address) !== address) {
+      const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
+      return fail({ kind: 'malformed', message })
+    }
+    const named = before ?? { source: '', path: address }
+    const added = await attachments.put({ source: named.source, path: named.path }, bytes)
+    if (!added.ok) return added
+    const path = addressOf(added.value)
+    const isSame = before?.hash === added.value.hash && addressOf(before) === path
+    const isAgreed = await conditions.until(() => attachments.agreedAt(path) !== null, wait.ms)
+    const record = attachments.at(path)
+    if (record === null) return fail(noSuchFile) // another device has deleted it already
+    const state = isSame ? 'unchanged' : isAgreed ? 'applied' : 'saved'
+    return ok({ facts: attachments.facts(record), state })
+  }
+
+  /** Trashes, restores or purges a file. */
+  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, Refused>> {
+    const member = await this.#ports.member()
+    const refused = refusalOf(member)
+    if (refused !== null) return fail(refused)
+    const record = member.attachments.at(address)
+    if (record === null) return fail(noSuchFile)
+    const marked = await member.attachments.mark(record, as)
+    return marked.ok ? ok(member.attachments.facts({ ...record, state: as })) : marked
+  }
+
+  async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
+    const member = await this.#ports.member()
+    const refused = refusalOf(member)
+    if (refused !== null) return fail(refused)
+    return member.attachments.add(homeIn(member, note), name, bytes)
+  }
+}
+
+function homeIn(member: Member, note: NoteId): LinkHome {
+  return homeOfNote(shownNote(member, note)?.origin ?? null)
+}
+
+function shownNote({ documents, machine }: Member, id: NoteId): Pick<NoteDraft, 'origin'> | null {
+  const document = documents.get(id)
+  const draft = document === undefined ? null : draftOfDocument(document)
+  return draft ?? machine.state.notes.get(id) ?? null
+}
+
+/** Maps each file to the notes that link to it. Expensive: loads every text. */
+async function mentions(member: Member): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
+  const { texts, documents, machine, attachments, view } = member
+  await texts.wakeAll()
+  // The files as they are now, so that one that is added meanwhile does not look unused.
+  const notesOf = new Map<FileRecord, NoteId[]>(
+    Array.from(attachments.records(), (record) => [record, []]),
+  )
+  const names = new FileNames(notesOf.keys())
+  let units = 0
+  for (const { id } of view.all()) {
+    const note = machine.state.notes.get(id)
+    const text = documents.get(id)?.text ?? (typeof note?.body === 'string' ? note.body : '')
+    for (const record of names.usedBy(text, homeIn(member, id))) notesOf.get(record)?.push(id)
+    units += text.length
+    if (units < turnUnits) continue
+    units = 0
+    await turn()
+  }
+  return notesOf
+}
+
+/** Other calls get a turn after this much text is read, in UTF-16 units. */
+const turnUnits = 65_536
+
+const givenUp: Refused = {
+  kind: 'not-now',
+  message: 'Too many files came in at once: this one was left off, and nothing of it was kept.',
+}
+
+const noSuchFile: Refused = { kind: 'no-such-file', message: 'There is no such file.' }
+
+function notHere({ path, on, addedOn }: FileFacts): Refused {
+  const where = on.length === 0 ? `it was last seen on ${addedOn}` : `it is on ${on.join(', ')}`
+  return { kind: 'not-now', message: `“${path}” is not on this device yet: ${where}.` }
+}

@@ -1,0 +1,156 @@
+/** Fetches pictures that a note links to by URL. A request tells the server that the note is being read, so the user must opt in. */
+import { lookup } from 'node:dns'
+import { once } from 'node:events'
+import { get as getPlain, type IncomingMessage } from 'node:http'
+import { get as getSecure } from 'node:https'
+import { isIP } from 'node:net'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
+import type { Refused } from '../../app/api/device-api.ts'
+import { type AddressScope, scopeOf } from './address-scope.ts'
+
+export const webPictureBytesMax = 100 * 1024 * 1024
+const redirectsMax = 5
+
+export interface WebPictureOptions {
+  readonly scopeOf: (address: string) => AddressScope
+  /** How long the server may be silent, and how long the whole download may take with its redirects, in ms. */
+  readonly silentMsMax: number
+  readonly totalMsMax: number
+}
+
+const defaults: WebPictureOptions = { scopeOf, silentMsMax: 20_000, totalMsMax: 120_000 }
+
+export interface WebPicture {
+  readonly type: string
+  /** The file name from the URL. */
+  readonly name: string
+  /** Throws if the connection breaks, the time is up or the size exceeds `webPictureBytesMax`. */
+  readonly bytes: AsyncIterable<Uint8Array>
+}
+
+/** A picture may lie on a private address, such as a NAS, but no public server may redirect there. */
+export async function webPicture(
+  address: string,
+  given: Partial<WebPictureOptions> = {},
+): Promise<Outcome<WebPicture, Refused>> {
+  const options = { ...defaults, ...given }
+  const deadline = AbortSignal.timeout(options.totalMsMax)
+  let wasPublic = false
+  const whyNot = (ip: string): string | null => {
+    const scope = options.scopeOf(ip)
+    if (scope === 'own') return 'it leads to this machine itself'
+    return scope === 'private' && wasPublic
+      ? 'a public server redirects to a private address'
+      : null
+  }
+  let url = parsed(address)
+  for (let left = redirectsMax; ; left--) {
+    if (url === null || !/^https?:$/.test(url.protocol) || url.username !== '') {
+      return refused('Its address is not one of the web.')
+    }
+    const { host } = url
+    const answer = await request(url, whyNot, options.silentMsMax, deadline).catch(
+      (error: Error) => error,
+    )
+    if (answer instanceof Error) return refused(`${host} cannot be reached: ${answer.message}.`)
+    const { statusCode = 0, headers } = answer
+    if (statusCode === 200) return judged(url, answer)
+    wasPublic ||= options.scopeOf(answer.socket.remoteAddress ?? '') === 'public'
+    answer.destroy()
+    const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
+    if (!isMoved || left === 0) return refused(`${host} answers ${statusCode}.`)
+    url = parsed(headers.location ?? '', url.href)
+  }
+}
+
+function parsed(address: string, base?: string): URL | null {
+  return URL.canParse(address, base) ? new URL(address, base) : null
+}
+
+/** `whyNot` gives the reason why an IP address must not be contacted. */
+async function request(
+  url: URL,
+  whyNot: (ip: string) => string | null,
+  silentMsMax: number,
+  deadline: AbortSignal,
+): Promise<IncomingMessage> {
+  const literal = url.hostname.replace(/^\[|\]$/g, '')
+  const reason = isIP(literal) === 0 ? null : whyNot(literal)
+  if (reason !== null) throw new Error(reason)
+  const get = url.protocol === 'https:' ? getSecure : getPlain
+  const sent = get(url, {
+    agent: false,
+    signal: deadline,
+    timeout: silentMsMax,
+    headers: { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' },
+    lookup: (name, options, done) =>
+      lookup(name, { ...options, all: true }, (error, found) => {
+        if (error !== null) return done(error, [])
+        const allowed = found.filter((each) => whyNot(each.address) === null)
+        const [first] = allowed
+        if (first === undefined) return done(new Error(whyNot(found[0]?.address ?? '') ?? ''), [])
+        if (options.all === true) done(null, allowed)
+        else done(null, first.address, first.family)
+      }),
+  })
+  // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
+  sent.on('error', () => undefined)
+  sent.on('timeout', () => sent.destroy(new Error('it does not respond')))
+  const [response] = await once(sent, 'response').catch((error: unknown) => {
+    throw deadline.aborted ? new Error('it takes too long') : error
+  })
+  return response
+}
+
+/** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
+async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPicture, Refused>> {
+  const pieces: AsyncIterator<Buffer> = answer[Symbol.asyncIterator]()
+  let head = Buffer.alloc(0)
+  try {
+    while (head.length < kindBytes) {
+      const next = await pieces.next()
+      if (next.done) break
+      head = Buffer.concat([head, next.value])
+    }
+  } catch {
+    return refused('The download stalled or the connection broke.')
+  }
+  const type = typeOf(head.subarray(0, kindBytes))
+  if (shownAs(type) !== 'picture') {
+    answer.destroy()
+    return refused('What is at this address is no picture.')
+  }
+  const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
+  return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, answer) })
+}
+
+async function* bounded(
+  head: Buffer,
+  rest: AsyncIterable<Buffer>,
+  response: IncomingMessage,
+): AsyncGenerator<Uint8Array> {
+  try {
+    let size = head.length
+    yield head
+    for await (const chunk of rest) {
+      size += chunk.length
+      if (size > webPictureBytesMax) throw new Error('it is larger than 100 MiB')
+      yield chunk
+    }
+  } finally {
+    response.destroy() // also when the reader gives up early
+  }
+}
+
+function decoded(name: string): string {
+  try {
+    return decodeURIComponent(name)
+  } catch {
+    return name
+  }
+}
+
+function refused(message: string): { readonly ok: false; readonly error: Refused } {
+  return fail({ kind: 'not-now', message: `The picture could not be fetched. ${message}` })
+}

@@ -1,0 +1,190 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { NamedFile } from '../../src-shared/files/file.ts'
+import type {
+  BackedUpNote,
+  BackupInfo,
+  BackupStatus,
+  RestoredNote,
+} from '../../src-shared/ipc/backup-calls.ts'
+import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
+import { draftOf, type NoteDraft } from '../../src-shared/notes/editing/draft.ts'
+import { shownFields } from '../../src-shared/notes/fields.ts'
+import { byAge } from '../../src-shared/notes/list-order.ts'
+import { isAwake } from '../../src-shared/notes/resting.ts'
+import { headOf } from '../../src-shared/notes/title.ts'
+import { type Access, writesOf } from '../app/api/access.ts'
+import { notNow, type Refused, type Written } from '../app/api/device-api.ts'
+import type { Member } from '../app/membership/membership.ts'
+import { filesShownIn } from '../export/export-files.ts'
+import { bringFiles } from '../pairing/migration/migrate-attachments.ts'
+import { Backups, type BackupsPorts } from './backups.ts'
+import { BackupError, explained } from './errors.ts'
+import { type OpenedBackup, withBackup } from './read.ts'
+import type { BackupSource } from './write.ts'
+
+type Result<T> = Promise<Outcome<T, Refused>>
+
+const saved = { ms: 0 }
+
+/** The API for backups, and for restoring notes from one into the running group. */
+export class BackupApi {
+  readonly #access: Access
+  readonly backups: Backups
+
+  constructor(access: Access, ports: Omit<BackupsPorts, 'source' | 'clock'>) {
+    this.#access = access
+    const source = async () => sourceOf(await access.member())
+    this.backups = new Backups({ ...ports, clock: access.clock, source })
+  }
+
+  list(folder: string | null): Promise<readonly BackupInfo[]> {
+    return this.backups.list(folder)
+  }
+
+  create(folder: string): Result<BackupInfo> {
+    return outcomeOf(folder, this.backups.create(folder))
+  }
+
+  schedule(folder: string | null): Result<BackupStatus> {
+    return outcomeOf(folder ?? '', this.backups.schedule(folder))
+  }
+
+  verify(path: string): Result<BackupInfo> {
+    return outcomeOf(path, this.backups.verify(path))
+  }
+
+  /** Newest first. */
+  notes(path: string): Result<readonly BackedUpNote[]> {
+    return outcomeOf(
+      path,
+      withBackup(path, async (backup) => notesIn(backup)),
+    )
+  }
+
+  /** Each note gets a new version, so nothing that was written since is lost. */
+  restore(path: string, ids: readonly NoteId[]): Result<readonly RestoredNote[]> {
+    const restoring = withBackup(path, async (backup) => {
+      const known = new Set(notesIn(backup).map(({ id }) => id))
+      const unknown = ids.find((id) => !known.has(id))
+      if (unknown !== undefined) throw new BackupError(`This backup has no note ${unknown}.`)
+      const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
+      const restored: RestoredNote[] = []
+      for (const from of new Set(ids)) {
+        const draft = draftOf(await backup.note(from), pending.get(from) ?? null) as NoteDraft
+        restored.push({ from, id: await this.#restoreNote(backup, from, draft) })
+      }
+      return restored
+    })
+    return outcomeOf(path, restoring)
+  }
+
+  async #restoreNote(backup: OpenedBackup, id: NoteId, draft: NoteDraft): Promise<NoteId> {
+    const member = await this.#access.member()
+    const writes = writesOf(member, this.#access.clock)
+    const { title, tags, fields, origin, createdAt } = draft
+    const body = await withFilesRestored(backup, member, draft)
+    if (member.view.summary(id) === null) {
+      return idOf(await writes.create({ title, body, tags, fields, origin, createdAt }, saved, id))
+    }
+    if (member.view.summary(id)?.trashed) idOf(await writes.wish(id, { kind: 'restore' }, saved))
+    idOf(await writes.putText(id, { body, baseRev: null }, saved))
+    return idOf(await writes.edit(id, { title, tags, ...shownFields(fields) }, saved))
+  }
+}
+
+/** All in one turn, so that the state and the pending edits belong together. */
+function sourceOf({
+  machine,
+  documents,
+  attachments,
+  history,
+  identity,
+  replica,
+}: Member): BackupSource {
+  const pendingFiles = attachments.naming.pending
+  const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
+  const isTrashed = new Map(
+    Array.from(machine.state.notes.values(), (note) => [note.id, note.trashed]),
+  )
+  for (const document of documents.withPending()) {
+    const draft = draftOfDocument(document)
+    if (draft !== null) isTrashed.set(document.noteId, draft.trashed)
+  }
+  const trashed = [...isTrashed.values()].filter(Boolean).length
+  return {
+    clusterId: identity.clusterId,
+    index: machine.index,
+    term: replica.logEnd.term,
+    notes: isTrashed.size - trashed,
+    trashed,
+    state: machine.freeze(),
+    noteIds: [...machine.state.notes.keys()],
+    pending: Array.from(documents.withPending(), ({ pending }) => pending),
+    pendingFiles,
+    files: [...named, ...pendingFiles],
+    history: (id) => history.frames(id),
+    content: async ({ hash, size }) =>
+      (await attachments.read(hash, 0, 0)) === null ? null : attachments.stream(hash, 0, size),
+  }
+}
+
+function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
+  const notes = new Map<NoteId, BackedUpNote>()
+  for (const note of state.notes.values()) {
+    const { id, updatedAt, trashed } = note
+    notes.set(id, {
+      id,
+      title: (isAwake(note) ? headOf(note) : note.body.head).title,
+      updatedAt,
+      trashed,
+    })
+  }
+  for (const each of pending) {
+    const { noteId: id } = each
+    const note = state.notes.get(id)
+    const draft = draftOf(note !== undefined && isAwake(note) ? note : null, each)
+    if (draft === null) continue
+    const { updatedAt, trashed, text } = draft
+    notes.set(id, { id, title: headOf({ ...draft, body: text }).title, updatedAt, trashed })
+  }
+  return [...notes.values()].sort(byAge)
+}
+
+/** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */
+async function withFilesRestored(
+  backup: OpenedBackup,
+  member: Member,
+  { text, origin }: NoteDraft,
+): Promise<string> {
+  const { attachments, identity } = member
+  const { state, manifest } = backup
+  const unnamed = backup.pendingFiles.map(
+    (file) => ({ ...file, state: 'kept', client: '0', at: '', changedAt: 0 }) as const,
+  )
+  const shown = filesShownIn([{ body: text, origin }], [...state.files.values(), ...unnamed])
+  const files: NamedFile[] = shown
+    .filter(({ hash }) => manifest.files.some((file) => file.hash === hash))
+    .map(({ source, path, hash, size, type }) => ({ source, path, hash, size, type }))
+  const stored: string[] = []
+  try {
+    for (const { path, hash } of files) {
+      const content = await attachments.store(path, backup.content(hash))
+      if (!content.ok) throw new BackupError(content.error.message)
+      stored.push(hash)
+    }
+    const from = { clusterId: identity.clusterId, state, pendingFiles: files }
+    return (await bringFiles(from, member, { index: 0, notes: [] }))(text, origin)
+  } finally {
+    for (const hash of stored) attachments.named(hash)
+  }
+}
+
+function idOf(written: Outcome<Written, Refused>): NoteId {
+  if (!written.ok) throw new BackupError(written.error.message)
+  return written.value.id
+}
+
+function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
+  return work.then(ok, (error: unknown) => fail(notNow(explained(error, folder).message)))
+}

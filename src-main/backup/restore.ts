@@ -1,0 +1,207 @@
+/** Makes a new group of one from a backup: for real in an empty data directory, and on trial in a scratch directory. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { assert } from '../../src-shared/base/assert.ts'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Random } from '../../src-shared/base/random.ts'
+import { fileKey } from '../../src-shared/files/file.ts'
+import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { textOf } from '../../src-shared/notes/editing/queue.ts'
+import { putFile, putSeries } from '../../src-shared/notes/replicated/state.ts'
+import { contentsDir, fileOf } from '../attachments/storage/content-file.ts'
+import { writeOutbox } from '../data-dir/convert.ts'
+import { foundFrom } from '../data-dir/founding.ts'
+import { forgetJoining, type HostDisk, joiningDir, takeOver } from '../data-dir/layout.ts'
+import type { Disk } from '../disk/disk.ts'
+import { diskUnder } from '../disk/disk-under.ts'
+import { makeDurableDir, syncDirOrFail, syncOrFail, writeAll } from '../disk/durable.ts'
+import { completeName, noteIdIn, partName } from '../history/storage/history-file.ts'
+import { createIdentity, soloIdentity } from '../identity/identity.ts'
+import { fileVault, type Vault } from '../identity/vault.ts'
+import { openJournal } from '../journal/open.ts'
+import { openOutbox } from '../outbox/outbox.ts'
+import { allAwake } from '../state/frozen-records.ts'
+import { pendingUnder } from '../upgrade/pending-edits.ts'
+import { chunksOf, hashOf, placeChunks } from './data-file.ts'
+import { BackupError, explained } from './errors.ts'
+import { backupsIn, partialSuffix } from './folder.ts'
+import { SetHash } from './manifest.ts'
+import { type OpenedBackup, withBackup } from './read.ts'
+
+export interface RestorePorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly vault: Vault
+  /** The new device's name. */
+  readonly name: string
+}
+
+/** `path` is a backup, or a folder whose newest backup is meant. The error is a message for the user. */
+export async function restoreInto(
+  disk: HostDisk,
+  path: string,
+  ports: RestorePorts,
+): Promise<Outcome<null, string>> {
+  for (const dir of ['wal', 'snap', 'outbox']) {
+    if ((await disk.names(dir)).length === 0) continue
+    return fail(
+      'This data directory already holds notes. Restore into an empty one, or start without --restore.',
+    )
+  }
+  try {
+    if (path.endsWith(partialSuffix))
+      throw new BackupError(`${path} is not a complete Quire backup.`)
+    await restoreDirectory(disk, (await backupsIn(path))[0]?.path ?? path, ports)
+    return ok(null)
+  } catch (error) {
+    return fail(`Nothing was restored. ${explained(error, path).message}`)
+  }
+}
+
+/** The new group takes over in one step, so a crash leaves the directory without a group, or with the whole of it. */
+async function restoreDirectory(disk: HostDisk, path: string, ports: RestorePorts): Promise<void> {
+  try {
+    await withBackup(path, async (backup) => {
+      await makeDurableDir(disk, contentsDir)
+      for (const { hash } of backup.manifest.files)
+        await placeChunks(disk, fileOf(hash), backup.content(hash))
+      await syncDirOrFail(disk, contentsDir)
+      await makeDurableDir(disk, joiningDir)
+      await writeGroup(diskUnder(disk, joiningDir), backup, ports)
+    })
+  } catch (error) {
+    await forgetJoining(disk).catch(() => undefined) // else the next start does it
+    throw error
+  }
+  await takeOver(disk, 'before-restore')
+}
+
+/** Restores into `scratch`, reads everything back as a start would, and compares it with what the device held. */
+export function verifyBackup(
+  path: string,
+  scratch: Disk,
+  ports: Pick<RestorePorts, 'clock' | 'random'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const disk = disposable(scratch, signal)
+  return withBackup(path, async (backup) => {
+    const { files, hashes } = backup.manifest
+    await disk.makeDir(contentsDir)
+    for (const { hash } of files) {
+      await placeChunks(disk, fileOf(hash), backup.content(hash))
+      expectSame('an attachment', await hashOf(chunksOf(disk, fileOf(hash))), hash)
+      await disk.remove(fileOf(hash)) // so that a trial never needs space for all of them
+    }
+    const pending = await writeGroup(disk, backup, { ...ports, vault: fileVault, name: 'Trial' })
+    expectSame('the notes', await hashOfNotes(disk, ports), hashes.notes)
+    expectSame('the history', await hashOfHistories(disk), hashes.history)
+    expectSame('the pending edits', textsOf(await pendingIn(disk)), textsOf(pending))
+  })
+}
+
+/** Returns the pending edits, as they were written under the new device id. */
+async function writeGroup(
+  disk: Disk,
+  backup: OpenedBackup,
+  ports: RestorePorts,
+): Promise<readonly PendingNote[]> {
+  const { clock, random, vault, name } = ports
+  const { state, manifest } = backup
+  const { clusterId, index, term } = manifest
+  await writeHistories(disk, backup)
+  const identity = await createIdentity(disk, vault, soloIdentity(random, name))
+  const pending = pendingUnder(identity.nodeId, backup)
+  await writeOutbox(disk, pending)
+  const at = clock.wall()
+  // The other parts of a long command will never arrive; its author still has all of it pending.
+  for (const client of [...state.series.keys()]) putSeries(state, client, null)
+  for (const file of backup.pendingFiles) {
+    if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
+    putFile(state, { ...file, state: 'kept', client: identity.nodeId, at, changedAt: index })
+  }
+  const whole: typeof allAwake.whole = async ({ id }) => {
+    const note = await backup.note(id)
+    assert(note !== null, 'a note of the state has a record')
+    return note
+  }
+  const from = { state, clusterId, agreedIndex: index, logEnd: { index, term } }
+  await foundFrom(disk, ports, {
+    from,
+    identity,
+    name,
+    addresses: [],
+    at,
+    freezing: { ...allAwake, whole },
+  })
+  return pending
+}
+
+async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {
+  await makeDurableDir(disk, 'history')
+  for await (const [record] of backup.records()) {
+    if (record.kind !== 'history') continue
+    const name = (record.isComplete ? completeName : partName)('history', record.id)
+    await writeAll(disk, name, 0, record.bytes)
+    await syncOrFail(disk, name)
+  }
+  await syncDirOrFail(disk, 'history')
+}
+
+async function hashOfNotes(
+  disk: Disk,
+  ports: Pick<RestorePorts, 'clock' | 'random'>,
+): Promise<string> {
+  const opened = await openJournal(disk, ports)
+  if (!opened.ok) throw new BackupError(`The restored log can’t be opened: ${opened.error.message}`)
+  const hash = new SetHash()
+  const reader = await opened.value.journal.openSnapshot()
+  try {
+    for await (const { key, bytes } of reader?.records() ?? []) {
+      if (key.startsWith('note/') && bytes !== null) hash.add(bytes)
+    }
+  } finally {
+    await reader?.close()
+    await opened.value.journal.close()
+  }
+  return hash.hex
+}
+
+async function hashOfHistories(disk: Disk): Promise<string> {
+  const hash = new SetHash()
+  for (const { name, size } of await disk.list('history')) {
+    hash.add(noteIdIn(name), await disk.read(`history/${name}`, 0, size))
+  }
+  return hash.hex
+}
+
+async function pendingIn(disk: Disk): Promise<readonly PendingNote[]> {
+  const opened = await openOutbox(disk, { dir: 'outbox' })
+  if (!opened.ok) throw new BackupError(`The restored ${opened.error.file} can’t be opened.`)
+  await opened.value.outbox.close()
+  return opened.value.pending
+}
+
+function textsOf(pending: readonly PendingNote[]): ReadonlyMap<string, unknown> {
+  return new Map(pending.map((each) => [each.noteId, [each.commands.length, textOf(each)]]))
+}
+
+function expectSame(what: string, restored: unknown, held: unknown): void {
+  if (!isDeepStrictEqual(restored, held))
+    throw new BackupError(`A trial restore gave a different result for ${what}.`)
+}
+
+/** Nothing in a scratch directory has to survive a crash, and its work may end at any write. */
+function disposable(scratch: Disk, signal: AbortSignal): Disk {
+  const disk = diskUnder(scratch, 'device')
+  const { write } = disk
+  return {
+    ...disk,
+    write: async (name, at, bytes) => {
+      signal.throwIfAborted()
+      return write(name, at, bytes)
+    },
+    sync: async () => undefined,
+    syncDir: async () => undefined,
+  }
+}

@@ -1,0 +1,47 @@
+/** `backups.json` in the data directory: the schedule, and what this device remembers of its backups. */
+import { z } from 'zod'
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile } from '../disk/durable.ts'
+
+const file = 'backups.json'
+const version = 1
+
+const schema = z.object({
+  version: z.literal(version),
+  /** Where the daily backup goes, and since when. */
+  schedule: z.object({ folder: z.string(), since: z.string() }).nullable(),
+  /** The folders that were used, newest first. */
+  folders: z.array(z.string()),
+  /** The last verified backup, and the last one in the scheduled folder. */
+  verifiedAt: z.string().nullable(),
+  scheduledAt: z.string().nullable(),
+  error: z.string().nullable(),
+  /** Paths of the backups that failed a later verification. */
+  failed: z.array(z.string()),
+})
+
+export type BackupSettings = z.infer<typeof schema>
+
+export const noSettings: BackupSettings = {
+  version,
+  schedule: null,
+  folders: [],
+  verifiedAt: null,
+  scheduledAt: null,
+  error: null,
+  failed: [],
+}
+
+/** An unreadable file must not stop the device, and must not end the daily backup silently. */
+export async function readBackupSettings(disk: Disk): Promise<BackupSettings> {
+  try {
+    const bytes = await readSmallFile(disk, file)
+    return bytes === null ? noSettings : schema.parse(JSON.parse(Buffer.from(bytes).toString()))
+  } catch {
+    return { ...noSettings, error: `${file} can’t be read. Choose the backup folder again.` }
+  }
+}
+
+export function writeBackupSettings(disk: Disk, settings: BackupSettings): Promise<void> {
+  return replaceFile(disk, file, Buffer.from(`${JSON.stringify(settings, null, 2)}\n`))
+}

@@ -1,0 +1,54 @@
+import { z } from 'zod'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import { logIndexMax, termLeapMax } from '../net/limits.ts'
+import type { Peers } from '../net/peer-requests.ts'
+import type { Replica } from '../replica/replica.ts'
+
+/** Request by which a member sends its commit index and term to a peer. */
+export const agreedAsk = 'group/agreed'
+export const agreedMs = 5_000
+/** Ticks between repeats while there is no leader, in case a message was lost. */
+export const agreedAgainTicks = 50
+
+const shape = z.strictObject({
+  index: z.int().min(1).max(logIndexMax),
+  term: z.int().min(1).max(logIndexMax),
+  reporterTerm: z.int().min(1).max(logIndexMax).optional(),
+})
+
+export interface CommitExchangePorts {
+  readonly replica: Pick<Replica, 'agreed' | 'learnAgreed' | 'term'>
+  readonly peers: Peers
+}
+
+/**
+ * Members exchange their commit index when they connect [R2]. Normally the leader spreads it, but after a removal the remaining
+ * members may be unable to elect a leader until they learn that the removal is committed.
+ */
+export class CommitExchange {
+  readonly #ports: CommitExchangePorts
+  #ticksAlone = 0
+
+  constructor(ports: CommitExchangePorts) {
+    this.#ports = ports
+    ports.peers.on(agreedAsk, shape, (agreed) => {
+      const isPossible = (agreed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
+      if (isPossible) ports.replica.learnAgreed(agreed)
+      return ok(null)
+    })
+  }
+
+  met(id: DeviceId): void {
+    const agreed = this.#ports.replica.agreed()
+    // The reply is ignored: the message is repeated at every new connection.
+    if (agreed !== null) void this.#ports.peers.ask(id, agreedAsk, agreed, agreedMs)
+  }
+
+  /** Call once per tick. */
+  tick(isLed: boolean, others: () => readonly DeviceId[]): void {
+    this.#ticksAlone = isLed ? 0 : this.#ticksAlone + 1
+    if (isLed || this.#ticksAlone % agreedAgainTicks !== 0) return
+    for (const id of others()) this.met(id)
+  }
+}

@@ -1,0 +1,193 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Random } from '../../../src-shared/base/random.ts'
+import type { Nearby } from '../../../src-shared/ipc/contract.ts'
+import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import type { AddDevice, Refused } from '../../app/api/device-api.ts'
+import type { Member } from '../../app/membership/membership.ts'
+import { ownFirewall } from '../../host/own-firewall.ts'
+import { nearHosts, ownNetworks, ownPlaces } from '../../host/own-hosts.ts'
+import { onOurLinks, parseAddress } from '../../net/address.ts'
+import { bonjourMulticast } from '../../net/bonjour.ts'
+import { type Announcement, Discovery, isNewcomer } from '../../net/discovery.ts'
+import type { PeerListener } from '../../net/listener.ts'
+import { mayJoin } from '../../pairing/inviting.ts'
+import type { Log } from '../../replica/ports.ts'
+import type { FirewallFacts } from './doctor.ts'
+import { firewallName, openingCommand } from './firewall-messages.ts'
+import type { Examining } from './network-diagnosis.ts'
+import { NetworkWatcher } from './network-watcher.ts'
+import { UnreachedMembers } from './unreached-members.ts'
+
+export interface NeighbourhoodPorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly listener: PeerListener
+  /** Whether multicast discovery is enabled. */
+  readonly isDiscovering: boolean
+  member(): Member
+  /** What this device announces by multicast; null while its port is closed. */
+  announced(): Pick<Announcement, 'name' | 'state'> | null
+  /** Called when a nearby device appears, disappears or becomes unreachable. */
+  changed(): void
+}
+
+/** This device's view of its local networks: discovered devices, its own announcement, and its own addresses. */
+export class Neighbourhood {
+  readonly #ports: NeighbourhoodPorts
+  readonly #discovery: Discovery | null
+  readonly #apart: UnreachedMembers
+  #networkWatcher: NetworkWatcher | null = null
+
+  constructor(ports: NeighbourhoodPorts) {
+    this.#ports = ports
+    const { clock, changed } = ports
+    this.#discovery = ports.isDiscovering ? this.#makeDiscovery() : null
+    this.#apart = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
+  }
+
+  start(): void {
+    this.#apart.start()
+    this.#discovery?.start()
+    this.#networkWatcher = new NetworkWatcher({
+      clock: this.#ports.clock,
+      networks: () => JSON.stringify(ownNetworks()),
+      moved: () => {
+        this.#ports.log.info('app: the networks of this machine are other ones')
+        this.#ports.member().network.moved()
+        this.renew()
+        this.announce()
+      },
+    })
+    this.announce()
+  }
+
+  async close(): Promise<void> {
+    this.#networkWatcher?.close()
+    this.#apart.close()
+    await this.#discovery?.close()
+  }
+
+  /** Call after sleep or a network change, when earlier discovery results are stale. */
+  renew(): void {
+    this.#discovery?.renew()
+  }
+
+  /** Call whenever this device's announcement may have changed. */
+  announce(): void {
+    const address = parseAddress(this.#ports.listener.addresses[0] ?? '')
+    const told = this.#ports.announced()
+    if (!address.ok || told === null) return this.#discovery?.announce(null)
+    const { clusterId } = this.#ports.member().identity
+    const { host, port } = address.value
+    this.#discovery?.announce({ clusterId, ...told, host, port })
+  }
+
+  /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */
+  newcomers(): readonly Nearby[] {
+    const member = this.#ports.member()
+    const { clusterId } = member.identity
+    return this.#heard()
+      .filter((found) => isNewcomer(found, clusterId, mayJoin(member)))
+      .map(({ ref, name, addresses, state }) => {
+        const shown = state === 'other' ? 'other' : 'waiting'
+        return { ref, name, state: shown, address: addresses[0] ?? '' }
+      })
+  }
+
+  /** The announced name of the device at one of these addresses; null if none was discovered there. */
+  nameAt(addresses: readonly string[]): string | null {
+    const isThere = (text: string) => addresses.includes(text)
+    return this.#heard().find((found) => found.addresses.some(isThere))?.name ?? null
+  }
+
+  /** The addresses of the device that the user selected or typed. */
+  addressesOf({ ref, address }: AddDevice): Outcome<readonly string[], Refused> {
+    if (ref !== null) {
+      const found = this.#heard().find((each) => each.ref === ref)
+      if (found !== undefined) return ok(found.addresses)
+      return fail({ kind: 'unknown-device', message: 'This device is not nearby any more.' })
+    }
+    const typed = address ?? ''
+    const parsed = parseAddress(typed)
+    if (!parsed.ok) return fail({ kind: 'malformed', message: parsed.error })
+    const found = this.#heard().find(({ addresses }) => addresses.includes(typed))
+    if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
+    return ok(onOurLinks(typed, this.#ports.listener.zones))
+  }
+
+  /** True if discovery sees the member but no link can be established. */
+  readonly isApart = (id: DeviceId): boolean =>
+    this.#apart.has(id) && !this.#ports.member().network.isOnline(id)
+
+  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  ownAddresses(): readonly string[] {
+    const near = nearHosts()
+    const { addresses } = this.#ports.listener
+    const usable = addresses.filter((text) => near.some((host) => text.includes(host)))
+    return usable.length > 0 ? usable : addresses
+  }
+
+  /** This machine's firewall; null if no active one was detected. */
+  firewall(): FirewallFacts | null {
+    const own = ownFirewall()
+    if (own === null) return null
+    const { port } = this.#ports.listener
+    return { name: firewallName(own), command: openingCommand(own, port, process.execPath) }
+  }
+
+  /** For the doctor. */
+  findings(): Pick<Examining, 'firewall' | 'isHeard' | 'multicast'> {
+    return {
+      firewall: this.firewall(),
+      isHeard: (record) => this.#isHeard(record),
+      multicast: {
+        isOn: this.#discovery !== null,
+        hearsItself: this.#discovery?.hearsItself ?? false,
+        others: this.#heard().length,
+        failures: this.#discovery?.failures ?? [],
+      },
+    }
+  }
+
+  #heard() {
+    return this.#discovery?.list() ?? []
+  }
+
+  /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */
+  #isHeard({ name, addresses }: MemberRecord): boolean {
+    const { clusterId } = this.#ports.member().identity
+    return this.#heard().some(
+      (found) =>
+        found.clusterId === clusterId &&
+        (found.name === name || found.addresses.some((text) => addresses.includes(text))),
+    )
+  }
+
+  #unlinked(): readonly DeviceId[] {
+    const { roster, network, selfId } = this.#ports.member()
+    return roster
+      .addressBook()
+      .filter(({ id, removedAt }) => removedAt === null && id !== selfId)
+      .filter((record) => !network.isOnline(record.id) && this.#isHeard(record))
+      .map(({ id }) => id)
+  }
+
+  #makeDiscovery(): Discovery {
+    const { clock, random, log, changed } = this.#ports
+    return new Discovery({
+      multicast: bonjourMulticast(() => ownPlaces(), clock),
+      clock,
+      random,
+      log,
+      found: ({ clusterId, addresses }) => {
+        const { identity, network } = this.#ports.member()
+        if (clusterId !== identity.clusterId) return
+        for (const address of addresses) network.hint(address)
+      },
+      changed,
+    })
+  }
+}

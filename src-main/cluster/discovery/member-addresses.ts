@@ -1,0 +1,106 @@
+import { z } from 'zod'
+import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
+import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { areAddresses } from '../../../src-shared/members/context.ts'
+import type { MemberRecord } from '../../../src-shared/members/member.ts'
+import type { Refused } from '../../app/api/device-api.ts'
+import { parseAddress } from '../../net/address.ts'
+import type { PeerNetwork } from '../../net/peer-network.ts'
+import type { Peers } from '../../net/peer-requests.ts'
+import type { AddressHints } from './address-hints.ts'
+
+/** Request by which a member tells a peer the addresses of a third member. */
+export const whereAsk = 'group/where'
+const whereMs = 5_000
+/** How long to wait for a link after learning an address. */
+export const linkedMs = 5_000
+
+const whereShape = z.strictObject({
+  id: z.string().refine(isDeviceId),
+  addresses: z.array(z.string()).refine(areAddresses),
+})
+
+export interface ReachingPorts {
+  readonly selfId: DeviceId
+  addressBook(): readonly MemberRecord[]
+  readonly hints: AddressHints
+  readonly network: Pick<PeerNetwork, 'hint' | 'isOnline' | 'membersChanged' | 'probe'>
+  readonly peers: Peers
+  readonly conditions: ConditionWaiter
+}
+
+/**
+ * Spreads member addresses that multicast does not find, such as those typed by the user. A member sends each new address to its
+ * peers. Receivers do not forward it, which prevents loops.
+ */
+export class Reaching {
+  readonly #ports: ReachingPorts
+
+  constructor(ports: ReachingPorts) {
+    this.#ports = ports
+    ports.peers.on(whereAsk, whereShape, ({ id, addresses }) => {
+      const record = this.#other(id)
+      if (record === null) return ok(null)
+      const isNews = ports.hints.told([{ ...record, addresses }])
+      if (isNews) ports.network.membersChanged()
+      return ok(null)
+    })
+  }
+
+  /** A member says where it listens. */
+  heard(id: DeviceId, addresses: readonly string[]): void {
+    if (this.#ports.hints.heard(id, addresses)) this.#tell(id, addresses)
+  }
+
+  /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
+  async at(id: DeviceId, address: string): Promise<Outcome<{ readonly detail: string }, Refused>> {
+    const { network } = this.#ports
+    const record = this.#other(id)
+    if (record === null) {
+      return fail({
+        kind: 'unknown-device',
+        message: 'There is no such other device in the group.',
+      })
+    }
+    const parsed = parseAddress(address)
+    if (!parsed.ok) return fail({ kind: 'malformed', message: parsed.error })
+    const { name } = record
+    if (network.isOnline(id)) return ok({ detail: `${name} is here already.` })
+    const found = await network.probe(address, record.pin)
+    if (found === 'somebody-else') {
+      return fail({ kind: 'unreachable', message: `Another device is at ${address}, not ${name}.` })
+    }
+    if (found === 'not-ours') {
+      const message = `Something else than Quire answers at ${address}.`
+      return fail({ kind: 'unreachable', message })
+    }
+    const linking = this.link(id, [address])
+    if (found === 'answers' && (await linking)) return ok({ detail: `${name} is here.` })
+    const detail = `Nothing of ${name} answers at ${address} yet. The address is kept, and tried again and again.`
+    return ok({ detail })
+  }
+
+  /** Keeps the addresses, tells the others, and tries them at once. True: there is a link now. */
+  link(id: DeviceId, addresses: readonly string[]): Promise<boolean> {
+    const { network, conditions } = this.#ports
+    this.heard(id, addresses)
+    for (const address of addresses) network.hint(address)
+    return conditions.until(() => network.isOnline(id), linkedMs)
+  }
+
+  #other(id: DeviceId): MemberRecord | null {
+    const record = this.#ports.addressBook().find((each) => each.id === id)
+    return record === undefined || record.removedAt !== null || id === this.#ports.selfId
+      ? null
+      : record
+  }
+
+  #tell(id: DeviceId, addresses: readonly string[]): void {
+    const { peers } = this.#ports
+    for (const other of peers.online()) {
+      // A peer that misses this gets the addresses in the next hello.
+      if (other !== id) void peers.ask(other, whereAsk, { id, addresses }, whereMs)
+    }
+  }
+}

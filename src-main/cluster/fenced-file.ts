@@ -1,0 +1,21 @@
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile } from '../disk/durable.ts'
+
+/**
+ * An empty file that says: another member has shown that this identity's files are a copy, or have lost data. Without it a
+ * restart would forget that, and the device could vote with members that never heard of it.
+ */
+const files = { clone: 'identity/refused-as-copy', forgetful: 'identity/refused-as-incomplete' }
+
+export type Disowned = keyof typeof files
+
+export function keepDisowned(disk: Disk, as: Disowned): Promise<void> {
+  return replaceFile(disk, files[as], new Uint8Array(0))
+}
+
+export async function readDisowned(disk: Disk): Promise<Disowned | null> {
+  for (const as of ['clone', 'forgetful'] as const) {
+    if ((await readSmallFile(disk, files[as])) !== null) return as
+  }
+  return null
+}

@@ -1,0 +1,35 @@
+/**
+ * A leader has every committed entry (paper §5.4), unless it was restored from a backup in which it was the only voter, and
+ * elected itself. Raft cannot cope with such a leader, nor with a follower that lacks what it acknowledged. So they are stopped
+ * before raft sees the message that gives them away.
+ */
+import type { Message } from '../raft/message.ts'
+import type { BasicStatus } from '../raft/status.ts'
+
+/** Request by which a follower tells its leader that the leader's log has forked. */
+export const forkedAsk = 'group/forked'
+export const forkedMs = 5_000
+
+/** On a leader: a follower acknowledges more than the leader's whole log. */
+export function provesOwnFork({ type, reject, term, index }: Message, own: BasicStatus): boolean {
+  if (type !== 'MsgAppResp' || reject || own.softState.raftState !== 'StateLeader') return false
+  return term === own.hardState.term && index > own.lastIndex
+}
+
+/**
+ * On a follower: the leader counts on an entry that this log lacks. A heartbeat names no index that was not acknowledged, so this
+ * directory is a copy, and the leader let it in while the original's acknowledgement was on its way.
+ */
+export function provesOwnLoss({ type, term, commit }: Message, own: BasicStatus): boolean {
+  return type === 'MsgHeartbeat' && term >= own.hardState.term && commit > own.lastIndex
+}
+
+/** On a follower: the leader's log contradicts an applied entry. `termAt` is null for a compacted entry. */
+export function provesLeadersFork(
+  { type, term, index, logTerm }: Message,
+  own: BasicStatus,
+  termAt: (index: number) => number | null,
+): boolean {
+  if (type !== 'MsgApp' || term < own.hardState.term || index > own.applied) return false
+  return (termAt(index) ?? logTerm) !== logTerm
+}

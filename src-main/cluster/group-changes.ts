@@ -1,0 +1,331 @@
+/** The leader's side of all membership changes. Over 300 lines, to keep each change together with its preconditions. */
+import { z } from 'zod'
+import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { encodeMemberContext, isDeviceName } from '../../src-shared/members/context.ts'
+import {
+  addressesMax,
+  addressLengthMax,
+  type MemberEntry,
+} from '../../src-shared/members/member.ts'
+import type { Refused } from '../app/api/device-api.ts'
+import type { AskRefused } from '../net/network.ts'
+import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
+import { AwaitedMembers } from './awaited-members.ts'
+import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
+import { type MemberView, refusalToRemove, waysOut } from './status-sentence.ts'
+
+export interface GroupChangesPorts {
+  readonly selfId: DeviceId
+  /** Null: none is known now. */
+  leaderId(): DeviceId | null
+  /** Present members with their roles, as the last applied configuration has them. */
+  members(): readonly MemberView[]
+  record(id: DeviceId): MemberEntry | undefined
+  /** Only while this member leads. */
+  roles(): GroupRoles | null
+  /** Resolves ok once a majority has confirmed that this member leads, and all it committed is applied. */
+  read(ticksMax: number): Promise<Outcome<unknown, unknown>>
+  propose(change: ConfChangeV2): Promise<Outcome<unknown, { readonly kind: string }>>
+  transferTo(id: DeviceId): void
+  /** Members send their change requests to the leader through this. */
+  readonly peers: Peers
+  /** Notified when the leader, the configuration or the member table changes. */
+  readonly conditions: ConditionWaiter
+}
+
+/** How long a majority may take to confirm that a change can commit, in ticks. */
+export const confirmTicks = 20
+/** Timeout from proposing a change until it is applied. */
+export const changeMs = 5_000
+export const transferMs = 3_000
+/** Attempts at a leadership transfer, and the wait for each. The wait exceeds the leader's election timeout. */
+export const transferTries = 3
+export const transferTryMs = 1_200
+/** A learner that was chosen to vote, and seems not ready, is looked at again so often, after so long. */
+const looksMax = 4
+export const lookMs = 400
+/** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
+export const membersMax = 31
+
+const newcomerShape = z.strictObject({
+  id: z.string().refine(isDeviceId),
+  name: z.string().refine(isDeviceName),
+  addresses: z.array(z.string().max(addressLengthMax)).max(addressesMax),
+  pin: z.string(),
+})
+const nothingShape = z.null()
+const memberShape = z.strictObject({ id: z.string().refine(isDeviceId) })
+const goingShape = z.strictObject({
+  id: z.string().refine(isDeviceId),
+  /** The learner that replaces the member as voter; null: the leader chooses. */
+  successor: z.string().refine(isDeviceId).nullable().default(null),
+})
+
+export type NewMember = z.infer<typeof newcomerShape>
+
+/** `next` replaces `id` as voter, at the request of `by`. */
+interface Exchange {
+  readonly id: DeviceId
+  readonly next: DeviceId
+  readonly by: DeviceId
+}
+
+/**
+ * Runs membership changes on the leader, one at a time (thesis §4.1). Only the leader proposes them, because only the leader has
+ * the facts to check their preconditions.
+ */
+export class GroupChanges {
+  readonly #ports: GroupChangesPorts
+  readonly #awaited = new AwaitedMembers()
+  #changing: Promise<unknown> = Promise.resolve()
+  /** Changes queued or in progress. A role change decided meanwhile would be out of date when its turn came. */
+  #pending = 0
+
+  constructor(ports: GroupChangesPorts) {
+    this.#ports = ports
+    this.#on('group/can-change', nothingShape, () => this.#confirm())
+    this.#on('group/add', newcomerShape, (member, from) => this.#add(member, from))
+    this.#on('group/remove', goingShape, (going, from) => this.#remove(going, from))
+    this.#on('group/vote', memberShape, ({ id }, from) => this.#letVote(id, from))
+    this.#on('group/lead', memberShape, async ({ id }) => {
+      if (await this.#handedTo(id)) return ok(null)
+      return fail(refusal('not-now', 'It did not take over in time.'))
+    })
+  }
+
+  /** Registers a request handler that refuses unless this member is the leader. */
+  #on<Body>(
+    name: string,
+    shape: z.ZodType<Body>,
+    answer: (body: Body, from: DeviceId) => Promise<Answer>,
+  ): void {
+    const { peers, leaderId, selfId } = this.#ports
+    peers.on(name, shape, (body, from) =>
+      leaderId() === selfId ? answer(body, from) : fail(notLeader),
+    )
+  }
+
+  /**
+   * Promotes, demotes or swaps members to reach the wanted roles, and removes added devices that stay silent. Called once per
+   * tick; does nothing while a change is in progress.
+   */
+  settleRoles(): void {
+    const roles = this.#ports.roles()
+    if (roles === null || this.#pending > 0) return
+    const silent = this.#awaited.tick(roles.members)
+    if (silent !== null) {
+      void this.#oneAtATime(() => this.#takeOut(silent, this.#ports.selfId))
+      return
+    }
+    const change = nextRoleChange(roles)
+    if (change !== null) {
+      void this.#oneAtATime(() => this.#changeRole(change, this.#ports.selfId))
+    }
+  }
+
+  #changeRole(change: RoleChange, by: DeviceId): Promise<Answer> {
+    const { id, kind } = change
+    if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })
+    const isPromoted = kind === 'promote'
+    const type = isPromoted ? 'ConfChangeAddNode' : 'ConfChangeAddLearnerNode'
+    const isDone = () => this.#isMember(id) && this.#votes(id) === isPromoted
+    return this.#change({ type, id, member: null, by }, isDone)
+  }
+
+  #add(member: NewMember, by: DeviceId): Promise<Answer> {
+    return this.#oneAtATime(async () => {
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok) return confirmed
+      if (this.#isMember(member.id)) return ok(null)
+      if (this.#ports.record(member.id) !== undefined) {
+        return fail(refusal('removed', 'This device was removed; it has to join under a new id.'))
+      }
+      if (this.#ports.members().length >= membersMax) {
+        return fail(refusal('not-now', `A group has at most ${membersMax} devices.`))
+      }
+      const type = 'ConfChangeAddLearnerNode'
+      return this.#change({ type, id: member.id, member, by }, () => this.#isMember(member.id))
+    })
+  }
+
+  #remove({ id, successor }: z.infer<typeof goingShape>, by: DeviceId): Promise<Answer> {
+    return this.#oneAtATime(async () => {
+      const { selfId } = this.#ports
+      // Checked twice: first for a message that names the offline devices, then against the confirmed state.
+      const before = this.#whyNotRemove(id)
+      if (before !== null) return fail(refusal('not-now', before))
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok) return confirmed
+      if (!this.#isMember(id)) return ok(null)
+      const why = this.#whyNotRemove(id)
+      if (why !== null) return fail(refusal('not-now', why))
+      const members = this.#ports.members()
+      if (members.length === 1) return fail(refusal('not-now', 'This is the only device.'))
+      if (id === selfId) return this.#handOver()
+      const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
+      if (successor !== null && next === null && !this.#votes(successor)) {
+        return fail(refusal('not-now', this.#whyNotStepIn(successor)))
+      }
+      return next === null ? this.#takeOut(id, by) : this.#replace({ id, next, by })
+    })
+  }
+
+  /** Promotes at the user's request: the user may know better than the uptime record which device will be on. */
+  #letVote(id: DeviceId, by: DeviceId): Promise<Answer> {
+    return this.#oneAtATime(async () => {
+      const confirmed = await this.#confirm()
+      if (!confirmed.ok || this.#votes(id)) return confirmed
+      const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
+      if (change !== null) return this.#changeRole(change, by)
+      return fail(refusal('not-now', this.#whyNotStepIn(id)))
+    })
+  }
+
+  /**
+   * What `choose` finds. Raft forgets at every quorum check who is active, until each member has answered again. So a learner
+   * that the user chose, and that is online, is not refused at the first look.
+   */
+  async #whenReady<T>(
+    chosen: DeviceId | null,
+    choose: (roles: GroupRoles) => T | null,
+  ): Promise<T | null> {
+    const { roles, members, conditions } = this.#ports
+    for (let looks = 0; ; looks++) {
+      const now = roles()
+      const found = now === null ? null : choose(now)
+      const learner = members().find(({ id, role }) => id === chosen && role === 'learner')
+      if (now === null || found !== null || learner?.online !== true || looks === looksMax)
+        return found
+      await conditions.until(() => false, lookMs)
+    }
+  }
+
+  #whyNotRemove(id: DeviceId): string | null {
+    const members = this.#ports.members()
+    const target = members.find((member) => member.id === id)
+    if (target === undefined) return null
+    return refusalToRemove({ members, leaderId: this.#ports.selfId }, target)
+  }
+
+  #takeOut(id: DeviceId, by: DeviceId): Promise<Answer> {
+    const type = 'ConfChangeRemoveNode'
+    return this.#change({ type, id, member: null, by }, () => !this.#isMember(id))
+  }
+
+  #replace(how: Exchange): Promise<Answer> {
+    return this.#inPlaceOf(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
+  }
+
+  /** The replaced voter stays in the group as a learner. */
+  #exchange(how: Exchange): Promise<Answer> {
+    return this.#inPlaceOf(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
+  }
+
+  /** One joint change (thesis §4.3): at no moment are there fewer voters than before. */
+  #inPlaceOf(
+    { id, next, by }: Exchange,
+    type: ConfChangeType,
+    isGone: () => boolean,
+  ): Promise<Answer> {
+    const changes: ConfChangeSingle[] = [
+      { type: 'ConfChangeAddNode', nodeId: BigInt(next) },
+      { type, nodeId: BigInt(id) },
+    ]
+    const context = encodeMemberContext({ id, name: null, addresses: null, pin: null, by })
+    // Done when the joint configuration is left again: until then nothing else can be changed.
+    const isDone = () => isGone() && this.#votes(next) && this.#ports.roles() !== null
+    return this.#proposeChange({ changes, context }, isDone)
+  }
+
+  #votes(id: DeviceId): boolean {
+    return this.#ports.members().some((member) => member.id === id && member.role === 'voter')
+  }
+
+  #whyNotStepIn(id: DeviceId): string {
+    const member = this.#ports.members().find((each) => each.id === id)
+    if (member === undefined) return 'There is no such device to take its place.'
+    if (member.online === false) return `${member.name} is asleep, and cannot take its place now.`
+    return `${member.name} cannot take its place yet: it is still catching up.`
+  }
+
+  /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
+  async #handOver(): Promise<Answer> {
+    const roles = this.#ports.roles()
+    const best = roles?.members
+      .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
+      .sort((a, b) => b.match - a.match)[0]
+    if (best === undefined) return fail(refusal('not-now', 'No other device could lead now.'))
+    if (await this.#handedTo(best.id)) return fail(notLeader)
+    return fail(refusal('not-now', 'No other device took over in time.'))
+  }
+
+  /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
+  async #handedTo(id: DeviceId): Promise<boolean> {
+    const moved = () => this.#ports.leaderId() !== this.#ports.selfId
+    for (let tries = 0; tries < transferTries; tries++) {
+      this.#ports.transferTo(id)
+      if (await this.#ports.conditions.until(moved, transferTryMs)) return true
+    }
+    return false
+  }
+
+  /**
+   * A linearizable read proves that a majority is reachable, so a proposal can commit. It also ensures that all committed
+   * entries are applied: the member table of a leader that has just started may still be empty.
+   */
+  async #confirm(): Promise<Answer> {
+    const read = await this.#ports.read(confirmTicks)
+    if (read.ok) return ok(null)
+    return fail(refusal('not-now', `Too few devices are awake to agree on a change. ${waysOut}`))
+  }
+
+  async #change(
+    wanted: { type: ConfChangeType; id: DeviceId; member: NewMember | null; by: DeviceId },
+    isDone: () => boolean,
+  ): Promise<Answer> {
+    const { type, id, member, by } = wanted
+    const { name = null, addresses = null, pin = null } = member ?? {}
+    const changes = [{ type, nodeId: BigInt(id) }]
+    const context = encodeMemberContext({ id, name, addresses, pin, by })
+    return this.#proposeChange({ changes, context }, isDone)
+  }
+
+  async #proposeChange(
+    change: Pick<ConfChangeV2, 'changes' | 'context'>,
+    isDone: () => boolean,
+  ): Promise<Answer> {
+    // The proposal must not be forwarded to another leader, which has not made these checks.
+    if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
+    const transition = 'ConfChangeTransitionAuto'
+    const proposed = await this.#ports.propose({ kind: 'v2', transition, ...change })
+    if (!proposed.ok) return fail(notLeader)
+    if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
+    return fail(refusal('not-now', 'The devices did not agree on the change in time.'))
+  }
+
+  async #oneAtATime(change: () => Promise<Answer>): Promise<Answer> {
+    this.#pending++
+    const turn = this.#changing.then(async () => {
+      try {
+        return await change()
+      } finally {
+        this.#pending--
+      }
+    })
+    this.#changing = turn
+    return turn
+  }
+
+  #isMember(id: DeviceId): boolean {
+    return this.#ports.members().some((member) => member.id === id)
+  }
+}
+
+export const notLeader: AskRefused = { kind: 'not-leader', message: 'This device does not lead.' }
+
+function refusal(kind: Refused['kind'], message: string): AskRefused {
+  return { kind, message }
+}

@@ -1,0 +1,200 @@
+import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { RenameDevice, WishVoters } from '../../src-shared/members/command.ts'
+import type { MemberEntry, VotersMost, VotersWish } from '../../src-shared/members/member.ts'
+import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
+import { notNow, type Refused } from '../app/api/device-api.ts'
+import type { AskRefused } from '../net/network.ts'
+import type { Answer, Peers } from '../net/peer-requests.ts'
+import { changeMs, type NewMember, notLeader, transferMs } from './group-changes.ts'
+import { type MemberView, waysOut } from './status-sentence.ts'
+
+export interface GroupPorts {
+  readonly selfId: DeviceId
+  /** Null: none is known now. */
+  leaderId(): DeviceId | null
+  members(): readonly MemberView[]
+  record(id: DeviceId): MemberEntry | undefined
+  /** The user's limit on the number of voters; null if never set. */
+  wish(): VotersWish | null
+  readonly peers: Peers
+  /** Sends an entry to the leader. Success is known only when the entry is applied. */
+  proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
+  /** The log says that this member is removed. */
+  isRemoved(): boolean
+  /** Called when the leader confirms this member's removal. */
+  left(): void
+  wall(): string
+  /** Notified when the leader, the configuration or the member table changes. */
+  readonly conditions: ConditionWaiter
+}
+
+/** Timeout of one request to the leader; long enough to include a leadership transfer. */
+export const askMs = 12_000
+/** How long a leaving member that got no reply waits to see its removal in the log. */
+export const removedMs = 1_000
+/** Attempts to propose a rename or a voter limit, and the wait for each. */
+export const renameTries = 4
+export const renameMs = 2_000
+/** Most leaders that one request is sent to. */
+const leadersTried = 4
+
+/** The requesting side of group changes. Sends each request to the leader, and retries if the leader changes. */
+export class Group {
+  readonly #ports: GroupPorts
+
+  constructor(ports: GroupPorts) {
+    this.#ports = ports
+  }
+
+  /** Whether a change could commit now. Has no side effects. */
+  async canChange(): Promise<Outcome<null, Refused>> {
+    const answered = await this.#askLeader('group/can-change', null)
+    return answered.ok ? ok(null) : answered
+  }
+
+  /** Resolves once the addition is committed and applied on this device. */
+  async add(member: NewMember): Promise<Outcome<null, Refused>> {
+    const asked = await this.#askLeader('group/add', member)
+    const isIn = () => this.#isMember(member.id)
+    // The change may have committed even if the reply was lost, so check the applied state.
+    const seen = await this.#ports.conditions.until(isIn, asked.ok ? changeMs : 0)
+    if (seen) return ok(null)
+    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+  }
+
+  /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
+  async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, Refused>> {
+    if (!this.#isMember(id)) return fail(unknownDevice)
+    const asked = await this.#askLeader('group/remove', { id, successor })
+    if (id === this.#ports.selfId) {
+      // The removal closes the link, so the reply may be lost. In that case wait to see the removal itself.
+      const { conditions, isRemoved, left } = this.#ports
+      if (asked.ok) left()
+      return asked.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : asked
+    }
+    const seen = await this.#ports.conditions.until(
+      () => !this.#isMember(id),
+      asked.ok ? changeMs : 0,
+    )
+    if (seen) return ok(null)
+    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+  }
+
+  async lead(id: DeviceId): Promise<Outcome<null, Refused>> {
+    const target = this.#ports.members().find((member) => member.id === id)
+    if (target === undefined) return fail(unknownDevice)
+    if (this.#ports.leaderId() === id) return ok(null)
+    if (target.role !== 'voter') {
+      return fail(notNow(`${target.name} is a copy so far, and cannot lead.`))
+    }
+    if (target.online === false) return fail(notNow(`${target.name} is asleep, and cannot lead.`))
+    const asked = await this.#askLeader('group/lead', { id })
+    if (!asked.ok) return asked
+    const led = await this.#ports.conditions.until(() => this.#ports.leaderId() === id, transferMs)
+    return led ? ok(null) : fail(notNow(`${target.name} did not take over in time.`))
+  }
+
+  /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
+  async letVote(id: DeviceId): Promise<Outcome<null, Refused>> {
+    const votes = () =>
+      this.#ports.members().some((member) => member.id === id && member.role === 'voter')
+    if (!this.#isMember(id)) return fail(unknownDevice)
+    if (votes()) return ok(null)
+    const asked = await this.#askLeader('group/vote', { id })
+    const seen = await this.#ports.conditions.until(votes, asked.ok ? changeMs : 0)
+    if (seen) return ok(null)
+    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+  }
+
+  rename(id: DeviceId, name: string): Promise<Outcome<null, Refused>> {
+    const { record, selfId, wall } = this.#ports
+    return this.#agree('on the name', () => {
+      const known = record(id)
+      if (known === undefined || known.removedAt !== null) return fail(unknownDevice)
+      if (known.name === name) return ok(null)
+      const base = known.changedAt
+      return { kind: 'device.rename', id, name, base, client: selfId, at: wall() }
+    })
+  }
+
+  /** Sets the voter limit. The leader then adjusts the roles. */
+  wishVoters(most: VotersMost): Promise<Outcome<null, Refused>> {
+    const { wish, selfId, wall } = this.#ports
+    return this.#agree('on who votes', () => {
+      const known = wish()
+      if ((known?.most ?? 3) === most) return ok(null)
+      const base = known?.index ?? 0
+      return { kind: 'device.voters', most, base, client: selfId, at: wall() }
+    })
+  }
+
+  /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
+  async #agree(
+    what: string,
+    missing: () => RenameDevice | WishVoters | Outcome<null, Refused>,
+  ): Promise<Outcome<null, Refused>> {
+    const { conditions, proposeEntry } = this.#ports
+    for (let tries = 0; tries < renameTries; tries++) {
+      const command = missing()
+      if ('ok' in command) return command
+      const entries = encodeCommand(command)
+      if (!entries.ok) return fail({ kind: 'malformed', message: 'The name is too long.' })
+      if (!(await conditions.until(() => this.#ports.leaderId() !== null, transferMs))) break
+      proposeEntry(entries.value[0])
+      const isNews = (): boolean => {
+        const now = missing()
+        return 'ok' in now || now.base !== command.base
+      }
+      await conditions.until(isNews, renameMs)
+    }
+    return fail(notNow(`Too few devices are awake to agree ${what}.`))
+  }
+
+  /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
+  async #askLeader(name: string, body: unknown): Promise<Outcome<unknown, Refused>> {
+    const { conditions, selfId } = this.#ports
+    let last: DeviceId | null = null
+    for (let tries = 0; tries < leadersTried; tries++) {
+      const isNew = () => this.#ports.leaderId() !== null && this.#ports.leaderId() !== last
+      if (!(await conditions.until(isNew, transferMs))) break
+      const leader = this.#ports.leaderId()
+      if (leader === null) continue
+      last = leader
+      const answer =
+        leader === selfId
+          ? await this.#ports.peers.answer(selfId, name, body)
+          : await this.#askOther(leader, name, body)
+      if (answer.ok) return answer
+      if (answer.error.kind !== notLeader.kind) return fail(asRefused(answer.error))
+    }
+    return fail(
+      notNow(`No device leads at the moment, so the devices cannot agree on this now. ${waysOut}`),
+    )
+  }
+
+  async #askOther(leader: DeviceId, name: string, body: unknown): Promise<Answer> {
+    const answer = await this.#ports.peers.ask(leader, name, body, askMs)
+    if (answer.ok) return answer
+    if (answer.error.kind === 'refused') return fail(answer.error.refusal)
+    return fail(answer.error.kind === 'timed-out' ? silent : notLeader)
+  }
+
+  #isMember(id: DeviceId): boolean {
+    return this.#ports.members().some((member) => member.id === id)
+  }
+}
+
+const silent: AskRefused = { kind: 'unavailable', message: 'The leading device did not answer.' }
+const unknownDevice: Refused = { kind: 'unknown-device', message: 'There is no such device here.' }
+
+function unavailable(message: string): Refused {
+  return { kind: 'unavailable', message }
+}
+
+/** Another version of the app may send refusal kinds that this version does not know. */
+function asRefused({ kind, message }: AskRefused): Refused {
+  if (kind === 'removed' || kind === 'unavailable') return { kind, message }
+  return { kind: 'not-now', message }
+}

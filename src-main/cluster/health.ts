@@ -1,0 +1,51 @@
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import type { TransientFailure } from '../disk/disk.ts'
+import type { HashesVerdict } from '../state/state-hashes.ts'
+import { differenceTrouble, diskTroubles, outdated, type Trouble, updateFirst } from './failure.ts'
+
+type DiskRefusal = TransientFailure | null
+
+/** A membership's troubles. Each is kept by itself, so that none hides or ends another. */
+export class Health {
+  #stopped: Trouble | null = null
+  #difference: Trouble | null = null
+  /** Why the disk currently refuses writes to the log and to the outbox. */
+  readonly #refusing: Record<'log' | 'outbox', DiskRefusal> = { log: null, outbox: null }
+  #isOutdated = false
+
+  /** The gravest one. An outdated app is last, because it is the only trouble that still allows edits. */
+  get trouble(): Trouble | null {
+    if (this.#stopped !== null) return this.#stopped
+    const difference = this.#difference
+    if (difference !== null) return this.#isOutdated ? updateFirst(difference) : difference
+    const refusal = this.#refusing.log ?? this.#refusing.outbox
+    if (refusal !== null) return diskTroubles[refusal]
+    return this.#isOutdated ? outdated : null
+  }
+
+  /** The member takes no part any more in this run. */
+  stop(trouble: Trouble): void {
+    this.#stopped = trouble
+  }
+
+  /** The log has an entry in a newer format. */
+  outdated(): void {
+    this.#isOutdated = true
+  }
+
+  /** The outbox may have space where the log, which needs more, has none. */
+  blocked(writer: 'log' | 'outbox', why: DiskRefusal): void {
+    this.#refusing[writer] = why
+  }
+
+  /** Takes the result of a state comparison. False: the trouble is unchanged. */
+  judged(
+    verdict: Exclude<HashesVerdict, { kind: 'alone' }>,
+    nameOf: (id: DeviceId) => string,
+  ): boolean {
+    const isOver = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
+    if (this.#stopped !== null || (isOver && this.#difference === null)) return false
+    this.#difference = isOver ? null : differenceTrouble(verdict, nameOf)
+    return true
+  }
+}

@@ -1,0 +1,135 @@
+import { crc32 } from 'node:zlib'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile, syncDirOrFail } from '../disk/durable.ts'
+import { RewrittenFile } from '../disk/rewritten-file.ts'
+import type { PastLife } from '../net/hello-verdict.ts'
+import type { StatusTable } from '../net/network.ts'
+import type { Log } from '../replica/ports.ts'
+
+/** Stored with the identity, so that both move together. */
+const file = 'identity/met.json'
+const version = 1
+/** Interval for saving acknowledged indices. A peer's restart is saved at once. */
+export const acknowledgedEveryMs = 10_000
+
+export interface PeerRecordsPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly log: Log
+}
+
+/**
+ * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
+ * from a backup, or cloned) is thus detected, even after this device has restarted.
+ *
+ * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is disowned]}, "crc32": of the JSON of `met`}
+ */
+export class PeerRecords {
+  readonly #ports: PeerRecordsPorts
+  readonly #lives: Map<DeviceId, PastLife>
+  readonly #file: RewrittenFile
+  #isChanged = false
+  #stopClock: (() => void) | null = null
+
+  private constructor(ports: PeerRecordsPorts, lives: Map<DeviceId, PastLife>) {
+    this.#ports = ports
+    this.#lives = lives
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, file, encode(lives)),
+      (error) => ports.log.warn(`app: ${file}: ${String(error)}`),
+    )
+  }
+
+  /** Fails if a newer version wrote the file. A damaged file is set aside, and its facts are learned again from the peers. */
+  static async open(ports: PeerRecordsPorts): Promise<Outcome<PeerRecords, 'newer'>> {
+    const { disk, log } = ports
+    const bytes = await readSmallFile(disk, file)
+    if (bytes === null) return ok(new PeerRecords(ports, new Map()))
+    const read = parse(bytes)
+    if (read === 'newer') return fail('newer')
+    if (read !== null) return ok(new PeerRecords(ports, read))
+    log.warn(`app: ${file} cannot be read; it is set aside as ${file}.unreadable`)
+    await disk.rename(file, `${file}.unreadable`)
+    await syncDirOrFail(disk, 'identity')
+    return ok(new PeerRecords(ports, new Map()))
+  }
+
+  get(id: DeviceId): PastLife | undefined {
+    return this.#lives.get(id)
+  }
+
+  set(id: DeviceId, life: PastLife): void {
+    const before = this.#lives.get(id)
+    this.#lives.set(id, life)
+    if (before?.boot !== life.boot || before.session !== life.session) this.#write()
+  }
+
+  /** An older copy of the member was refused, and the member has not been here since. Its next welcome hello ends that. */
+  disown(id: DeviceId): void {
+    const life = this.#lives.get(id)
+    if (life === undefined || life.isDisowned) return
+    this.#lives.set(id, { ...life, isDisowned: true })
+    this.#write()
+  }
+
+  /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
+  heard({ commit, rows }: StatusTable): void {
+    for (const { id, match, boot } of rows) {
+      const life = this.#lives.get(id)
+      const acknowledged = Math.min(match, commit)
+      if (life === undefined || acknowledged <= life.acknowledged) continue
+      // Skip a boot that we have not met yet: its first hello may still be in flight, with a lower index.
+      if (boot !== null && boot > life.boot) continue
+      this.#lives.set(id, { ...life, acknowledged })
+      this.#isChanged = true
+    }
+    if (!this.#isChanged || this.#stopClock !== null) return
+    this.#stopClock = this.#ports.clock.after(acknowledgedEveryMs, () => {
+      this.#stopClock = null
+      this.#write()
+    })
+  }
+
+  /** Resolves when the last write has finished or failed. */
+  async close(): Promise<void> {
+    this.#stopClock?.()
+    if (this.#isChanged) this.#write()
+    await this.#file.settled()
+  }
+
+  #write(): void {
+    this.#isChanged = false
+    this.#file.changed()
+  }
+}
+
+function encode(lives: ReadonlyMap<DeviceId, PastLife>): Uint8Array {
+  const met = Object.fromEntries(
+    [...lives].map(([id, { boot, session, acknowledged, isDisowned }]) => [
+      id,
+      [boot, session, acknowledged, ...(isDisowned ? [true] : [])],
+    ]),
+  )
+  return writeJson({ version, met, crc32: crc32(writeJson(met)) })
+}
+
+/** Null: the file is damaged. */
+function parse(bytes: Uint8Array): Map<DeviceId, PastLife> | 'newer' | null {
+  const value = readJson(bytes)
+  if (!isFields(value) || !isCount(value.version)) return null
+  if (value.version > version) return 'newer'
+  const { met } = value
+  if (!isFields(met) || crc32(writeJson(met)) !== value.crc32) return null
+  const lives = new Map<DeviceId, PastLife>()
+  for (const [id, life] of Object.entries(met)) {
+    if (!isDeviceId(id) || !Array.isArray(life)) return null
+    const [boot, session, acknowledged, isDisowned] = life as unknown[]
+    if (!isCount(boot) || typeof session !== 'string' || !isCount(acknowledged)) return null
+    lives.set(id, { boot, session, acknowledged, ...(isDisowned === true && { isDisowned }) })
+  }
+  return lives
+}

@@ -1,0 +1,169 @@
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import {
+  addressesMax,
+  type MemberRecord,
+  type MemberTable,
+} from '../../src-shared/members/member.ts'
+import {
+  currentMembers,
+  hasSpoken,
+  mergeTables,
+  sortedMembers,
+  votersWish,
+} from '../../src-shared/members/table.ts'
+import type { HoursOn, StatusRow } from '../net/network.ts'
+import type { ConfState, NodeId } from '../raft/entry.ts'
+import type { RaftStatus } from '../raft/raw-node.ts'
+import { successor } from '../replica/successor.ts'
+import type { GroupRoles, RoleView } from './roles.ts'
+import type { MemberView } from './status-sentence.ts'
+import type { Hours } from './uptime.ts'
+
+export interface RosterPorts {
+  readonly selfId: DeviceId
+  /** The replicated member table, as of `index()`. */
+  table(): MemberTable
+  index(): number
+  confState(): ConfState
+  /** The members listed in the invitation; known before the log arrives. */
+  readonly seeds: readonly MemberRecord[]
+  /** Whether a live link to the member exists. */
+  isLinked(id: DeviceId): boolean
+  /** The member's row in the leader's status table. */
+  row(id: DeviceId): StatusRow | null
+  holdsAll(id: DeviceId): boolean
+  /** Addresses learned since the member joined, newest first. */
+  hints(id: DeviceId): readonly string[]
+  readonly hours: Pick<Hours, 'own' | 'of' | 'away' | 'isSettled'>
+}
+
+/** The members of the group according to the log, completed by peers' reports while the local log is behind. */
+export class Roster {
+  readonly #ports: RosterPorts
+  /** Records from peers' hellos and from the invitation. */
+  #told: readonly MemberRecord[]
+  /** Members that have not taken over their new membership yet. */
+  readonly #joining = new Set<DeviceId>()
+
+  constructor(ports: RosterPorts) {
+    this.#ports = ports
+    this.#told = ports.seeds
+  }
+
+  /** Call on a member's hello. */
+  heard(id: DeviceId, isJoining: boolean): void {
+    if (isJoining) this.#joining.add(id)
+    else this.#joining.delete(id)
+  }
+
+  isJoining(id: DeviceId): boolean {
+    return this.#joining.has(id)
+  }
+
+  joined(id: DeviceId): RoleView['joined'] {
+    if (!hasSpoken(this.#ports.table().get(id))) return 'silent'
+    return this.#joining.has(id) ? 'heard' : 'whole'
+  }
+
+  /** Merges a peer's member table. True if the address book changed. */
+  learn(members: readonly MemberRecord[]): boolean {
+    const before = this.addressBook()
+    const one = { members: this.#told, index: newestIn(this.#told) }
+    this.#told = mergeTables(one, { members, index: newestIn(members) })
+    return JSON.stringify(this.addressBook()) !== JSON.stringify(before)
+  }
+
+  /** All members, including removed ones and this device. The network layer relies on this list. */
+  addressBook(): readonly MemberRecord[] {
+    return this.#known().map((known) => {
+      const { id, removedAt } = known
+      if (removedAt !== null && !this.#isNeeded(id)) return known
+      const addresses = [...new Set([...this.#ports.hints(id), ...known.addresses])]
+      const record = { ...known, addresses: addresses.slice(0, addressesMax) }
+      return removedAt === null ? record : { ...record, removedAt: null, removedBy: null }
+    })
+  }
+
+  /** Best address first. */
+  addressesOf(id: DeviceId): readonly string[] {
+    return this.addressBook().find((record) => record.id === id)?.addresses ?? []
+  }
+
+  #known(): readonly MemberRecord[] {
+    const members = sortedMembers(this.#ports.table())
+    if (this.#told.length === 0) return members
+    // The log wins for the members that it knows. Peers' reports only add newcomers and tombstones.
+    return mergeTables({ members: this.#told, index: -1 }, { members, index: this.#ports.index() })
+  }
+
+  /**
+   * Whether to hide a removal from the address book. A member hides its own, or peers would close the link before they learn the
+   * commit index. An outgoing voter of a joint configuration still counts, so its link stays open (thesis §4.3).
+   */
+  #isNeeded(id: DeviceId): boolean {
+    return id === this.#ports.selfId || this.#ports.confState().votersOutgoing.includes(BigInt(id))
+  }
+
+  memberIds(): readonly DeviceId[] {
+    return currentMembers(this.#ports.table()).map(({ id }) => id)
+  }
+
+  /** Present members by id, as the log has them. */
+  members(): readonly MemberView[] {
+    const { selfId, confState } = this.#ports
+    const learners = new Set(confState().learners.map(String))
+    return currentMembers(this.#ports.table()).map(({ id, name }) => {
+      const role = learners.has(id) ? 'learner' : 'voter'
+      const isSelf = id === selfId
+      const holdsAll = this.#isKnown(id) ? this.#ports.holdsAll(id) : null
+      return { id, name, role, isSelf, online: this.isOnline(id), holdsAll }
+    })
+  }
+
+  /** Null: there is no link and no report from the leader. */
+  isOnline(id: DeviceId): boolean | null {
+    const { selfId, isLinked, row } = this.#ports
+    if (id === selfId || isLinked(id)) return true
+    return row(id)?.online ?? null
+  }
+
+  /** The leader's input for choosing voters. Null on other members and during a joint configuration. */
+  roles({ basic, progress, configuration }: RaftStatus): GroupRoles | null {
+    if (progress.size === 0 || configuration.voters.outgoing.length > 0) return null
+    const { hours } = this.#ports
+    const table = this.#ports.table()
+    const members = [...progress].map(([nodeId, { match, isLearner, recentActive }]) => {
+      const id = String(nodeId)
+      const isSelf = id === this.#ports.selfId
+      const isHere = recentActive && this.#ports.isLinked(id)
+      const addedAt = table.get(id)?.addedAt ?? Number.POSITIVE_INFINITY
+      const role: 'learner' | 'voter' = isLearner ? 'learner' : 'voter'
+      const facts = { id, role, match, active: isSelf || isHere, addedAt, joined: this.joined(id) }
+      return { ...facts, hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
+    })
+    const { isSettled } = hours
+    const wished = votersWish(table)?.most ?? null
+    const { commit } = basic.hardState
+    return { leaderId: this.#ports.selfId, commit, members, wished, isSettled }
+  }
+
+  /** The member's uptime; null if not reported yet. */
+  hoursOf(id: DeviceId): HoursOn | null {
+    const { selfId, hours } = this.#ports
+    return id === selfId ? hours.own : hours.of(id)
+  }
+
+  /** The best member to take over leadership when this one stops; null if there is none. */
+  successor(status: RaftStatus): NodeId | null {
+    return successor(status, (id) => this.#ports.isLinked(String(id)))
+  }
+
+  #isKnown(id: DeviceId): boolean {
+    return id === this.#ports.selfId || this.#ports.row(id) !== null
+  }
+}
+
+/** A lower bound for the log index of the table that these records come from. */
+function newestIn(members: readonly MemberRecord[]): number {
+  return Math.max(0, ...members.map(({ addedAt, removedAt }) => Math.max(addedAt, removedAt ?? 0)))
+}

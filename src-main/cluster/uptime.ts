@@ -1,0 +1,161 @@
+import { z } from 'zod'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { writeJson } from '../../src-shared/base/json.ts'
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile } from '../disk/durable.ts'
+import { RewrittenFile } from '../disk/rewritten-file.ts'
+import type { HoursOn } from '../net/network.ts'
+import type { Log } from '../replica/ports.ts'
+import { dayHours } from './roles.ts'
+
+/** Stored with the identity, so that both move together. */
+export const hoursFile = 'identity/hours.json'
+/** One week, so that the record covers both workdays and the weekend. */
+export const hoursKept = 7 * 24
+/** A peer counts as away only after this device has run for this many hours without it: after a weekend, peers may wake later. */
+export const noticedHoursMin = 3
+export const hourMs = 3_600_000
+
+const hour = z.int()
+const shape = z.object({
+  version: z.literal(1),
+  began: hour,
+  on: z.array(hour).max(hoursKept),
+  heard: z.record(z.string(), hour),
+  voters: z.array(z.string()),
+  since: hour,
+})
+
+type Counted = Omit<z.infer<typeof shape>, 'version'>
+
+export interface HoursPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly log: Log
+  /** Shorter only in tests. */
+  readonly hourMs: number
+}
+
+/** Members and voters as they are now. */
+export interface HoursView {
+  readonly members: readonly DeviceId[]
+  readonly voters: readonly DeviceId[]
+  isHere(id: DeviceId): boolean
+}
+
+/**
+ * Uptime record: the hours in which this device ran, when it last heard of each peer, and since when the voters are unchanged.
+ * Uses only the local clock; peers report durations. It only selects voters, so a wrong clock at worst swaps a voter too early
+ * or too late, and a lost file costs a day of counting.
+ *
+ * {"version": 1, "began": HOUR, "on": [HOURs of the last week], "heard": {ID: last HOUR}, "voters": [IDs], "since": HOUR}
+ * HOUR counts hours since 1970.
+ */
+export class Hours {
+  readonly #ports: HoursPorts
+  /** Each peer's uptime, as last reported by that peer or by the leader. */
+  readonly #told = new Map<DeviceId, HoursOn>()
+  #counted: Counted
+  readonly #file: RewrittenFile
+
+  private constructor(ports: HoursPorts, counted: Counted | null) {
+    this.#ports = ports
+    this.#file = new RewrittenFile(
+      () => replaceFile(ports.disk, hoursFile, writeJson({ version: 1, ...this.#counted })),
+      (error) => ports.log.warn(`app: hours are not kept: ${String(error)}`),
+    )
+    const now = this.#now()
+    this.#counted = counted ?? { began: now, on: [], heard: {}, voters: [], since: now }
+  }
+
+  static async open(ports: HoursPorts): Promise<Hours> {
+    return new Hours(ports, parsed(await readSmallFile(ports.disk, hoursFile)))
+  }
+
+  /** Call periodically while this device is an active member. */
+  look({ members, voters, isHere }: HoursView): void {
+    const now = this.#now()
+    const { began, on, heard, since } = this.#counted
+    // Times in the future were recorded before the clock was set back.
+    const past = (at: number): number => Math.min(at, now)
+    const sorted = [...voters].sort()
+    const next: Counted = {
+      began: past(began),
+      on: [...on.filter((at) => at < now && at > now - hoursKept), now],
+      heard: Object.fromEntries(
+        members.map((id) => [id, isHere(id) ? now : past(heard[id] ?? now)]),
+      ),
+      voters: sorted,
+      since: sorted.join() === this.#counted.voters.join() ? past(since) : now,
+    }
+    if (JSON.stringify(next) === JSON.stringify(this.#counted)) return
+    this.#counted = next
+    this.#file.changed()
+  }
+
+  get own(): HoursOn {
+    const { began, on } = this.#counted
+    return { on: on.length, of: Math.min(hoursKept, Math.max(on.length, this.#now() - began + 1)) }
+  }
+
+  /** Records a member's reported uptime. */
+  told(id: DeviceId, hours: HoursOn): void {
+    this.#told.set(id, hours)
+  }
+
+  /** Null: no report yet. */
+  of(id: DeviceId): HoursOn | null {
+    return this.#told.get(id) ?? null
+  }
+
+  /** Records that another member heard from `id` this many hours ago. */
+  toldSilence(id: DeviceId, hours: number): void {
+    const { heard } = this.#counted
+    const at = this.#now() - hours - 1
+    const known = heard[id]
+    if (known !== undefined && known < at) heard[id] = at
+  }
+
+  /** Whole hours since the last direct or reported contact with `id`; null for an unknown member. */
+  silence(id: DeviceId): number | null {
+    const last = this.#counted.heard[id]
+    return last === undefined ? null : Math.max(0, this.#now() - last - 1)
+  }
+
+  /** Like `silence`, but 0 until this device has run for `noticedHoursMin` hours since the last contact. */
+  away(id: DeviceId): number {
+    const { heard, on } = this.#counted
+    const last = heard[id] ?? Number.POSITIVE_INFINITY
+    const noticed = on.filter((at) => at > last).length
+    return noticed < noticedHoursMin ? 0 : (this.silence(id) ?? 0)
+  }
+
+  /** The voters have not changed for a day. */
+  get isSettled(): boolean {
+    return this.#now() - this.#counted.since > dayHours
+  }
+
+  async close(): Promise<void> {
+    await this.#file.settled()
+  }
+
+  #now(): number {
+    return Math.floor(Date.parse(this.#ports.clock.wall()) / this.#ports.hourMs)
+  }
+}
+
+/** Tolerates short outages, such as an hour without power in a week. */
+export function isAlwaysOn({ on, of }: HoursOn): boolean {
+  return of >= dayHours && on >= 0.95 * of
+}
+
+function parsed(bytes: Uint8Array | null): Counted | null {
+  if (bytes === null) return null
+  try {
+    const file = shape.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
+    return file.success ? file.data : null
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,82 @@
+import { z } from 'zod'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { deviceNameShape } from '../../src-shared/ipc/shapes.ts'
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile } from '../disk/durable.ts'
+
+/** Settings of the install. They survive joining another group. */
+export interface DeviceSettings {
+  /** Permanent id of the install. Its member id is different in each group. */
+  readonly install: string
+  readonly name: string
+  /** The member ids under which this device was removed, and by which device; it must not act as them again. */
+  readonly removals: readonly KeptRemoval[]
+  /** The last peer port. Reused if free, so that peers find this device again. 0: none yet. */
+  readonly peerPort: number
+  /** The last port of the local API, to which open browser pages reconnect. 0: none yet. */
+  readonly apiPort: number
+  /** Whether this device shares which notes it has open, and shows the same for other devices. */
+  readonly presence: boolean
+  /** The user has read the shell's warning about this machine; it is not shown again. */
+  readonly isCautionRead: boolean
+  /** Wrong tries used up the last pairing code: the next one is long. */
+  readonly isGuessedAt: boolean
+}
+
+export interface KeptRemoval {
+  readonly id: string
+  /** Log index of the removal; 0 if this device learned of it only by being rejected by a member. */
+  readonly index: number
+  readonly by: string | null
+}
+
+export type SettingsRefused =
+  | { readonly kind: 'newer'; readonly file: string; readonly version: number }
+  | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
+
+export const settingsFile = 'settings.json'
+const settingsVersion = 1
+
+const shape = z.object({
+  version: z.literal(settingsVersion),
+  install: z.string().default(''),
+  name: deviceNameShape,
+  removals: z
+    .array(z.object({ id: z.string(), index: z.int().min(0), by: z.string().nullable() }))
+    .default([]),
+  peerPort: z.int().min(0).max(65_535).default(0),
+  apiPort: z.int().min(0).max(65_535).default(0),
+  presence: z.boolean().default(true),
+  isCautionRead: z.boolean().default(false),
+  isGuessedAt: z.boolean().default(false),
+})
+
+/** Null if there is no file yet. Unknown keys are dropped. */
+export async function readSettings(
+  disk: Disk,
+): Promise<Outcome<DeviceSettings | null, SettingsRefused>> {
+  const bytes = await readSmallFile(disk, settingsFile)
+  if (bytes === null) return ok(null)
+  let data: unknown
+  try {
+    data = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
+  } catch {
+    return fail({ kind: 'unreadable', file: settingsFile, message: 'it is not JSON' })
+  }
+  const version = z.object({ version: z.int() }).safeParse(data)
+  if (version.success && version.data.version > settingsVersion) {
+    return fail({ kind: 'newer', file: settingsFile, version: version.data.version })
+  }
+  const parsed = shape.safeParse(data)
+  if (!parsed.success) {
+    const message = parsed.error.issues[0]?.message ?? 'it does not have the right shape'
+    return fail({ kind: 'unreadable', file: settingsFile, message })
+  }
+  const { version: _, ...settings } = parsed.data
+  return ok(settings)
+}
+
+export async function writeSettings(disk: Disk, settings: DeviceSettings): Promise<void> {
+  const text = JSON.stringify({ version: settingsVersion, ...settings }, null, 2)
+  await replaceFile(disk, settingsFile, new TextEncoder().encode(`${text}\n`))
+}

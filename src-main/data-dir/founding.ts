@@ -1,0 +1,82 @@
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import {
+  addressesMax,
+  type MemberEntry,
+  type MemberTable,
+} from '../../src-shared/members/member.ts'
+import { freeze, putMembers } from '../../src-shared/notes/replicated/state.ts'
+import type { MembershipsPorts } from '../app/membership/current-membership.ts'
+import type { Disk } from '../disk/disk.ts'
+import type { Identity } from '../identity/identity.ts'
+import { openJournal } from '../journal/open.ts'
+import type { LastState } from '../pairing/migration/last-state.ts'
+import type { ConfState } from '../raft/entry.ts'
+import { emptyConfState } from '../raft/log/memory-storage.ts'
+import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
+import { writeParent } from './parent-file.ts'
+
+export interface Founding {
+  readonly from: Pick<LastState, 'state' | 'clusterId' | 'agreedIndex' | 'logEnd'>
+  /** The founder's identity in the new group. */
+  readonly identity: Identity
+  readonly name: string
+  readonly addresses: readonly string[]
+  readonly at: string
+  /** Loads the texts that `from.state` does not hold. */
+  readonly freezing?: Freezing
+}
+
+/**
+ * Writes the log of a new one-member group, as a single snapshot of the old group's last state. The indices continue from the
+ * old log, because notes store log indices. The founder thus never starts with an empty log.
+ */
+export async function foundFrom(
+  disk: Disk,
+  ports: Pick<MembershipsPorts, 'clock' | 'random'>,
+  founding: Founding,
+): Promise<void> {
+  const { from, at } = founding
+  const opened = await openJournal(disk, ports)
+  if (!opened.ok) throw new Error(`${opened.error.file}: ${opened.error.message}`)
+  const { journal } = opened.value
+  try {
+    const { state, clusterId, agreedIndex, logEnd } = from
+    // A log that lost its tail may end before the applied index.
+    const index = Math.max(logEnd.index, agreedIndex, 1)
+    const term = Math.max(logEnd.term, 1)
+    const founder = founderOf(founding, index)
+    const confState: ConfState = { ...emptyConfState, voters: [BigInt(founder.id)] }
+    putMembers(state, successors(state.members, founder, index))
+    await journal.saveSnapshot(
+      { index, term, confState },
+      frozenRecords(freeze(state), founding.freezing),
+      0,
+    )
+    // After this index the old group may have committed different entries.
+    await writeParent(disk, { clusterId, index: agreedIndex, at })
+  } finally {
+    await journal.close()
+  }
+}
+
+function founderOf({ identity, name, addresses }: Founding, index: number): MemberEntry {
+  const { nodeId: id, credential } = identity
+  const times = { addedAt: index, changedAt: index, removedAt: null, removedBy: null }
+  return { id, name, addresses: addresses.slice(0, addressesMax), pin: credential.pin, ...times }
+}
+
+/** Marks all old members as removed: their ids are rejected in the new group, but their names stay known. */
+function successors(before: MemberTable, founder: MemberEntry, index: number): MemberTable {
+  const table = new Map<DeviceId, MemberEntry>()
+  for (const member of before.values()) {
+    const { removedAt, removedBy } = member
+    const isGone = removedAt !== null
+    table.set(member.id, {
+      ...member,
+      removedAt: isGone ? removedAt : index,
+      removedBy: isGone ? removedBy : founder.id,
+      changedAt: isGone ? member.changedAt : index,
+    })
+  }
+  return table.set(founder.id, founder)
+}

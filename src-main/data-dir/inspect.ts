@@ -1,0 +1,256 @@
+import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { readSmallFile } from '../disk/durable.ts'
+import { NewerHistory, readHistory } from '../history/storage/history-file.ts'
+import { isFirstRelease, readFirstIdentity, readIdentity } from '../identity/identity.ts'
+import { fileVault } from '../identity/vault.ts'
+import {
+  type Examination,
+  examineJournal,
+  type JournalFinding,
+  type JournalVerdict,
+} from '../journal/examine.ts'
+import { openOutbox } from '../outbox/outbox.ts'
+import { listLogs } from '../outbox/outbox-files.ts'
+import { scan } from '../store/scan.ts'
+import { readOldOutbox } from '../upgrade/old-outbox.ts'
+import { readSettings, settingsFile } from './device-settings.ts'
+import { inboxDir, intentFile, invitationFile, joiningDir, membershipDirs } from './layout.ts'
+import { litterIn } from './stale-files.ts'
+import { lossWords, unsentMissing } from './unsent-mark.ts'
+
+/**
+ * Read-only check of a data directory that no process is using. `examineJournal` checks the log and its snapshots; this function
+ * adds all other files.
+ */
+export async function checkUp(disk: Disk): Promise<Examination> {
+  const halfWay = await guarded(intentFile, () => intentFindings(disk))
+  // A membership switch is half done, so missing directories would be false alarms.
+  if (halfWay.length > 0) return { verdict: verdictOf(halfWay), findings: halfWay, summary: null }
+  const journal = await examineJournal(disk)
+  const findings = [
+    ...journal.findings,
+    ...(await guarded('identity', () => membershipFindings(disk))),
+    ...(await guarded(settingsFile, () => settingsFindings(disk))),
+    ...(await guarded('.', () => topFindings(disk))),
+  ]
+  return { verdict: verdictOf(findings), findings, summary: journal.summary }
+}
+
+async function membershipFindings(disk: Disk): Promise<JournalFinding[]> {
+  // An unreadable identity is reported below.
+  if (await isFirstRelease(disk).catch(() => false)) return firstReleaseFindings(disk)
+  return [
+    ...(await guarded('identity', () => identityFindings(disk))),
+    ...(await guarded('outbox', () => outboxFindings(disk))),
+    ...(await guarded('notes', () => notesFindings(disk))),
+    ...(await guarded('history', () => historyFindings(disk))),
+  ]
+}
+
+/** The conversion needs the journal, the identity and the outbox. It takes what it can read of the histories. */
+async function firstReleaseFindings(disk: Disk): Promise<JournalFinding[]> {
+  const identity = await readFirstIdentity(disk)
+  if (!identity.ok) {
+    const { file, message } = identity.error
+    return [damaged(file, `Who this device is cannot be read: ${message}.`, restoreAdvice)]
+  }
+  const { pending, isDamaged } = await readOldOutbox(disk, () => null)
+  const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
+  const isLacking = isDamaged || (await unsentMissing(disk, pending)) > 0
+  return [
+    note('identity', toConvert),
+    ...(isLacking ? [damaged('outbox', 'Some pending edits cannot be read.', missingAdvice)] : []),
+    ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
+  ]
+}
+
+const toConvert =
+  'An earlier release of Quire wrote this directory. The next start converts it, and keeps the old files in old/. The device is then a group of one.'
+
+function verdictOf(findings: readonly JournalFinding[]): JournalVerdict {
+  if (findings.some(({ severity }) => severity === 'damaged')) return 'damaged'
+  return findings.some(({ severity }) => severity === 'repairable') ? 'repairable' : 'sound'
+}
+
+/** Reports a read error as damage, so that an unreadable file never counts as sound. */
+async function guarded(
+  file: string,
+  look: () => Promise<JournalFinding[]>,
+): Promise<JournalFinding[]> {
+  try {
+    return await look()
+  } catch (cause) {
+    if (!(cause instanceof DiskFailed)) throw cause
+    return [damaged(cause.file || file, `It cannot be read: ${cause.message}.`, diskAdvice)]
+  }
+}
+
+const diskAdvice = 'Check the disk and its permissions, then run doctor again.'
+const updateAdvice =
+  'Update Quire on this device to the version that wrote this directory, or a later one.'
+const restoreAdvice =
+  'Restore the directory from a backup, or start from an empty directory and add this device to its group again.'
+
+async function identityFindings(disk: Disk): Promise<JournalFinding[]> {
+  const present = new Set<string>()
+  for (const dir of membershipDirs) if ((await disk.names(dir)).length > 0) present.add(dir)
+  const read = await readIdentity(disk, fileVault)
+  if (!read.ok) {
+    const { kind, file, message } = read.error
+    if (kind === 'locked') return [note(file, `Its key was not looked at: ${message}.`)]
+    const words = `Who this device is cannot be read: ${message}.`
+    return [damaged(file, words, kind === 'newer' ? updateAdvice : restoreAdvice)]
+  }
+  if (read.value === null && present.has('wal')) {
+    return [damaged('identity', 'It is missing, though there is a log.', restoreAdvice)]
+  }
+  if (present.has('wal')) return []
+  return ['snap', 'notes', 'outbox']
+    .filter((dir) => present.has(dir))
+    .map((dir) => damaged('wal', `It is missing, though ${dir} is there.`, restoreAdvice))
+}
+
+async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
+  const opened = await openOutbox(disk, { dir: 'outbox' })
+  if (!opened.ok) {
+    const { error } = opened
+    return error.kind === 'newer'
+      ? [newer(error.file, error.version)]
+      : [damaged(error.file, `It cannot be read: ${error.message}.`, diskAdvice)]
+  }
+  const { litter } = await listLogs(disk, 'outbox')
+  const { notices, pending } = opened.value
+  const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
+  const missing = await unsentMissing(disk, pending)
+  return [
+    ...(missing === 0 ? [] : [damaged('outbox', lossWords(missing, []) ?? '', missingAdvice)]),
+    ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
+      if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
+      if (kind === 'torn') return [{ ...repairable(file, message), offset }]
+      const advice = 'Start Quire: it shows what can be read and sets the file aside, whole.'
+      return [{ ...damaged(file, message, advice), offset }]
+    }),
+    ...litter.map((file) => repairable(file, interrupted)),
+    ...(edits === 0 ? [] : [note('outbox', waiting(edits, pending.length))]),
+  ]
+}
+
+const missingAdvice =
+  'Put back what was removed from outbox/, or a backup of the whole directory, before Quire is started.'
+
+function waiting(edits: number, notes: number): string {
+  const what = `${edits} ${edits === 1 ? 'edit' : 'edits'} in ${notes} ${notes === 1 ? 'note' : 'notes'}`
+  return `Kept on this device until the others have it: ${what}.`
+}
+
+/** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
+async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
+  const { damaged: spoiled, litter } = await scan(disk, 'notes')
+  return [
+    ...spoiled.map(({ file, reason }) => repairable(file, `${reason} ${rebuilt}`)),
+    ...litter.map((file) => repairable(file, interrupted)),
+  ]
+}
+
+const rebuilt = 'The next start sets it aside and makes it anew from the log and its snapshot.'
+const interrupted = 'It belongs to a step that was interrupted. The next start removes it.'
+
+/** A crash leaves a valid prefix. The rest is repairable: the log or another device supplies those versions again. */
+async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
+  const findings: JournalFinding[] = []
+  for (const name of await disk.names('history')) {
+    const file = `history/${name}`
+    if (name.endsWith('.tmp')) findings.push(repairable(file, interrupted))
+    if (!/\.(hist|part)$/.test(name)) continue
+    try {
+      const { isTorn, size } = await readHistory(disk, [file], () => undefined)
+      if (isTorn) findings.push({ ...repairable(file, versionsBehind), offset: size })
+    } catch (cause) {
+      if (!(cause instanceof NewerHistory)) throw cause
+      const words = 'It was written by a newer version of Quire.'
+      findings.push(damaged(file, words, updateAdvice))
+    }
+  }
+  return findings
+}
+
+const versionsBehind =
+  'What is behind this byte does not read back. The notes themselves do not need it; the versions that it told of come back from the log or from another device.'
+
+async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
+  const read = await readSettings(disk)
+  if (read.ok) return []
+  const { error } = read
+  if (error.kind === 'newer') return [newer(error.file, error.version)]
+  const advice = 'Mend it, or remove it: then the name of this device has to be given again.'
+  return [damaged(error.file, `It cannot be read: ${error.message}.`, advice)]
+}
+
+const known = [
+  ...membershipDirs.map((dir) => `${dir}/`),
+  ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, 'set-aside/'],
+  ...[settingsFile, 'lock', 'lock.guard'],
+]
+
+async function topFindings(disk: Disk): Promise<JournalFinding[]> {
+  const names = await disk.names('')
+  const litter = await litterIn(disk)
+  const strange = names.filter((name) => !known.includes(name) && !litter.includes(name))
+  return [
+    ...litter.map((file) => repairable(file, interrupted)),
+    ...strange.flatMap(strangerFinding),
+    ...((await hasFiles(disk, joiningDir, names)) ? [await joiningFinding(disk)] : []),
+    ...(names.includes('old/')
+      ? [note('old', 'Earlier memberships of this device lie here. They are not checked.')]
+      : []),
+  ]
+}
+
+async function joiningFinding(disk: Disk): Promise<JournalFinding> {
+  const isInvited = (await readSmallFile(disk, invitationFile)) !== null
+  return isInvited
+    ? note(joiningDir, 'This device is being added to a group. The next start goes on with that.')
+    : repairable(joiningDir, 'A joining came to nothing. The next start removes it.')
+}
+
+async function intentFindings(disk: Disk): Promise<JournalFinding[]> {
+  const names = await disk.names('')
+  return names.includes(intentFile) ? [repairable(intentFile, changingGroups)] : []
+}
+
+const changingGroups =
+  'This device was stopped while one membership took the place of another. Start Quire: it finishes that. Then run doctor again.'
+
+async function hasFiles(disk: Disk, dir: string, names: readonly string[]): Promise<boolean> {
+  if (!names.includes(`${dir}/`)) return false
+  for (const name of await disk.names(dir)) {
+    if (!name.endsWith('/')) return true
+    if ((await disk.names(`${dir}/${name.slice(0, -1)}`)).length > 0) return true
+  }
+  return false
+}
+
+function strangerFinding(name: string): JournalFinding[] {
+  if (name === 'api.json')
+    return [note(name, 'It was left by a process that did not stop cleanly.')]
+  return [note(name, 'Quire does not know this.')]
+}
+
+const nowhere = { offset: null, entryIndex: null } as const
+
+function damaged(file: string, message: string, advice: string): JournalFinding {
+  return { ...nowhere, severity: 'damaged', file, message, advice }
+}
+
+function repairable(file: string, message: string): JournalFinding {
+  return { ...nowhere, severity: 'repairable', file, message, advice: null }
+}
+
+function note(file: string, message: string): JournalFinding {
+  return { ...nowhere, severity: 'note', file, message, advice: null }
+}
+
+function newer(file: string, version: number): JournalFinding {
+  const words = `It was written by a newer version of Quire (format ${version}).`
+  return damaged(file, words, updateAdvice)
+}

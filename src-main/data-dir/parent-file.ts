@@ -1,0 +1,39 @@
+import { z } from 'zod'
+import type { Disk } from '../disk/disk.ts'
+import { readSmallFile, replaceFile } from '../disk/durable.ts'
+
+/** The group that this one was recovered from, and the last index that the recovering device knew to be committed. */
+export interface Parent {
+  readonly clusterId: string
+  readonly index: number
+  /** ISO 8601 UTC. */
+  readonly at: string
+}
+
+/** Stored with the identity, so that both move together. */
+const parentFile = 'identity/parent.json'
+const shape = z.object({
+  version: z.literal(1),
+  clusterId: z.string(),
+  index: z.int().min(0),
+  at: z.string(),
+})
+
+export async function writeParent(disk: Disk, parent: Parent): Promise<void> {
+  const text = JSON.stringify({ version: 1, ...parent })
+  await replaceFile(disk, parentFile, new TextEncoder().encode(`${text}\n`))
+}
+
+/** Null if the group was not recovered from another one, or the file is unreadable. */
+export async function readParent(disk: Disk): Promise<Parent | null> {
+  const bytes = await readSmallFile(disk, parentFile)
+  if (bytes === null) return null
+  try {
+    const parsed = shape.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
+    if (!parsed.success) return null
+    const { clusterId, index, at } = parsed.data
+    return { clusterId, index, at }
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,222 @@
+import { assert } from '../../src-shared/base/assert.ts'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Random } from '../../src-shared/base/random.ts'
+import type { MemberLimits } from '../app/membership/membership-options.ts'
+import { AddressHints } from '../cluster/discovery/address-hints.ts'
+import { PeerRecords } from '../cluster/peer-records.ts'
+import { Hours, hourMs } from '../cluster/uptime.ts'
+import type { Disk } from '../disk/disk.ts'
+import { openJournal } from '../journal/open.ts'
+import { type Outbox, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
+import { type ConfState, type Entry, nobody, type SnapshotMetadata } from '../raft/entry.ts'
+import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
+import type { Journal, Log, Recovered } from '../replica/ports.ts'
+import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
+import { closedJournal, readForLooking } from '../state/read-only-log.ts'
+import { NoteFileStore } from '../store/file-store.ts'
+import type { NoteStore } from '../store/note-store.ts'
+import { forgetUnsentMark, lossWords, unsentMissing } from './unsent-mark.ts'
+
+export const notesDir = 'notes'
+
+/** A membership's opened files and the state read from them. */
+export interface Recovery {
+  readonly journal: Journal
+  readonly storage: MemoryStorage
+  readonly outbox: Outbox
+  readonly pending: OutboxOpened['pending']
+  readonly agreed: OutboxOpened['agreed']
+  readonly store: NoteStore
+  readonly peerRecords: PeerRecords
+  readonly hints: AddressHints
+  readonly hours: Hours
+  /** Index and configuration of the restored snapshot; 0 and empty without a snapshot. */
+  readonly applied: number
+  readonly confState: ConfState
+  /** The log has lost acknowledged entries. The membership is read-only and takes no part in Raft. */
+  readonly isForgetful: boolean
+  /** Repairs to report to the user. The journal may append more later. */
+  readonly notices: readonly string[]
+  /** Message for the user about outbox edits that cannot be read; null if none are missing. */
+  readonly loss: string | null
+}
+
+/** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
+export interface RecoverRefused {
+  readonly kind: 'damaged' | 'newer' | 'disk'
+  /** Which file, what was found, what to do: for a person. */
+  readonly message: string
+}
+
+export interface RecoverOptions {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly machine: StateMachine
+  readonly offload?: Offload
+  readonly limits?: Pick<
+    MemberLimits,
+    'segmentBytes' | 'outboxGarbageBytes' | 'hourMs' | 'putOffMs'
+  >
+}
+
+/** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
+export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverRefused>> {
+  const { disk, clock, random, log, machine } = options
+  const notices: string[] = []
+  const onNotice = ({ file, message }: { file: string; message: string }) => {
+    log.warn(`journal: ${file}: ${message}`)
+    notices.push(`${file}: ${message}`)
+  }
+  let restoring = machine.restoring(true)
+  const restore = () => {
+    restoring = machine.restoring(true)
+    return restoring.take
+  }
+  const segmentBytesMax = options.limits?.segmentBytes
+  const opened = await openJournal(disk, { clock, random, onNotice, restore, segmentBytesMax })
+  if (!opened.ok) {
+    const { kind, file, message, advice } = opened.error
+    const mayBeRead = kind === 'behind-its-mark' && (await readForLooking(disk, machine))
+    if (mayBeRead) return openFiles(options, { ...nothingLogged, notices: [`${file}: ${message}`] })
+    const as = kind === 'newer-format' ? 'newer' : kind === 'disk' ? 'disk' : 'damaged'
+    return fail({ kind: as, message: `${file}: ${message} ${advice}` })
+  }
+  const { journal, recovered } = opened.value
+  if (recovered.snapshot !== null) {
+    const finished = finish(restoring, recovered.snapshot)
+    if (!finished.ok) return closing(journal, finished.error)
+  }
+  assert(
+    machine.index === (recovered.snapshot?.index ?? 0),
+    'the state stands where the log begins',
+  )
+  return openFiles(options, { journal, recovered, isForgetful: false, notices })
+}
+
+/** The result of opening the journal. */
+interface Logged {
+  readonly journal: Journal
+  readonly recovered: Recovered
+  readonly isForgetful: boolean
+  readonly notices: string[]
+}
+
+const nothingLogged: Omit<Logged, 'notices'> = {
+  journal: closedJournal,
+  recovered: { hardState: { term: 0, vote: nobody, commit: 0 }, snapshot: null, entries: [] },
+  isForgetful: true,
+}
+
+/** Opens all files of the membership other than the journal. */
+async function openFiles(
+  { disk, clock, log, limits, offload }: RecoverOptions,
+  { journal, recovered, isForgetful, notices }: Logged,
+): Promise<Outcome<Recovery, RecoverRefused>> {
+  const peerRecords = await PeerRecords.open({ disk, clock, log })
+  if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
+  const outbox = await openOutbox(disk, {
+    dir: 'outbox',
+    isSynced: true,
+    offload,
+    garbageBytesMax: limits?.outboxGarbageBytes,
+  })
+  if (!outbox.ok) return closing(journal, refusedFile('outbox', outbox.error))
+  const store = new NoteFileStore(disk, {
+    putOffMs: limits?.putOffMs,
+    clock,
+    dir: notesDir,
+    offload,
+    failed: (failure) => log.error(`store: ${failure.message}; it is rebuilt at the next start`),
+  })
+  const loss = await lossOf(disk, outbox.value)
+  if (loss !== null) log.error(`outbox: ${loss}`)
+  notices.push(...outbox.value.notices.map(describeNotice))
+  const storage = new MemoryStorage()
+  const { snapshot, hardState, entries } = recovered
+  if (snapshot !== null) storage.applySnapshot({ data: null, metadata: snapshot })
+  storage.setHardState(hardState)
+  storage.append(packed(entries))
+  return ok({
+    journal,
+    storage,
+    outbox: outbox.value.outbox,
+    pending: outbox.value.pending,
+    agreed: outbox.value.agreed,
+    store,
+    peerRecords: peerRecords.value,
+    hints: await AddressHints.open({ disk, clock, log }),
+    hours: await Hours.open({ disk, clock, log, hourMs: limits?.hourMs ?? hourMs }),
+    applied: snapshot?.index ?? 0,
+    confState: snapshot?.confState ?? emptyConfState,
+    isForgetful,
+    notices,
+    loss,
+  })
+}
+
+async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<string | null> {
+  const missing = await unsentMissing(disk, pending)
+  await forgetUnsentMark(disk)
+  const damaged = notices.filter(({ kind }) => kind === 'damaged')
+  return lossWords(
+    missing,
+    damaged.map(({ asideAs }) => asideAs),
+  )
+}
+
+/** Copies the payloads into one buffer. As read, they are views that keep the log's whole read buffers alive. */
+function packed(entries: readonly Entry[]): readonly Entry[] {
+  const length = entries.reduce((sum, { data }) => sum + (data?.length ?? 0), 0)
+  const piece = new Uint8Array(length)
+  let at = 0
+  return entries.map((entry) => {
+    if (entry.data === null) return entry
+    const from = at
+    at += entry.data.length
+    piece.set(entry.data, from)
+    return { ...entry, data: piece.subarray(from, at) }
+  })
+}
+
+function finish(restoring: Restoring, snapshot: SnapshotMetadata): Outcome<null, RecoverRefused> {
+  try {
+    restoring.finish(snapshot)
+    return ok(null)
+  } catch (error) {
+    if (!(error instanceof SnapshotUnreadable)) throw error
+    const kind = error.refused.kind === 'newer' ? 'newer' : 'damaged'
+    return fail({ kind, message: `snap: ${error.message}.` })
+  }
+}
+
+async function closing(
+  journal: Journal,
+  refused: RecoverRefused,
+): Promise<Outcome<never, RecoverRefused>> {
+  await journal.close()
+  return fail(refused)
+}
+
+type FileRefused =
+  | { readonly kind: 'newer'; readonly file: string; readonly version: number }
+  | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
+
+function refusedFile(folder: string, refused: FileRefused): RecoverRefused {
+  if (refused.kind === 'newer') return newerFile(refused.file)
+  return { kind: 'disk', message: `${folder}: ${refused.file}: ${refused.message}.` }
+}
+
+function newerFile(file: string): RecoverRefused {
+  const message = `${file}: written by a newer version of Quire. Update Quire on this device.`
+  return { kind: 'newer', message }
+}
+
+function describeNotice(notice: OutboxOpened['notices'][number]): string {
+  const { kind, file, offset, asideAs, behind } = notice
+  if (kind === 'torn') return `${file}: the last write before a crash was cut off at ${offset}.`
+  return `${file}: unreadable from byte ${offset} on; ${behind.length} notes may lack pending edits. Set aside as ${asideAs}.`
+}

@@ -1,0 +1,26 @@
+import type { Disk } from '../disk/disk.ts'
+import { isTransient, removeIfThere, syncFound } from '../disk/durable.ts'
+
+/** Files that a killed process may leave at the top of a data directory: temporary files, and the zip of an import. */
+const patterns = [
+  /^import-\d+\.zip$/,
+  /^lock\.(tmp|ask|copy)$/,
+  /^(api|settings|switch)\.json\.tmp$/,
+] as const
+
+/** Top level only: each module cleans its own subdirectory. */
+export async function litterIn(disk: Disk): Promise<readonly string[]> {
+  const names = await disk.names('')
+  return names.filter((name) => patterns.some((pattern) => pattern.test(name)))
+}
+
+/** Best effort: a full or read-only disk or a busy file is not an error. */
+export async function clearLitter(disk: Disk): Promise<void> {
+  for (const name of await litterIn(disk)) {
+    await removeIfThere(disk, name).catch((cause: unknown) => {
+      if (!isTransient(cause)) throw cause
+    })
+  }
+  // The names are used again, and a crash must not put an old content in the place of the new.
+  await syncFound(disk, '')
+}

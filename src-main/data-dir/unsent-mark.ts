@@ -1,0 +1,45 @@
+import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import type { Disk } from '../disk/disk.ts'
+import { isTransient, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
+
+/**
+ * Records how many edits were in the outbox at shutdown, so that a deleted or truncated outbox can be detected. That is why it
+ * is stored with the identity. The file exists only while the device is stopped, when the count cannot change.
+ *
+ * {"version": 1, "commands": 3}
+ */
+export const unsentMarkFile = 'identity/unsent.json'
+const version = 1
+
+/** Call after closing the outbox, with the number of commands left in it. */
+export async function markUnsent(disk: Disk, commands: number): Promise<void> {
+  if (commands === 0) return
+  await replaceFile(disk, unsentMarkFile, writeJson({ version, commands }))
+}
+
+/** Call before writing to the outbox again. If the disk is not writable, mark and outbox both stay unchanged. */
+export async function forgetUnsentMark(disk: Disk): Promise<void> {
+  await removeForGood(disk, unsentMarkFile).catch((cause: unknown) => {
+    if (!isTransient(cause)) throw cause
+  })
+}
+
+/** How many of the edits recorded at shutdown are missing from the outbox now. */
+export async function unsentMissing(disk: Disk, pending: readonly PendingNote[]): Promise<number> {
+  const bytes = await readSmallFile(disk, unsentMarkFile)
+  const mark = bytes === null ? null : readJson(bytes)
+  if (!isFields(mark) || mark.version !== version || !isCount(mark.commands)) return 0
+  return Math.max(
+    0,
+    mark.commands - pending.reduce((sum, { commands }) => sum + commands.length, 0),
+  )
+}
+
+/** Message for the user; null if nothing is known to be lost. `asides`: the new names of the damaged files. */
+export function lossWords(missing: number, asides: readonly string[]): string | null {
+  if (missing === 0 && asides.length === 0) return null
+  const what = missing === 0 ? 'Some edits' : missing === 1 ? '1 edit' : `${missing} edits`
+  const kept = asides.length === 0 ? '' : ` The damaged file is kept as ${asides.join(', ')}.`
+  return `${what} that only this device had can no longer be read.${kept} All other notes and edits are whole.`
+}

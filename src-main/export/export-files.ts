@@ -1,0 +1,133 @@
+import type { FileRecord } from '../../src-shared/files/file.ts'
+import { addressOf, sourceOf } from '../../src-shared/files/file.ts'
+import { folded } from '../../src-shared/files/fold.ts'
+import { type FileMatch, FileNames, linksIn } from '../../src-shared/files/links.ts'
+import { joinedPath } from '../../src-shared/markdown/paths.ts'
+import { manifestName } from '../../src-shared/notes/file-names.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import {
+  type ExportedNote,
+  type ExportPath,
+  foldersOf,
+  originPath,
+  portablePath,
+} from './export-paths.ts'
+
+export interface ExportedFile {
+  /** Path inside the export. */
+  readonly path: string
+  readonly file: FileRecord
+}
+
+/**
+ * Chooses the export paths of attachments. An imported file returns to its original path. A file added in Quire goes where the
+ * links to it point, so that other programs find it; it is repeated if notes in several folders link to it.
+ *
+ * If two files want one path, an imported file wins, then the file linked first. The other is stored under its full address.
+ * The manifest maps the paths back to names, and `ExportLinks` changes the links that no longer fit.
+ */
+export function exportFiles(
+  notes: readonly ExportPath<ExportedNote>[],
+  records: Iterable<FileRecord>,
+): readonly ExportedFile[] {
+  const files = [...records].filter(({ state }) => state === 'kept').sort(byAddress)
+  if (files.length === 0) return []
+  const places = new Places(notes.map(({ path }) => path))
+  const [brought, added] = [files.filter(isBrought), files.filter((file) => !isBrought(file))]
+  const displaced = brought.filter((file) => !places.put(file.path, file))
+  for (const file of displaced) places.putSomewhere(file)
+  const names = new FileNames(files)
+  for (const { path, note } of notes) {
+    for (const { path: written, file } of filesIn(note, names)) {
+      if (isAsBrought(path, note, file)) continue
+      const place = joinedPath(
+        path.slice(0, Math.max(0, path.lastIndexOf('/'))),
+        written.normalize(),
+      )
+      if (place !== null) places.put(place, file)
+    }
+  }
+  for (const file of added) {
+    if (!places.has(file)) places.putSomewhere(file)
+  }
+  return places.all
+}
+
+/** The files that these notes link to, for a partial export. */
+export function filesShownIn(
+  notes: readonly Linking[],
+  records: Iterable<FileRecord>,
+): readonly FileRecord[] {
+  const names = new FileNames([...records].filter(({ state }) => state === 'kept'))
+  return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
+}
+
+function isBrought({ source }: FileRecord): boolean {
+  return source !== ''
+}
+
+/** True if note and file keep their original paths, so that the link works as it did before the import. */
+export function isAsBrought(path: string, note: ExportedNote, file: FileRecord): boolean {
+  const source = sourceOf(note.origin?.taken.source ?? '')
+  return originPath(note) === path && file.source === source && isBrought(file)
+}
+
+type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>
+
+function filesIn(note: Linking, names: FileNames): readonly FileMatch[] {
+  const links = note.fileLinks ?? (names.mayBeLinkedFrom(note.body) ? linksIn(note.body) : [])
+  const home = homeOfNote(note.origin)
+  return links.flatMap((link) => names.match(link, home) ?? [])
+}
+
+/** The paths assigned so far in the export. */
+class Places {
+  readonly #taken: Set<string>
+  readonly #folders: Set<string>
+  readonly #files = new Map<string, ExportedFile>()
+  readonly #placed = new Set<FileRecord>()
+
+  constructor(notes: readonly string[]) {
+    this.#taken = new Set([...notes, manifestName].map(folded))
+    this.#folders = new Set([...this.#taken].flatMap(foldersOf))
+  }
+
+  get all(): readonly ExportedFile[] {
+    return [...this.#files.values()].sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  has(file: FileRecord): boolean {
+    return this.#placed.has(file)
+  }
+
+  /** False if a note, a folder or another file has the path, or if some system rejects it. */
+  put(path: string, file: FileRecord): boolean {
+    return portablePath(path) === path && this.#take(path, file)
+  }
+
+  #take(path: string, file: FileRecord): boolean {
+    const key = folded(path)
+    const there = this.#files.get(key)
+    if (this.#taken.has(key) || (there !== undefined && there.file !== file)) return false
+    const folders = foldersOf(key)
+    const isFile = (folder: string) => this.#taken.has(folder) || this.#files.has(folder)
+    if (this.#folders.has(key) || folders.some(isFile)) return false
+    for (const folder of folders) this.#folders.add(folder)
+    if (there === undefined) this.#files.set(key, { path, file })
+    this.#placed.add(file)
+    return true
+  }
+
+  putSomewhere(file: FileRecord): void {
+    if (this.#take(portablePath(file.path), file)) return
+    const address = portablePath(addressOf(file))
+    for (let number = 1; ; number++) {
+      const path = number === 1 ? address : `${number}/${address}`
+      if (this.#take(path, file)) return
+    }
+  }
+}
+
+function byAddress(a: FileRecord, b: FileRecord): number {
+  return addressOf(a) < addressOf(b) ? -1 : 1
+}

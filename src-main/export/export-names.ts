@@ -1,0 +1,49 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { homeOf } from '../../src-shared/files/links.ts'
+import { NameTable } from '../../src-shared/links/name-table.ts'
+import { namesOf, pathOf } from '../../src-shared/links/note-names.ts'
+import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
+import { nameKey, PathIndex } from '../../src-shared/markdown/paths.ts'
+import { withField } from '../../src-shared/notes/replicated/field-map.ts'
+import { derivedTitle } from '../../src-shared/notes/title.ts'
+import { type ExportedNote, type ExportPath, originPath } from './export-paths.ts'
+
+/** Finds links to notes whose file is not named like them: "Plan: May" is exported as `Plan May.md`, a second "Plan" as `Plan (2).md`. */
+export class ExportNames {
+  readonly #inQuire = new NameTable()
+  readonly #inExport = new PathIndex<NoteId>()
+  /** The export paths that differ from their note's path. */
+  readonly #differing = new Map<NoteId, string>()
+
+  constructor(notes: readonly ExportPath<ExportedNote>[]) {
+    for (const { path, note } of notes) {
+      const fields = withField(note.names ?? {}, { field: 'notebook', value: note.notebook })
+      const title = note.title ?? derivedTitle(note.body, note.origin?.path)
+      const names = namesOf({ ...note, fields, title })
+      this.#inQuire.set(names)
+      this.#inExport.add({ source: '', path }, note.id)
+      const isSame =
+        path === originPath(note) || nameKey(path) === nameKey(pathOf(names) + names.ending)
+      if (!isSame) this.#differing.set(note.id, path)
+    }
+  }
+
+  /** False if every link to a note works as it is written. */
+  get isAnyDiffering(): boolean {
+    return this.#differing.size > 0
+  }
+
+  /** The export path of the link's note, if another editor would not find it by the link. Otherwise null. */
+  missedPath(link: MarkdownLink, { path, note }: ExportPath<ExportedNote>): string | null {
+    const from = this.#inQuire.get(note.id)
+    if (from === undefined || link.isLoose || link.path === '') return null
+    const isWiki = link.kind === 'wiki'
+    const id = this.#inQuire.resolve(from, { form: isWiki ? 'wiki' : 'markdown', name: link.path })
+      ?.note.id
+    const target = id === undefined ? undefined : this.#differing.get(id)
+    if (target === undefined) return null
+    const order = isWiki ? 'root-first' : 'folder-first'
+    const found = this.#inExport.find([link.path, `${link.path}.md`], homeOf('', path), order)
+    return found === id ? null : target
+  }
+}

@@ -1,0 +1,200 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { withinBytes } from '../../src-shared/base/utf8.ts'
+import { nameFieldsIn, namesOf, renamedField } from '../../src-shared/links/note-names.ts'
+import { draftOf } from '../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
+import { type FieldValues, shownFields } from '../../src-shared/notes/fields.ts'
+import {
+  avoidReservedName,
+  notebookOfPath,
+  noteEndings,
+} from '../../src-shared/notes/file-names.ts'
+import { type FieldMap, withField } from '../../src-shared/notes/replicated/field-map.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { derivedTitle } from '../../src-shared/notes/title.ts'
+import { checkedPath } from './markdown-file.ts'
+
+/** The fields of a note needed for export. `body` may be the committed text or include pending edits. */
+export type ExportedNote = Pick<
+  Note,
+  'id' | 'title' | 'body' | 'tags' | 'origin' | 'rev' | 'createdAt' | 'updatedAt'
+> &
+  FieldValues & {
+    /** The fields that renames have left; see note-names.ts. */
+    readonly names?: FieldMap
+    /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
+    readonly fileLinks?: readonly string[]
+  }
+
+/** The note with its pending edits; null if it is trashed or purged. */
+export function exportedNote(
+  id: NoteId,
+  note: Note | null,
+  pending: PendingNote | null,
+): ExportedNote | null {
+  const chosen = chosenNote(id, note, pending)
+  return chosen?.trashed === true ? null : chosen
+}
+
+/** Like `exportedNote`, for a note that the user selected: it is exported even if trashed. */
+export function chosenNote(
+  id: NoteId,
+  note: Note | null,
+  pending: PendingNote | null,
+): (ExportedNote & { readonly trashed: boolean }) | null {
+  const draft = draftOf(note, pending)
+  if (draft === null || draft.purged) return null
+  const { text: body, purged: _purged, fields, ...facts } = draft
+  // Only committed text has a revision.
+  const rev = note !== null && note.body === body ? note.rev : 0
+  return { id, body, rev, ...facts, ...shownFields(fields), ...namesIn(fields) }
+}
+
+function namesIn(fields: FieldMap): Pick<ExportedNote, 'names'> {
+  const names = nameFieldsIn(fields)
+  return Object.keys(names).length === 0 ? {} : { names }
+}
+
+/** The fields that determine a note's export path. */
+export type NamedNote = Pick<
+  ExportedNote,
+  'id' | 'title' | 'body' | 'origin' | 'notebook' | 'createdAt' | 'names'
+>
+
+export interface ExportPath<N> {
+  readonly path: string
+  readonly note: N
+}
+
+/** Limit for a file name made from a title, in UTF-8 bytes. Leaves space for a number and the extension within 255 bytes. */
+export const titleBytesMax = 200
+
+/**
+ * Each note's export path, sorted by path. An imported note keeps its original path unless it was moved or renamed;
+ * only names that some system rejects are changed. Other notes go into their notebook's folder, named after their original file
+ * or their title. On a collision the note that had the path first wins and the other gets a number: `name (2).md`. Paths
+ * are compared case-insensitively, as on most machines.
+ */
+export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath<N>[] {
+  const sorted = Array.from(notes, (note) => ({ note, since: sinceOf(note) }))
+    .sort(bySeniority)
+    .map(({ note }) => note)
+  const folders = new Set(sorted.flatMap((note) => foldersOf(wantedPath(note)).map(folded)))
+  const taken = new Taken()
+  const paths: ExportPath<N>[] = []
+  const late: { wanted: string; note: N }[] = []
+  for (const note of sorted) {
+    const wanted = wantedPath(note)
+    const isOwn = wanted === keptPath(note) && !folders.has(folded(wanted))
+    if (isOwn && taken.add(wanted)) paths.push({ path: wanted, note })
+    else late.push({ wanted, note })
+  }
+  for (const folder of folders) taken.add(folder)
+  for (const { wanted, note } of late) paths.push({ path: taken.numbered(wanted), note })
+  return paths.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
+}
+
+/** The original path; null if the note was not imported or has moved to another notebook. */
+function keptPath(note: NamedNote): string | null {
+  const path = originPath(note)
+  return path !== null && notebookOfPath(path) === note.notebook ? path : null
+}
+
+function wantedPath(note: NamedNote): string {
+  const path = originPath(note)
+  const own = path?.slice(path.lastIndexOf('/') + 1)
+  const isTitled = own === undefined || note.names?.[renamedField] === true
+  const name = isTitled ? fileNameOf(note) + (parted(own ?? '').ending || '.md') : everywhere(own)
+  const kept = keptPath(note)
+  if (kept !== null) return [...kept.split('/').slice(0, -1).map(everywhere), name].join('/')
+  const folders = note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ?? []
+  return [...folders, name].join('/')
+}
+
+/** Changes an attachment's path as far as needed to be valid on every system. Keeps the extension. */
+export function portablePath(path: string): string {
+  const changed = (part: string) => part.split('/').map(everywhere).join('/')
+  if (changed(path) === path) return path
+  const [ending = ''] = /(?<=[^/])\.\w+$/.exec(path) ?? []
+  return changed(path.slice(0, path.length - ending.length)) + ending
+}
+
+/** Changes a file or folder name as far as needed to be valid on every system. */
+function everywhere(name: string): string {
+  const { stem, ending } = parted(name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'))
+  return `${avoidReservedName(stem)}${ending}`
+}
+
+/** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
+export function originPath({ origin }: Pick<Note, 'origin'>): string | null {
+  if (origin === null) return null
+  const checked = checkedPath(origin.path)
+  return checked.ok && checked.value === origin.path ? origin.path : null
+}
+
+/** A portable file name made from the note's title, or "Untitled". Without extension. */
+export function fileNameOf({ title, body }: Pick<Note, 'title' | 'body'>): string {
+  const words = (title ?? derivedTitle(body))
+    .replace(/[/\\:*?"<>|\p{Cc}\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]+/gu, ' ')
+    .replace(/\s+/gu, ' ')
+  // Windows drops spaces and dots at the end, and a dot at the start hides a file elsewhere.
+  const name = withinBytes(words, titleBytesMax).replace(/^[ .]+|[ .]+$/g, '')
+  return name === '' ? 'Untitled' : avoidReservedName(name)
+}
+
+function sinceOf(note: NamedNote): string {
+  if (note.names === undefined) return note.createdAt
+  const { names, notebook, title, body, origin } = note
+  const fields = withField(names, { field: 'notebook', value: notebook })
+  return namesOf({ ...note, fields, title: title ?? derivedTitle(body, origin?.path) }).since
+}
+
+type Dated = { readonly note: NamedNote; readonly since: string }
+
+function bySeniority(a: Dated, b: Dated): number {
+  if (a.since !== b.since) return a.since < b.since ? -1 : 1
+  return compared(a.note.id, b.note.id)
+}
+
+function compared(a: NoteId, b: NoteId): number {
+  return a < b ? -1 : a > b ? 1 : 0
+}
+
+export function foldersOf(path: string): string[] {
+  const names = path.split('/').slice(0, -1)
+  return names.map((_, at) => names.slice(0, at + 1).join('/'))
+}
+
+class Taken {
+  readonly #folded = new Set<string>()
+  /** The next number to try for each name. Avoids quadratic work when many notes have the same title. */
+  readonly #numbers = new Map<string, number>()
+
+  /** False if the path was already taken. */
+  add(path: string): boolean {
+    const { size } = this.#folded
+    return this.#folded.add(folded(path)).size > size
+  }
+
+  numbered(wanted: string): string {
+    const { stem, ending } = parted(wanted)
+    const key = folded(wanted)
+    for (let number = this.#numbers.get(key) ?? 1; ; number++) {
+      const path = number === 1 ? wanted : `${stem} (${number})${ending}`
+      if (!this.add(path)) continue
+      this.#numbers.set(key, number + 1)
+      return path
+    }
+  }
+}
+
+function folded(path: string): string {
+  return path.normalize('NFC').toLowerCase()
+}
+
+function parted(path: string): { stem: string; ending: string } {
+  const lower = path.toLowerCase()
+  const ending = noteEndings.find((each) => lower.endsWith(each)) ?? ''
+  const at = path.length - ending.length
+  return { stem: path.slice(0, at), ending: path.slice(at) }
+}

@@ -1,0 +1,114 @@
+import { z } from 'zod'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { Log } from '../replica/ports.ts'
+import { fetchedBytesMax, type History } from './storage/history.ts'
+
+export interface PastFetcherPorts {
+  readonly history: History
+  readonly clock: Clock
+  readonly log: Log
+  readonly peers: Peers
+}
+
+export const pastAsk = 'history/read'
+/** Bytes of a history file per response. As base64 they fit well within a frame. */
+export const pieceBytesMax = 256 * 1024
+export const pieceMs = 10_000
+/** Delay of the first scan: after a start, and after a snapshot was installed. */
+export const firstLookMs = 30_000
+export const snapshotLookMs = 1_000
+/** Delay of the next scan: after one that fetched something, and after one that did not. */
+export const nextLookMs = 200
+export const idleLookMs = 60_000
+export const notesPerLook = 64
+
+const askShape = z.strictObject({ id: z.string().refine(isNoteId), from: z.int().min(0) })
+const answerShape = z.union([
+  z.null(),
+  z.strictObject({ bytes: z.base64(), size: z.int().min(0).max(fetchedBytesMax) }),
+])
+
+/** A snapshot carries no history, so this fetches it from other members, one note at a time, in the background. */
+export class PastFetcher {
+  readonly #ports: PastFetcherPorts
+  #cancel: () => void = () => undefined
+  #isLooking = false
+  #isClosed = false
+
+  constructor(ports: PastFetcherPorts) {
+    this.#ports = ports
+    ports.peers.on(pastAsk, askShape, (asked) => this.#answer(asked))
+  }
+
+  /** Starts early if all history is missing, as after joining. */
+  begin(): void {
+    this.#ports.history
+      .isFresh()
+      .then((isFresh) => this.lookIn(isFresh ? snapshotLookMs : firstLookMs))
+      .catch((error: unknown) => this.#failed(error))
+  }
+
+  lookIn(ms: number): void {
+    this.#cancel()
+    if (!this.#isClosed) this.#cancel = this.#ports.clock.after(ms, () => void this.#look())
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancel()
+  }
+
+  /** Fetches one note's history now. True: it is complete. */
+  async fetch(id: NoteId): Promise<boolean> {
+    for (const from of this.#ports.peers.online()) {
+      const bytes = await this.#read(from, id)
+      if (bytes !== null && (await this.#ports.history.adopt(id, bytes))) return true
+    }
+    return false
+  }
+
+  #failed(error: unknown): void {
+    this.#ports.log.warn(`app: the history of notes: ${String(error)}`)
+  }
+
+  async #answer({ id, from }: z.infer<typeof askShape>): Promise<Answer> {
+    const piece = await this.#ports.history.piece(id, from, pieceBytesMax)
+    if (piece === null) return ok(null)
+    return ok({ bytes: Buffer.from(piece.bytes).toString('base64'), size: piece.size })
+  }
+
+  async #look(): Promise<void> {
+    if (this.#isLooking) return
+    this.#isLooking = true
+    try {
+      const isAnybodyThere = this.#ports.peers.online().length > 0
+      const lacking = isAnybodyThere ? await this.#ports.history.lacking(notesPerLook) : []
+      let found = 0
+      for (const id of lacking) if (!this.#isClosed && (await this.fetch(id))) found++
+      const isAll = isAnybodyThere && lacking.length < notesPerLook && found === lacking.length
+      if (!isAll) this.lookIn(found > 0 ? nextLookMs : idleLookMs)
+    } catch (error) {
+      this.#failed(error)
+    } finally {
+      this.#isLooking = false
+    }
+  }
+
+  /** Reads in pieces, at most `fetchedBytesMax`. Null: the member has no such history, or gave no valid answer. */
+  async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
+    const pieces: Buffer[] = []
+    for (let have = 0; ; ) {
+      const answer = await this.#ports.peers.ask(from, pastAsk, { id, from: have }, pieceMs)
+      const parsed = answer.ok ? answerShape.safeParse(answer.value) : null
+      if (parsed?.success !== true || parsed.data === null) return null
+      const piece = Buffer.from(parsed.data.bytes, 'base64')
+      pieces.push(piece)
+      have += piece.length
+      if (have >= parsed.data.size) return Buffer.concat(pieces)
+      if (piece.length === 0 || have > fetchedBytesMax) return null
+    }
+  }
+}

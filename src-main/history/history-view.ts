@@ -1,0 +1,143 @@
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { HistoryPage, KeptPast, PastText, Review } from '../../src-shared/ipc/contract.ts'
+import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
+import {
+  isNeededByReview,
+  keptFrom,
+  textHash,
+} from '../../src-shared/notes/replicated/forgetting.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { type ListVersions, noSuchNote, type Refused } from '../app/api/device-api.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { PastFetcher } from './history-fetcher.ts'
+import { type ReviewedPast, withMerges } from './remerge.ts'
+import { reviewsOf } from './reviews.ts'
+import type { History } from './storage/history.ts'
+import { hasTextAt, type NotePast, textAt, versionsOf } from './storage/note-history.ts'
+
+export interface PastViewPorts {
+  /** Loads the note's text if needed. */
+  note(id: NoteId): Promise<Note | undefined>
+  readonly documents: Documents
+  readonly history: History
+  readonly fetcher: Pick<PastFetcher, 'fetch'>
+  readonly offload: Offload
+}
+
+/** Answers queries about a note's history. Fetches missing history from other members on demand. */
+export class PastView {
+  readonly #ports: PastViewPorts
+
+  constructor(ports: PastViewPorts) {
+    this.#ports = ports
+  }
+
+  async versions(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, Refused>> {
+    const before = ask.cursor === null ? Number.POSITIVE_INFINITY : Number(ask.cursor)
+    if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: not one of ours' })
+    const past = await this.#whole(id)
+    if (past === null)
+      return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
+    const all = versionsOf(past).filter(({ rev }) => rev < before)
+    const versions = all.slice(0, ask.limit)
+    const last = versions.at(-1)
+    const isMore = all.length > versions.length && last !== undefined
+    const { isComplete } = past
+    const cursor = isMore ? String(last.rev) : null
+    return ok({ versions, cursor, isComplete, kept: keptOf(past) })
+  }
+
+  async version(id: NoteId, rev: number): Promise<Outcome<PastText, Refused>> {
+    const note = await this.#ports.note(id)
+    if (note === undefined) return fail(noSuchNote)
+    if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
+    if (rev < keptFrom(note)) return fail(forgotten)
+    let past = await this.#ports.history.read(note)
+    if (!hasTextAt(past, rev)) past = (await this.#whole(id)) ?? past
+    const text = textAt(past, rev)
+    const version = past.known.get(rev)?.version
+    if (text === null || version === undefined) return fail(notHere)
+    return ok({ ...version, text })
+  }
+
+  /** The wish that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
+  async toForget(id: NoteId, before: number): Promise<Outcome<Wish, Refused>> {
+    const note = await this.#ports.note(id)
+    if (note === undefined) return fail(noSuchNote)
+    if (before < 1 || before > note.rev) {
+      return fail({ ...noSuchVersion(before, note.rev), kind: 'does-not-fit' })
+    }
+    if (before <= keptFrom(note)) return ok({ kind: 'forget', before, text: '' })
+    if (isNeededByReview(note, before)) return fail(reviewFirst)
+    const kept = await this.version(id, before)
+    if (!kept.ok) return kept
+    return ok({ kind: 'forget', before, text: textHash(kept.value.text) })
+  }
+
+  async reviews(id: NoteId): Promise<Outcome<readonly Review[], Refused>> {
+    const { documents } = this.#ports
+    const note = await this.#ports.note(id)
+    if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
+    if (note.receipts.length === 0) return ok([])
+    const past = await this.forReview(note)
+    await this.#ports.note(id) // its text may have left memory meanwhile
+    const open = documents.find(id)
+    if (open === null) return fail(noSuchNote)
+    const reviews = reviewsOf(past, open.document)
+    documents.letGo(open)
+    return ok(reviews)
+  }
+
+  /** The history with the base texts of the note's receipts, if this device or a connected member has them. */
+  async forReview(note: Note): Promise<ReviewedPast> {
+    const past = await this.#ports.history.read(note)
+    const isKnown = note.receipts.every(
+      (receipt) => receipt.kind === 'title' || hasTextAt(past, receipt.base),
+    )
+    const whole = isKnown ? null : await this.#whole(note.id)
+    return withMerges(whole ?? past, this.#ports.offload)
+  }
+
+  async #whole(id: NoteId): Promise<NotePast | null> {
+    const { history, fetcher } = this.#ports
+    const note = await this.#ports.note(id)
+    if (note === undefined) return null
+    const past = await history.read(note)
+    if (past.isComplete || !(await fetcher.fetch(id))) return past
+    return history.read((await this.#ports.note(id)) ?? note)
+  }
+}
+
+function keptOf({ note, known }: NotePast): KeptPast {
+  const from = keptFrom(note)
+  const at = known.get(from)?.version.at ?? null
+  return { from, at, policy: from === 1 ? 'everything' : 'since' }
+}
+
+function noSuchVersion(rev: number, newest: number): Refused {
+  return { kind: 'not-found', message: `There is no revision ${rev}; the newest is ${newest}.` }
+}
+
+/** The history of a note whose creation is still pending. */
+const none: HistoryPage = {
+  versions: [],
+  cursor: null,
+  isComplete: true,
+  kept: { from: 1, at: null, policy: 'everything' },
+}
+
+const forgotten: Refused = {
+  kind: 'not-found',
+  message: 'This version was forgotten, on every device.',
+}
+const reviewFirst: Refused = {
+  kind: 'not-now',
+  message:
+    'Something was edited on two devices, and older versions are needed to review that. Review it first; nothing was forgotten.',
+}
+const notHere: Refused = {
+  kind: 'not-now',
+  message: 'This version is on another device only, which is asleep or out of reach now.',
+}

@@ -1,0 +1,69 @@
+/** A receipt holds what went into a merge, not its conflicts. They are found by merging again. */
+import { type Offload, offloadFor } from '../../src-shared/base/offload.ts'
+import { merge } from '../../src-shared/notes/editing/merging/merge.ts'
+import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
+import type { TextReceipt } from '../../src-shared/notes/replicated/note.ts'
+import { type Changes, misfit, splice } from '../../src-shared/notes/replicated/splice.ts'
+import { type NotePast, textAt } from './storage/note-history.ts'
+
+/** A conflict's range, and what each side wrote there. */
+export interface Conflict extends Span {
+  readonly mine: string
+  readonly theirs: string
+}
+
+export interface Remerged {
+  /** The ranges are in the merge's result. Otherwise they are in the text that was committed first. */
+  readonly isSame: boolean
+  readonly conflicts: readonly Conflict[]
+}
+
+export interface ReviewedPast extends NotePast {
+  /** By the index of the receipt. Missing: the history needed is not on this device, or the changes were too long for the receipt. */
+  readonly merges: ReadonlyMap<number, Remerged>
+}
+
+export async function withMerges(past: NotePast, offload: Offload): Promise<ReviewedPast> {
+  const merges = new Map<number, Remerged>()
+  for (const receipt of past.note.receipts) {
+    const merged = receipt.kind === 'text' ? await mergeOf(receipt, past, offload) : null
+    if (merged !== null) merges.set(receipt.index, merged)
+  }
+  return { ...past, merges }
+}
+
+/** A window asks again after each keystroke, and a long text takes seconds to merge. Edits keep a note's receipts the same objects. */
+const known = new WeakMap<TextReceipt, Promise<Remerged>>()
+
+function mergeOf(receipt: TextReceipt, past: NotePast, offload: Offload): Promise<Remerged> | null {
+  const before = known.get(receipt)
+  if (before !== undefined) return before
+  const { base, over, rev, changes } = receipt
+  const [text, theirs] = [textAt(past, base), textAt(past, over[1])]
+  if (text === null || theirs === null || changes === null) return null
+  // Apply does not check a receipt's changes, because it lacks the base text.
+  if (misfit(changes, text) !== null) return null
+  const result = textAt(past, rev)
+  const thread = offloadFor(offload, Math.max(text.length, theirs.length))
+  const merging = thread.run(remerged, text, theirs, changes, result)
+  if (result !== null) known.set(receipt, merging)
+  return merging
+}
+
+/** `result` is what the merge gave at the time. Another version of the app may have merged differently. */
+export function remerged(
+  base: string,
+  theirs: string,
+  changes: Changes,
+  result: string | null,
+): Remerged {
+  const mine = splice(base, changes)
+  const { text, places } = merge(base, theirs, mine)
+  const isSame = text === result
+  const conflicts = places.map(({ merged, committed, own }) => ({
+    ...(isSame ? merged : committed),
+    mine: mine.slice(own.from, own.to),
+    theirs: theirs.slice(committed.from, committed.to),
+  }))
+  return { isSame, conflicts }
+}

@@ -1,0 +1,166 @@
+/** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { PlaceChoice, Review, ReviewPlace } from '../../src-shared/ipc/contract.ts'
+import type { Document } from '../../src-shared/notes/editing/document.ts'
+import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
+import { placeAfter } from '../../src-shared/notes/editing/places.ts'
+import { resolve } from '../../src-shared/notes/editing/resolving.ts'
+import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
+import type { Receipt, TextReceipt } from '../../src-shared/notes/replicated/note.ts'
+import {
+  type Changes,
+  normalise,
+  replacing,
+  type Section,
+} from '../../src-shared/notes/replicated/splice.ts'
+import type { Refused } from '../app/api/device-api.ts'
+import type { Conflict, ReviewedPast } from './remerge.ts'
+import { changesBetween, type NotePast, pastWith } from './storage/note-history.ts'
+
+/** Context shown on each side of a conflict, within its line, in UTF-16 units. */
+export const contextLengthMax = 60
+
+/** The revision that the merge made, or 'title': a note has at most one title receipt. */
+export function reviewId(receipt: Receipt): string {
+  return receipt.kind === 'title' ? 'title' : String(receipt.rev)
+}
+
+/** Unresolved reviews, oldest first. `document` is the note as this device shows it. */
+export function reviewsOf(past: ReviewedPast, document: Document): readonly Review[] {
+  const { note } = past
+  return note.receipts.map((receipt) => {
+    const { rev, client: deviceId, at } = receipt
+    const said = { id: reviewId(receipt), rev, deviceId, at }
+    if (receipt.kind === 'title') {
+      return { kind: 'title', ...said, lost: receipt.lost, title: note.title }
+    }
+    const met = metPlaces(past, document, receipt)
+    const { text } = document
+    const { base, over } = receipt
+    const others = authorsOf(past, receipt)
+    const places = met === null ? null : met.map((place) => shown(place, text))
+    return { kind: 'text', ...said, base, over, others, places }
+  })
+}
+
+function authorsOf({ known }: NotePast, { over, client }: TextReceipt): readonly DeviceId[] {
+  const authors = new Set<DeviceId>()
+  for (let rev = over[0]; rev <= over[1]; rev++) {
+    const author = known.get(rev)?.version.deviceId
+    if (author !== undefined && author !== client) authors.add(author)
+  }
+  return [...authors].sort()
+}
+
+function shown({ from, to, mine, theirs }: Conflict, text: string): ReviewPlace {
+  const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
+  const newline = text.indexOf('\n', to)
+  const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
+  const now = text.slice(from, to)
+  return {
+    mine,
+    theirs,
+    now,
+    before: text.slice(from === 0 ? 0 : start, from),
+    after: text.slice(to, end),
+  }
+}
+
+/** The conflicts with their ranges in the text on the screen. Null if they are not known here. */
+function metPlaces(
+  past: ReviewedPast,
+  document: Document,
+  { index, over, rev }: TextReceipt,
+): readonly Conflict[] | null {
+  const merged = past.merges.get(index)
+  if (merged === undefined) return null
+  const since = changesSince(past, document, merged.isSame ? rev : over[1])
+  if (since === null) return null
+  const found: Conflict[] = []
+  for (const conflict of merged.conflicts) {
+    const now = since.reduce<Span>(placeAfter, conflict)
+    if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
+    found.push({ ...conflict, ...now })
+  }
+  return found
+}
+
+/** The changes from `rev` to the text on the screen. */
+function changesSince(
+  past: NotePast,
+  { pending, note }: Document,
+  rev: number,
+): readonly Changes[] | null {
+  const agreed = note === null ? null : changesBetween(pastWith(past, note), rev, note.rev)
+  if (agreed === null) return null
+  return [
+    ...agreed,
+    ...pending.commands.flatMap((each) => (each.kind === 'note.change' ? [each.changes] : [])),
+  ]
+}
+
+export interface Ask {
+  readonly id: string
+  readonly as: ReviewChoice
+  /** What is chosen for each place, in order; absent: the same for all. */
+  readonly places?: readonly PlaceChoice[] | undefined
+}
+
+/** The document with the review resolved. A chosen text replaces only the range of its conflict. */
+export function withChoice(
+  past: ReviewedPast,
+  document: Document,
+  { id, as, places }: Ask,
+  at: string,
+): Outcome<Document, Refused> {
+  const receipt = document.note?.receipts.find((each) => reviewId(each) === id)
+  if (receipt === undefined) return fail(reviewedElsewhere)
+  const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
+  const isText = receipt.kind === 'text' && isChosen
+  const changes = isText ? chosen(past, document, receipt, places ?? as) : null
+  if (isText && changes === null) return fail(notKnown)
+  const resolved = resolve(document, { receipt: receipt.index, as, changes }, at)
+  return resolved.ok ? ok(resolved.value) : fail(reviewedElsewhere)
+}
+
+/** Null: the conflicts are unknown here, or their number differs from the number of choices. */
+function chosen(
+  past: ReviewedPast,
+  document: Document,
+  receipt: TextReceipt,
+  as: ReviewChoice | readonly PlaceChoice[],
+): Changes | null {
+  const met = metPlaces(past, document, receipt)
+  if (met === null || (typeof as !== 'string' && as.length !== met.length)) return null
+  const { text } = document
+  const sections: Section[] = []
+  let done = 0
+  for (const [at, place] of met.entries()) {
+    const { from, to } = place
+    const now = text.slice(from, to)
+    const wanted = wordsOf(place, now, typeof as === 'string' ? as : as[at])
+    if (now === wanted) continue
+    sections.push(from - done, [to - from, wanted])
+    done = to
+  }
+  return sections.length === 0
+    ? replacing(text.length, 0, 0, '')
+    : normalise([...sections, text.length - done])
+}
+
+function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | undefined): string {
+  if (as === 'mine' || as === 'theirs') return place[as]
+  return typeof as === 'object' ? as.text : now
+}
+
+export const reviewedElsewhere: Refused = {
+  kind: 'not-now',
+  message: 'This was reviewed already, here or on another device.',
+}
+
+const notKnown: Refused = {
+  kind: 'not-now',
+  message:
+    'What both sides wrote cannot be shown side by side here. Both are in the text: edit it, and then say that you are done.',
+}

@@ -1,0 +1,87 @@
+/** Trims a note's history file when a command forgets its older versions. */
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { Kept, Note } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  type HistoryFrame,
+  type HistoryMark,
+  headerBytes,
+  readFrame,
+  type StepFrame,
+  versionIn,
+} from './frames.ts'
+import { pastOf, textAt } from './note-history.ts'
+import { after, beginning, raisesRev, type Walk } from './walk.ts'
+
+/** Enough bytes to hold a file's first frame, if that is a `kept` or `gap` frame. */
+export const firstFrameBytes = 512
+
+/** Whether a file that starts with `bytes` holds no version before `kept`. An unreadable file holds none. */
+export function beginsAt(bytes: Uint8Array, kept: Kept): boolean {
+  if (versionIn(bytes) === null) return true
+  const read = readFrame(bytes, headerBytes)
+  if (read.kind !== 'frame') return read.kind === 'torn'
+  const { frame } = read
+  return frame.kind === 'kept'
+    ? frame.rev >= kept.rev - 1
+    : frame.kind === 'gap' && frame.rev >= kept.rev
+}
+
+/** The first frames of a trimmed file. `step` made the first kept version, and `text` is that version's verified text. */
+export function beginningWith(
+  before: HistoryMark,
+  step: StepFrame,
+  text: string,
+): readonly HistoryFrame[] {
+  const { rev, index, chain } = before
+  return [
+    { kind: 'kept', rev, index, chain },
+    // The removed text would reveal the forgotten version.
+    { ...step, removed: '' },
+    { kind: 'text', rev: rev + 1, body: text },
+  ]
+}
+
+/**
+ * Drops the versions before `kept`. If the kept version is missing or has the wrong hash, the result starts with a gap, to be
+ * filled from another device. Empty if all frames are older.
+ */
+export function without(
+  frames: readonly HistoryFrame[],
+  note: Note,
+  kept: Kept,
+): readonly HistoryFrame[] {
+  let walk: Walk = beginning
+  for (const [at, frame] of frames.entries()) {
+    const next = after(walk, frame)
+    if (next === null) return []
+    if (next.rev >= kept.rev)
+      return beginningAt(walk, next, { frames: frames.slice(at), note, kept })
+    walk = next
+  }
+  return []
+}
+
+interface Rest {
+  /** The first frame reaches or passes the kept version. */
+  readonly frames: readonly HistoryFrame[]
+  readonly note: Note
+  readonly kept: Kept
+}
+
+function beginningAt(
+  before: HistoryMark,
+  next: HistoryMark,
+  { frames, note, kept }: Rest,
+): readonly HistoryFrame[] {
+  const [first, ...rest] = frames
+  if (first?.kind !== 'step' || !raisesRev(first.command)) return frames
+  const text = textAt(pastOf(note, [{ kind: 'gap', ...markOf(before) }, ...frames]), kept.rev)
+  if (text === null || textHash(text) !== kept.text)
+    return [{ kind: 'gap', ...markOf(next) }, ...rest]
+  const isThere = (frame: HistoryFrame): boolean => frame.kind === 'text' && frame.rev === kept.rev
+  return [...beginningWith(before, first, text), ...rest.filter((frame) => !isThere(frame))]
+}
+
+function markOf({ rev, index, chain }: HistoryMark): HistoryMark {
+  return { rev, index, chain }
+}

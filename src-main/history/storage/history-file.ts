@@ -1,0 +1,87 @@
+import { joined } from '../../../src-shared/base/bytes.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { noOffload, type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { readIfThere } from '../../disk/durable.ts'
+import {
+  encodeFrames,
+  encodeHeader,
+  formatVersion,
+  type HistoryFrame,
+  headerBytes,
+  versionIn,
+} from './frames.ts'
+import { beginning, type Walk, walked } from './walk.ts'
+
+/** Size of one read. Other tasks run between reads. */
+export const pieceBytes = 128 * 1024
+
+export interface FileState {
+  /** Null if the note has no file. */
+  readonly name: string | null
+  /** Length of the valid prefix. The next write truncates the rest. */
+  readonly size: number
+  readonly isTorn: boolean
+  readonly walk: Walk
+}
+
+export const noFile: FileState = { name: null, size: 0, isTorn: false, walk: beginning }
+
+/** The file has a newer format version and is left unchanged. */
+export class NewerHistory extends Error {
+  override readonly name = 'NewerHistory'
+}
+
+export function completeName(dir: string, id: NoteId): string {
+  return `${dir}/${id}.hist`
+}
+
+export function partName(dir: string, id: NoteId): string {
+  return `${dir}/${id}.part`
+}
+
+export function noteIdIn(name: string): NoteId {
+  return name.slice(0, name.lastIndexOf('.'))
+}
+
+/** Reads the note's file from its beginning; `take` gets every sound frame. */
+export async function readHistory(
+  disk: Disk,
+  names: readonly string[],
+  take: (frame: HistoryFrame) => void,
+  offload = noOffload,
+): Promise<FileState> {
+  for (const name of names) {
+    const state = await readFile(disk, name, take, offload)
+    if (state !== null) return state
+  }
+  return noFile
+}
+
+async function readFile(
+  disk: Disk,
+  name: string,
+  take: (frame: HistoryFrame) => void,
+  offload: Offload,
+): Promise<FileState | null> {
+  const head = await readIfThere(disk, name, 0, headerBytes)
+  if (head === null) return null
+  const version = versionIn(head)
+  if (version !== null && version > formatVersion) throw new NewerHistory(name)
+  if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
+  for (let [walk, size, wanted] = [beginning, headerBytes, pieceBytes]; ; ) {
+    const bytes = await disk.read(name, size, size + wanted)
+    const piece = await offloadFor(offload, bytes.length).run(walked, walk, bytes)
+    for (const frame of piece.frames) take(frame)
+    walk = piece.walk
+    size += piece.length
+    if (piece.next === null || bytes.length < wanted) {
+      return { name, size, isTorn: piece.length < bytes.length, walk }
+    }
+    wanted = Math.max(pieceBytes, piece.next)
+  }
+}
+
+export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {
+  return joined([encodeHeader(), encodeFrames(frames)])
+}

@@ -1,0 +1,54 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fileKey, type NamedFile, pathFault, sourceOf } from '../../../src-shared/files/file.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import { namesPerCommand } from '../../attachments/naming.ts'
+import type { SourceAttachment } from '../importer.ts'
+import type { Reason } from '../refusal.ts'
+
+/** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
+export class AttachmentIntake {
+  readonly #attachments: Attachments
+  /** Files that are stored but not yet named, by `fileKey`. */
+  readonly #waiting = new Map<string, NamedFile>()
+
+  constructor(attachments: Attachments) {
+    this.#attachments = attachments
+  }
+
+  /** `named`: the name to assign in the group. The name is durable after `settle`. */
+  async take(
+    { path, bytes }: SourceAttachment,
+    named: Pick<NamedFile, 'source' | 'path'>,
+  ): Promise<Outcome<null, Reason>> {
+    const fault = pathFault(named.path)
+    if (fault !== null) return fail(`It cannot be taken: ${fault}.`)
+    const stored = await this.#attachments.store(path, bytes)
+    if (!stored.ok) return fail(stored.error.message)
+    const file = { source: sourceOf(named.source), path: named.path, ...stored.value }
+    // An export repeats a file that notes in several folders link to.
+    if (this.#waiting.has(fileKey(file))) await this.settle()
+    const standing = this.#attachments.naming.standing(file)
+    if (standing === 'free') {
+      this.#waiting.set(fileKey(file), file)
+      if (this.#waiting.size >= namesPerCommand) await this.settle()
+      return ok(null)
+    }
+    this.#attachments.named(file.hash)
+    if (standing === 'has') return ok(null)
+    if (standing === 'taken') return fail(taken)
+    const record = this.#attachments.record(file)
+    const back = record === null ? ok(null) : await this.#attachments.mark(record, 'kept')
+    return back.ok ? back : fail(back.error.message)
+  }
+
+  /** Resolves when the names of all files taken so far are durable. */
+  async settle(): Promise<void> {
+    const files = [...this.#waiting.values()]
+    this.#waiting.clear()
+    await this.#attachments.nameAll(files)
+    for (const { hash } of files) this.#attachments.named(hash)
+  }
+}
+
+const taken: Reason =
+  'Another file is here under this name, or one that differs only in upper and lower case. Rename it to take it in as well.'

@@ -1,0 +1,36 @@
+import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
+import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
+import { shownPath } from '../refusal.ts'
+
+/** Collects what becomes of the files of an import. */
+export class Report {
+  readonly created: string[] = []
+  readonly changed: string[] = []
+  readonly unchanged: string[] = []
+  readonly trashed: string[] = []
+  readonly attached: string[] = []
+  readonly refused: ReportLine[] = []
+  readonly #warnings: ReportLine[] = []
+
+  warn(path: string, reasons: readonly string[]): void {
+    for (const reason of reasons) this.#warnings.push({ path: shownPath(path), reason })
+  }
+
+  add({ files, refused, warnings = [] }: ImportReport): void {
+    for (const kind of ['created', 'changed', 'unchanged', 'trashed', 'attached'] as const)
+      for (const path of files[kind] ?? []) this[kind].push(path)
+    for (const line of refused) this.refused.push(line)
+    for (const line of warnings) this.#warnings.push(line)
+  }
+
+  get told(): ImportReport {
+    const { created, changed, unchanged, attached, trashed } = this
+    return {
+      imported: created.length + changed.length,
+      unchanged: unchanged.length,
+      refused: this.refused.map(({ path, reason }) => ({ path, reason })),
+      warnings: this.#warnings,
+      files: { created, changed, unchanged, attached, trashed },
+    }
+  }
+}

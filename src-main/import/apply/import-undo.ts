@@ -1,0 +1,100 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import type { TakenFile } from '../../notes/writes/imported-file.ts'
+import type { Writes } from '../../notes/writes/writes.ts'
+
+export type ImportedChange =
+  /** `hash`: `textHash` of the imported text. */
+  | { readonly kind: 'created'; readonly id: NoteId; readonly path: string; readonly hash: string }
+  | {
+      readonly kind: 'changed'
+      readonly id: NoteId
+      readonly path: string
+      /** The note's text. */
+      readonly before: string
+      readonly after: string
+      /** The file's text at the import before; null: unknown. */
+      readonly base: string | null
+      readonly file: Pick<TakenFile, 'source' | 'path' | 'bom'>
+    }
+
+export interface UndoPorts {
+  readonly writes: Pick<Writes, 'takeFile' | 'wish'>
+  notes(): Iterable<NoteSummary>
+  text(id: NoteId): Promise<string | null>
+}
+
+const undoneAtOnceMax = 256
+/** An undo is durable on this device when it answers, and does not wait for the group. */
+const wait = { ms: 0 }
+
+/** Takes an import back by ordinary edits. It purges nothing, and leaves the attachments, which the trashed notes still use. */
+export class ImportUndo {
+  readonly #changes: readonly ImportedChange[]
+  readonly #ports: UndoPorts
+  readonly #metadata: ReadonlyMap<NoteId, string>
+
+  /** Call it when the import has ended: later changes count as the user's. */
+  constructor(changes: readonly ImportedChange[], ports: UndoPorts) {
+    this.#changes = changes
+    this.#ports = ports
+    this.#metadata = this.#readMetadata()
+  }
+
+  async run(): Promise<ImportUndone> {
+    const metadata = this.#readMetadata()
+    const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
+    const undo = async (change: ImportedChange): Promise<void> => {
+      if (!metadata.has(change.id)) return
+      const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
+      const reason = await (change.kind === 'created'
+        ? this.#trash(change, isSame)
+        : this.#revert(change))
+      if (reason !== null) undone.kept.push({ path: change.path, reason })
+      else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
+    }
+    for (let at = 0; at < this.#changes.length; at += undoneAtOnceMax)
+      await Promise.all(this.#changes.slice(at, at + undoneAtOnceMax).map(undo))
+    return undone
+  }
+
+  /** Of this import's notes outside the trash. */
+  #readMetadata(): Map<NoteId, string> {
+    const ids = new Set(this.#changes.map(({ id }) => id))
+    const metadata = new Map<NoteId, string>()
+    for (const { id, trashed, title, tags, notebook, pinned, icon } of ids.size === 0
+      ? []
+      : this.#ports.notes())
+      if (ids.has(id) && !trashed)
+        metadata.set(id, JSON.stringify([title, tags, notebook, pinned, icon]))
+    return metadata
+  }
+
+  /** Returns why the note was kept, or null. */
+  async #trash(
+    { id, hash }: ImportedChange & { kind: 'created' },
+    hasSameMetadata: boolean,
+  ): Promise<string | null> {
+    const text = await this.#ports.text(id)
+    if (!hasSameMetadata || textHash(text ?? '') !== hash) return 'It was edited after the import.'
+    const written = await this.#ports.writes.wish(id, { kind: 'trash' }, wait)
+    return written.ok ? null : written.error.message
+  }
+
+  async #revert({
+    id,
+    before,
+    after,
+    base,
+    file,
+  }: ImportedChange & { kind: 'changed' }): Promise<string | null> {
+    const merge = (from: string, text: string) =>
+      this.#ports.writes.takeFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
+    let written = await merge(after, before)
+    // Records the earlier file as the origin, so that importing the newer one again brings its changes again.
+    if (written.ok && base !== null && base !== before) written = await merge(base, base)
+    return written.ok ? null : written.error.message
+  }
+}

@@ -1,0 +1,260 @@
+import { randomUUID } from 'node:crypto'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
+import type {
+  CodePageGuess,
+  ImportFormat,
+  ImportPreview,
+  ImportUndone,
+} from '../../../src-shared/ipc/imports.ts'
+import { folderOf } from '../../../src-shared/notes/file-path.ts'
+import { type Access, refusalOf, writesOf } from '../../app/api/access.ts'
+import type { ImportedFile, Refused, ZipFrom } from '../../app/api/device-api.ts'
+import type { Member } from '../../app/membership/membership.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { Scratch } from '../containers/scratch.ts'
+import type { ImportItem } from '../importer.ts'
+import { type OpenedImport, openImport, spool } from '../open-import.ts'
+import { AttachmentIntake } from './attachment-importer.ts'
+import { Report } from './import-report.ts'
+import { type ImportedChange, ImportUndo } from './import-undo.ts'
+import { type IntakePorts, NoteIntake } from './note-importer.ts'
+import { type ImportControl, StagedImports } from './staged-imports.ts'
+
+export interface UploadFrom extends ZipFrom {
+  /** The file's name. */
+  readonly name?: string
+  /** The user's; that of the system by default. */
+  readonly language?: string | undefined
+  readonly codePage?: string | null
+}
+
+/** How many of the latest imports can be undone. They are remembered until the device stops. */
+export const undoableImportsMax = 16
+
+/** Imports into whichever group this device is in. */
+export class Importing {
+  readonly staged: StagedImports
+  readonly #access: Access
+  readonly #disk: Disk
+  readonly #undoable = new Map<string, { readonly member: Member; readonly undo: ImportUndo }>()
+  #scratches = 0
+  /** The latest multi-part import. Its parts share one index of the existing notes. */
+  #last: { readonly run: string; readonly member: Member; readonly intake: NoteIntake } | null =
+    null
+
+  constructor(access: Access, disk: Disk) {
+    this.#access = access
+    this.#disk = disk
+    this.staged = new StagedImports({
+      newScratch: () => this.#newScratch(),
+      preview: (...all) => this.#preview(...all),
+      run: (...all) => this.#run(...all),
+    })
+  }
+
+  /** Imports one file of any format. */
+  async upload(
+    bytes: AsyncIterable<Uint8Array>,
+    from: UploadFrom,
+    by?: WindowId,
+  ): Promise<Outcome<ImportReport, Refused>> {
+    const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
+    const member = await this.#member()
+    if (!member.ok) return member
+    const scratch = this.#newScratch()
+    try {
+      const range = await spool(scratch, bytes)
+      if (!range.ok) return range
+      const opened = await openImport(
+        scratch,
+        { kind: 'file', source, name, range: range.value },
+        { isConfirmed, language, codePage },
+      )
+      if (!opened.ok) return opened
+      return await this.#run([opened.value], language, { done: 0, isCancelled: false }, by)
+    } finally {
+      await scratch.remove()
+    }
+  }
+
+  async undo(id: string): Promise<Outcome<ImportUndone, Refused>> {
+    const member = await this.#member()
+    if (!member.ok) return member
+    const undoable = this.#undoable.get(id)
+    if (undoable?.member !== member.value) {
+      return fail({
+        kind: 'not-found',
+        message: 'This import was undone already, or Quire was restarted since.',
+      })
+    }
+    this.#undoable.delete(id)
+    return ok(await undoable.undo.run())
+  }
+
+  /** Imports Markdown files and attachments at once, without a preview. */
+  async files(
+    run: ImportRun,
+    files: readonly ImportedFile[],
+    by?: WindowId,
+  ): Promise<Outcome<ImportReport, Refused>> {
+    const intake = await this.#intakeOf(run, by)
+    if (!intake.ok) return intake
+    return ok(await intake.value.take(files.map((file) => ({ kind: 'file', file }))))
+  }
+
+  /** Streams one attachment of a multi-part import that is too large for a single message. */
+  async attachment(
+    { run, source, path }: ImportRun & { readonly path: string },
+    bytes: AsyncIterable<Uint8Array>,
+    by?: WindowId,
+  ): Promise<Outcome<ImportReport, Refused>> {
+    const intake = await this.#intakeOf({ run, source }, by)
+    if (!intake.ok) return intake
+    return ok(await intake.value.take([{ kind: 'attachment', file: { path, bytes } }]))
+  }
+
+  async #run(
+    opened: readonly OpenedImport[],
+    language: string,
+    control: ImportControl,
+    by?: WindowId,
+  ): Promise<Outcome<ImportReport, Refused>> {
+    const found = await this.#member()
+    if (!found.ok) return found
+    const member = found.value
+    const ports = () => this.#ports(member, language, by)
+    const { report, changes } = await takeAll(opened, ports, control)
+    const id = randomUUID()
+    const undo = new ImportUndo(changes, {
+      writes: writesOf(member, this.#access.clock),
+      notes: () => member.view.all(),
+      text: (id) => textOf(member, id),
+    })
+    this.#undoable.set(id, { member, undo })
+    for (const old of [...this.#undoable.keys()].slice(0, -undoableImportsMax))
+      this.#undoable.delete(old)
+    return ok({ ...report, ...describe(opened), id, isCancelled: control.isCancelled })
+  }
+
+  /** The import itself, with ports that write nothing. */
+  async #preview(
+    opened: readonly OpenedImport[],
+    language: string,
+    control: ImportControl,
+  ): Promise<Outcome<ImportPreview, Refused>> {
+    const member = await this.#member()
+    if (!member.ok) return member
+    const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
+    const ports = (): IntakePorts => ({
+      ...this.#ports(member.value, language),
+      writes: { create: written, takeFile: written, wish: written },
+      files: { take: async () => ok(null), settle: async () => undefined },
+    })
+    const { files, refused, warnings = [] } = (await takeAll(opened, ports, control)).report
+    const notes = [...files.created, ...files.changed, ...files.unchanged]
+    return ok({
+      ...describe(opened),
+      notes: notes.length,
+      unchanged: files.unchanged.length,
+      trashed: files.trashed?.length ?? 0,
+      notebooks: new Set(notes.map(folderOf).filter((folder) => folder !== '')).size,
+      attachments: files.attached.length,
+      refused,
+      warnings,
+    })
+  }
+
+  /** The intake shared by all parts of one import. */
+  async #intakeOf(
+    { run, source }: ImportRun,
+    by?: WindowId,
+  ): Promise<Outcome<NoteIntake, Refused>> {
+    const found = await this.#member()
+    if (!found.ok) return found
+    const member = found.value
+    if (this.#last?.run !== run || this.#last.member !== member) {
+      this.#last = {
+        run,
+        member,
+        intake: new NoteIntake(this.#ports(member, systemLanguage(), by), source),
+      }
+    }
+    return ok(this.#last.intake)
+  }
+
+  async #member(): Promise<Outcome<Member, Refused>> {
+    const member = await this.#access.member()
+    const refused = refusalOf(member)
+    return refused === null ? ok(member) : fail(refused)
+  }
+
+  /** A start removes files of this name. */
+  #newScratch(): Scratch {
+    return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
+  }
+
+  #ports(member: Member, language: string, by?: WindowId): IntakePorts {
+    const { documents, past, view, attachments, offload } = member
+    return {
+      clock: this.#access.clock,
+      offload,
+      language,
+      writes: writesOf(member, this.#access.clock, by),
+      known: view.files(),
+      files: new AttachmentIntake(attachments),
+      isGiven: (id) => documents.isGiven(id),
+      text: (id) => textOf(member, id),
+      version: async (id, rev) => {
+        const version = await past.version(id, rev)
+        return version.ok ? version.value.text : null
+      },
+    }
+  }
+}
+
+async function textOf({ documents, texts }: Member, id: NoteId): Promise<string | null> {
+  return documents.get(id)?.text ?? (await texts.note(id))?.body ?? null
+}
+
+function systemLanguage(): string {
+  return Intl.DateTimeFormat().resolvedOptions().locale
+}
+
+/** `ports` is called for each export, so that it sees the notes of those before it. */
+async function takeAll(
+  opened: readonly OpenedImport[],
+  ports: () => IntakePorts,
+  control: ImportControl,
+): Promise<{ report: ImportReport; changes: ImportedChange[] }> {
+  async function* counted(items: AsyncIterable<ImportItem>): AsyncGenerator<ImportItem> {
+    for await (const item of items) {
+      if (control.isCancelled) return
+      yield item
+      if (item.kind !== 'refused' && item.kind !== 'warning') control.done++
+    }
+  }
+  const report = new Report()
+  const changes: ImportedChange[][] = []
+  for (const { source, items } of opened) {
+    const intake = new NoteIntake(ports(), source)
+    report.add(await intake.take(counted(items())))
+    changes.push(intake.changes)
+  }
+  return { report: report.told, changes: changes.flat() }
+}
+
+function describe(opened: readonly OpenedImport[]): {
+  formats: ImportFormat[]
+  codePage: CodePageGuess | null
+} {
+  const formats = new Map(
+    opened.flatMap(({ formats }) => formats).map((each) => [each.format, each]),
+  )
+  const guesses = opened.flatMap(({ codePage }) => codePage ?? [])
+  return {
+    formats: [...formats.values()],
+    codePage: guesses.find(({ isSure }) => !isSure) ?? guesses[0] ?? null,
+  }
+}

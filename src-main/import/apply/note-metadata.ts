@@ -1,0 +1,54 @@
+import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
+import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { ImportedNote } from '../importer.ts'
+import type { Reason } from '../refusal.ts'
+import { factsIn, validTags } from '../text/front-matter-facts.ts'
+
+export interface ValidMetadata {
+  readonly title: string | null
+  readonly tags: readonly string[]
+  readonly text: string
+  /** What had to be cut or left out. */
+  readonly warnings: readonly Reason[]
+}
+
+/** Fits a note of another app to the limits of a note. A title that is too long stays whole in the text. */
+export function validMetadata(note: ImportedNote): ValidMetadata {
+  const warnings: Reason[] = []
+  const tags = validTags(note.tags ?? [], warnings)
+  const whole = (note.title ?? '').replace(/[\s\p{Cc}]+/gu, ' ').trim()
+  let { text } = note
+  if (whole.length > titleLengthMax) {
+    warnings.push(
+      `Its title was shortened to ${titleLengthMax} characters. The whole title is in the text.`,
+    )
+    const start = frontMatterOf(text)?.end ?? 0
+    if (!text.includes(whole)) text = `${text.slice(0, start)}# ${whole}\n\n${text.slice(start)}`
+  }
+  const title = whole
+    .slice(0, titleLengthMax)
+    .replace(/\p{Surrogate}/gu, '')
+    .trim()
+  // JSON can hold half a surrogate pair; a note cannot.
+  return {
+    title: title || null,
+    tags,
+    text: isWellFormed(text) ? text : text.replace(/\p{Surrogate}/gu, '\ufffd'),
+    warnings,
+  }
+}
+
+export type Converted = Omit<ImportedNote, 'path' | 'text'> & {
+  readonly warnings: readonly string[]
+}
+
+/** What a Markdown file says about itself. */
+export function metadataIn({ text, path }: Pick<ImportedNote, 'path' | 'text'>): Converted {
+  const facts = factsIn(text)
+  // Other devices derive the title from plain YAML themselves.
+  const title = facts.isPlainYaml ? null : facts.title
+  const { warnings, ...valid } = validMetadata({ path, title, text, tags: facts.tags })
+  const times = { createdAt: facts.createdAt ?? undefined, updatedAt: facts.updatedAt ?? undefined }
+  return { ...valid, ...times, warnings: [...facts.warnings, ...warnings] }
+}

@@ -1,0 +1,75 @@
+/** The notes as this device shows them, for the link index. It loads no text into memory for good. */
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { NamedFacts } from '../../src-shared/links/note-names.ts'
+import { type Document, draftOfDocument } from '../../src-shared/notes/editing/document.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
+import { isAwake, type RestingNote } from '../../src-shared/notes/resting.ts'
+import { derivedTitle } from '../../src-shared/notes/title.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+
+export interface ReadNote extends NamedFacts, Pick<Note, 'tags' | 'trashed' | 'updatedAt'> {
+  /** Null: the title is derived. */
+  readonly ownTitle: string | null
+  /** Null: not in memory. */
+  readonly text: string | null
+  /** Changes whenever the text does. */
+  readonly stamp: number
+}
+
+export interface NoteReader {
+  ids(): Iterable<NoteId>
+  /** Null: there is no such note. */
+  note(id: NoteId): ReadNote | null
+  /** A promise only if the text has to be read from the disk. Null: there is no such note. */
+  text(id: NoteId): string | null | Promise<string>
+}
+
+export interface NoteReaderPorts {
+  state(): NotesState
+  readonly documents: Pick<Documents, 'get' | 'uncreated'>
+  load(note: RestingNote): Promise<Note>
+}
+
+export function createNoteReader({ state, documents, load }: NoteReaderPorts): NoteReader {
+  const pending = (id: NoteId): Document | null => {
+    const document = documents.get(id)
+    return document !== undefined && document.pending.commands.length > 0 ? document : null
+  }
+  return {
+    ids: () => [...state().notes.keys(), ...Array.from(documents.uncreated(), (d) => d.noteId)],
+    note: (id) => {
+      const document = pending(id)
+      if (document !== null) return readDocument(document)
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      if (isAwake(note)) return readNote(id, note, note.body, note.rev)
+      return readNote(id, { ...note, shownTitle: note.body.head.title }, null, note.rev)
+    },
+    text: (id) => {
+      const document = pending(id)
+      if (document !== null) return document.text
+      const note = state().notes.get(id)
+      if (note === undefined) return null
+      return isAwake(note) ? note.body : load(note).then(({ body }) => body)
+    },
+  }
+}
+
+export function readDocument(document: Document): ReadNote | null {
+  const draft = draftOfDocument(document)
+  if (draft === null || draft.purged) return null
+  // Versions never repeat; they are negated so that none equals a revision.
+  return readNote(document.noteId, draft, document.text, -1 - document.version)
+}
+
+type Facts = Pick<
+  Note,
+  'title' | 'origin' | 'fields' | 'tags' | 'trashed' | 'createdAt' | 'updatedAt'
+> & { readonly shownTitle?: string }
+
+function readNote(id: NoteId, facts: Facts, text: string | null, stamp: number): ReadNote {
+  const { title: ownTitle, origin, fields, tags, trashed, createdAt, updatedAt } = facts
+  const title = ownTitle ?? facts.shownTitle ?? derivedTitle(text ?? '', origin?.path ?? null)
+  return { id, title, ownTitle, origin, fields, tags, trashed, createdAt, updatedAt, text, stamp }
+}

@@ -1,0 +1,62 @@
+/** Renames a notebook together with the links that name it, and a tag together with its uses in texts. */
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { type NameChange, renamedName } from '../../src-shared/notes/replicated/renaming.ts'
+import { isSameName } from '../../src-shared/notes/scope.ts'
+import type { Refused, Wait } from '../app/api/device-api.ts'
+import type { Member } from '../app/membership/membership.ts'
+import type { RenamedNames } from '../notes/renaming/renames.ts'
+
+type Parts = Pick<Member, 'renames' | 'links' | 'conditions' | 'documents' | 'machine'>
+type Renaming = Promise<Outcome<RenamedNames, Refused>>
+
+const saved = { ms: 0 } as const
+
+export function renameAll(parts: Parts, change: NameChange, wait: Wait): Renaming {
+  return change.what === 'tag'
+    ? renameTag(parts, change, wait)
+    : renameNotebook(parts, change, wait)
+}
+
+async function renameTag(parts: Parts, change: NameChange, wait: Wait): Renaming {
+  const { renames, links } = parts
+  const inline = await links.tags.affected(change)
+  if (!inline.ok) return inline
+  const renamed = await renames.rename(change, inline.value.length === 0 ? wait : saved)
+  if (!renamed.ok) return renamed
+  const rewritten = await links.tags.rewrite(inline.value, change)
+  if (!rewritten.ok) return rewritten
+  if (inline.value.length === 0) return renamed
+  const notes = [...new Set([...renamed.value.notes, ...inline.value])]
+  return ok({ notes, index: await appliedAt(parts, notes, wait) })
+}
+
+async function renameNotebook(parts: Parts, change: NameChange, wait: Wait): Renaming {
+  const { index } = parts.links
+  await index.read()
+  const moves = [...index.names.notes()].flatMap((note) => {
+    const notebook = note.folder === '' ? '' : renamedName(note.folder, change, isSameName)
+    if (notebook === note.folder) return []
+    const isLinked = index.sourcesOf([note]).size > 0
+    // Leaving out the others keeps the rename of a notebook without links one entry in the log.
+    return isLinked || index.get(note.id)?.text?.links.length ? { id: note.id, notebook } : []
+  })
+  if (moves.length === 0) return parts.renames.rename(change, wait)
+  let notes: readonly NoteId[] = []
+  const write = async () => {
+    const renamed = await parts.renames.rename(change, saved)
+    if (renamed.ok) notes = renamed.value.notes
+    return renamed
+  }
+  const moved = await parts.links.renames.change(moves, { write })
+  if (!moved.ok) return moved
+  return ok({ notes, index: await appliedAt(parts, [...notes, ...moved.value.updated], wait) })
+}
+
+/** A log index up to which the group has the rename and these notes' edits; null: not within the wait. */
+async function appliedAt(parts: Parts, ids: readonly NoteId[], wait: Wait): Promise<number | null> {
+  const { renames, conditions, documents, machine } = parts
+  const isPending = (id: NoteId) => (documents.get(id)?.pending.commands.length ?? 0) > 0
+  const isApplied = () => !renames.isRenaming && !ids.some(isPending)
+  return (await conditions.until(isApplied, wait.ms)) ? machine.index : null
+}

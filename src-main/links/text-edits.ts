@@ -1,0 +1,65 @@
+/** Edits of documents that links need: replacements in a text, and remembering a name that an edit takes away. */
+import { ok } from '../../src-shared/base/outcome.ts'
+import { type NoteNames, namesOf, remembering } from '../../src-shared/links/note-names.ts'
+import { disjointEdits, type Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
+import type { Document } from '../../src-shared/notes/editing/document.ts'
+import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
+import { normalise, type Section } from '../../src-shared/notes/replicated/splice.ts'
+import { pushed } from '../notes/writes/based-edit.ts'
+import { withWishes } from '../notes/writes/metadata-edit.ts'
+import type { Edited } from '../notes/writes/planned-edit.ts'
+import type { LinkIndex } from './link-index.ts'
+import { type NoteReader, readDocument } from './note-reader.ts'
+
+/** `edits` may be in any order. Of two that overlap, the first is made. */
+export function withTextEdits(document: Document, edits: readonly TextEdit[], at: string): Edited {
+  if (edits.length === 0) return ok(document)
+  const sections: Section[] = []
+  let end = 0
+  for (const { from, to, insert } of disjointEdits(edits)) {
+    sections.push(from - end, [to - from, insert])
+    end = to
+  }
+  const changes = normalise([...sections, document.text.length - end])
+  return pushed(document, { changes }, at)
+}
+
+/** More unread notes than this are not looked through: one of them is taken to link. */
+export const unreadLookedMax = 200
+
+/** Answers at once, and errs towards true. */
+export function mayBeLinked(
+  { index, notes }: { readonly index: LinkIndex; readonly notes: NoteReader },
+  names: readonly NoteNames[],
+): boolean {
+  if (index.sourcesOf(names).size > 0) return true
+  const unread = index.unread()
+  return (
+    unread.length > unreadLookedMax ||
+    unread.some((id) => {
+      const text = notes.note(id)?.text
+      return text === null || /\[\[|\][(:]/.test(text ?? '')
+    })
+  )
+}
+
+/**
+ * If the edit from `before` to `after` gave the note another name, records both, so that links to the old one keep working. A
+ * first line changes often, so its names are recorded only if links may use them.
+ */
+export function withFormerName(
+  ports: Parameters<typeof mayBeLinked>[0],
+  before: Document,
+  after: Document,
+  at: string,
+): Document {
+  const [was, is] = before === after ? [null, null] : [readDocument(before), readDocument(after)]
+  if (was === null || is === null || was.title === is.title) return after
+  const names = [namesOf(was), { ...namesOf(is), since: at }] as const
+  if (names[0].name === names[1].name) return after
+  if (was.ownTitle === is.ownTitle && !mayBeLinked(ports, names)) return after
+  const wishes: Wish[] = remembering(is.fields, names).map((each) => ({ kind: 'set', ...each }))
+  // Every setting counts as an edit, which must not replace a date that the write has given.
+  const recorded = withWishes(after, [...wishes, { kind: 'dates', updatedAt: is.updatedAt }], at)
+  return recorded.ok ? recorded.value : after
+}

@@ -1,0 +1,189 @@
+/** The mirror's folder, which other programs use too. A file is replaced or removed only if it is still what Quire expects. */
+import { createHash } from 'node:crypto'
+import { createReadStream, lstatSync, renameSync, type Stats, unlinkSync } from 'node:fs'
+import { lstat, mkdir, open, readdir, readFile, rm, rmdir, stat, writeFile } from 'node:fs/promises'
+import { dirname, join, posix } from 'node:path'
+import { isLeftOut, manifestName } from '../../src-shared/notes/file-names.ts'
+import { retryWhileBusy } from '../host/busy-retry.ts'
+import { sha256 } from './records.ts'
+
+/** Holds the owner's mark and files that are being written. Without it, the folder counts as unplugged. */
+const ownDir = '.quire-mirror'
+const ownerPrefix = 'device-'
+/** What editors and downloads leave for a moment. */
+const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^(?:~\$|\.?#)|^4913$/i
+
+/** Its message is for the user. */
+export class MirrorError extends Error {
+  override readonly name = 'MirrorError'
+}
+
+export interface FoundFile {
+  readonly stamp: string
+  readonly size: number
+  readonly modifiedAt: string
+  /** The same for two names of one file, and after a move; null where the file system has none. */
+  readonly inode: string | null
+}
+
+export interface Staged {
+  readonly file: string
+  readonly stamp: string
+}
+
+export class MirrorFolder {
+  readonly root: string
+  readonly #mark: string
+
+  constructor(root: string, install: string) {
+    this.root = root
+    this.#mark = ownerPrefix + install
+  }
+
+  /** Creates the folder and marks it as this device's. Returns the id of its file system. */
+  async claim(): Promise<number> {
+    const own = join(this.root, ownDir)
+    await mkdir(own, { recursive: true })
+    if ((await readdir(own)).some((name) => name.startsWith(ownerPrefix) && name !== this.#mark)) {
+      throw new MirrorError(
+        `Another device keeps its mirror in ${this.root}. Choose another folder, or delete ${ownDir} there.`,
+      )
+    }
+    await writeFile(join(own, '.gitignore'), '*\n')
+    await writeFile(join(own, this.#mark), '')
+    return (await stat(this.root)).dev
+  }
+
+  /** An emptied folder is marked again. The mount point of an unplugged disk is on another file system, and stays empty. */
+  async ensureAvailable(fileSystem: number): Promise<void> {
+    if ((await lstat(join(this.root, ownDir, this.#mark)).catch(nullIfMissing)) !== null) return
+    if ((await stat(this.root).catch(nullIfMissing))?.dev !== fileSystem) {
+      throw new MirrorError(`${this.root} isn’t available. Is its disk connected?`)
+    }
+    await this.claim()
+  }
+
+  /** The paths of the ordinary files. Links are not followed. */
+  async *paths(dir = ''): AsyncGenerator<string> {
+    const entries = await readdir(join(this.root, dir), { withFileTypes: true }).catch(
+      nullIfMissing,
+    )
+    for (const entry of entries ?? []) {
+      const path = posix.join(dir, entry.name)
+      if (entry.name.startsWith('.') || entry.name.startsWith('quire-backups-')) continue
+      if (entry.isDirectory()) yield* this.paths(path)
+      else if (
+        entry.isFile() &&
+        !isLeftOut(path) &&
+        path !== manifestName &&
+        !temporaryName.test(entry.name)
+      )
+        yield path
+    }
+  }
+
+  /** Null: no ordinary file is there. */
+  async find(path: string): Promise<FoundFile | null> {
+    const found = await lstat(join(this.root, path)).catch(nullIfMissing)
+    if (found === null || !found.isFile()) return null
+    const inode = found.ino === 0 ? null : `${found.ino} ${found.birthtimeMs}`
+    return { stamp: stampOf(found), size: found.size, modifiedAt: found.mtime.toISOString(), inode }
+  }
+
+  read(path: string): Promise<Buffer> {
+    return retryWhileBusy(() => readFile(join(this.root, path)))
+  }
+
+  stream(path: string): AsyncIterable<Uint8Array> {
+    return createReadStream(join(this.root, path))
+  }
+
+  async hash(path: string): Promise<string> {
+    const hash = createHash('sha256')
+    for await (const chunk of this.stream(path)) hash.update(chunk)
+    return hash.digest('hex')
+  }
+
+  /** Writes the next content of `path` durably, out of sight. */
+  async stage(
+    path: string,
+    hash: string,
+    bytes: Uint8Array | AsyncIterable<Uint8Array>,
+    modifiedAt: Date,
+  ): Promise<Staged> {
+    const file = this.#stagedFile(path, hash)
+    const handle = await retryWhileBusy(() => open(file, 'w'))
+    try {
+      await writeFile(handle, bytes)
+      await handle.utimes(modifiedAt, modifiedAt)
+      await handle.sync()
+    } catch (error) {
+      await handle.close()
+      await rm(file, { force: true })
+      throw error
+    }
+    await handle.close()
+    return { file, stamp: stampOf(await lstat(file)) }
+  }
+
+  async isStaged(path: string, hash: string): Promise<boolean> {
+    return (await lstat(this.#stagedFile(path, hash)).catch(nullIfMissing)) !== null
+  }
+
+  async clearStaged(): Promise<void> {
+    const own = join(this.root, ownDir)
+    for (const name of await readdir(own))
+      if (name.endsWith('.tmp')) await rm(join(own, name), { force: true })
+  }
+
+  /** Puts the staged file in place. False if the file there no longer has the stamp `expected` (null: there is none). */
+  async place({ file }: Staged, path: string, expected: string | null): Promise<boolean> {
+    const target = join(this.root, path)
+    await this.#makeFolders(posix.dirname(path))
+    return this.#ifStill(target, expected, () => renameSync(file, target))
+  }
+
+  /** Also removes the folders that it leaves empty. False if the file has changed. */
+  async remove(path: string, expected: string): Promise<boolean> {
+    const target = join(this.root, path)
+    if (!(await this.#ifStill(target, expected, () => unlinkSync(target)))) return false
+    try {
+      for (let dir = dirname(target); dir !== this.root; dir = dirname(dir)) await rmdir(dir)
+    } catch {
+      // It is not empty.
+    }
+    return true
+  }
+
+  /** Looks and acts in one turn, which leaves another program only microseconds to come between. */
+  #ifStill(target: string, expected: string | null, act: () => void): Promise<boolean> {
+    return retryWhileBusy(async () => {
+      const found = lstatSync(target, { throwIfNoEntry: false })
+      if ((found === undefined ? null : stampOf(found)) !== expected) return false
+      act()
+      return true
+    })
+  }
+
+  /** One at a time, so that the root is never created and no link leads out of it. */
+  async #makeFolders(dir: string): Promise<void> {
+    if (dir === '.') return
+    await this.#makeFolders(posix.dirname(dir))
+    const found = await lstat(join(this.root, dir)).catch(nullIfMissing)
+    if (found === null) await mkdir(join(this.root, dir))
+    else if (!found.isDirectory()) throw new MirrorError(`“${dir}” is not an ordinary folder.`)
+  }
+
+  #stagedFile(path: string, hash: string): string {
+    return join(this.root, ownDir, `${sha256(`${path}\n${hash}`)}.tmp`)
+  }
+}
+
+function stampOf({ size, mtimeMs }: Stats): string {
+  return `${size} ${mtimeMs}`
+}
+
+function nullIfMissing(error: NodeJS.ErrnoException): null {
+  if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return null
+  throw error
+}

@@ -1,0 +1,94 @@
+/** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
+import { isDeepStrictEqual } from 'node:util'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { FileRecord } from '../../src-shared/files/file.ts'
+import { noteScheme } from '../../src-shared/ipc/note-link.ts'
+import { exportFiles } from '../export/export-files.ts'
+import { type ChangedLink, ExportLinks } from '../export/export-links.ts'
+import { type ExportedNote, exportPaths } from '../export/export-paths.ts'
+import { outlineOf } from '../export/note-outlines.ts'
+import type { MirroredNotes } from './ports.ts'
+
+export class Layout {
+  readonly #notes: MirroredNotes
+  readonly #outlines = new Map<NoteId, ExportedNote>()
+  /** Notes with a `quire-note:` address, which is written as the other note's path. */
+  readonly #linking = new Set<NoteId>()
+  readonly #stale: Set<NoteId>
+  #isPlanned = false
+  #links = new ExportLinks([], [])
+  notePaths: ReadonlyMap<NoteId, string> = new Map()
+  files: ReadonlyMap<string, FileRecord> = new Map()
+  #noteIds: ReadonlyMap<string, NoteId> = new Map()
+  /** Notes whose file may be out of date. */
+  readonly dirty = new Set<NoteId>()
+
+  constructor(notes: MirroredNotes) {
+    this.#notes = notes
+    this.#stale = new Set(notes.ids())
+  }
+
+  noteChanged(id: NoteId): void {
+    this.#stale.add(id)
+  }
+
+  filesChanged(): void {
+    this.#isPlanned = false
+  }
+
+  /** `pause` lets other work run. */
+  async update(pause: () => Promise<void>): Promise<void> {
+    for (const id of [...this.#stale]) {
+      this.#stale.delete(id)
+      this.#take(id, await this.#notes.read(id))
+      await pause()
+    }
+    if (!this.#isPlanned) this.#plan()
+  }
+
+  noteAt(path: string): NoteId | undefined {
+    return this.#noteIds.get(path)
+  }
+
+  has(path: string): boolean {
+    return this.#noteIds.has(path) || this.files.has(path)
+  }
+
+  textOf(path: string, note: ExportedNote): { text: string; links: ChangedLink[] } {
+    return this.#links.textOf({ path, note })
+  }
+
+  #take(id: NoteId, note: ExportedNote | null): void {
+    const before = this.#outlines.get(id)
+    this.#linking.delete(id)
+    if (note === null) {
+      if (this.#outlines.delete(id)) this.#isPlanned = false
+      return
+    }
+    const outline = { ...outlineOf(note, true), rev: 0, updatedAt: '', tags: [] }
+    if (note.body.toLowerCase().includes(noteScheme)) this.#linking.add(id)
+    this.#outlines.set(id, outline)
+    this.dirty.delete(id) // so that it becomes the latest
+    this.dirty.add(id)
+    if (!isDeepStrictEqual(before, outline)) this.#isPlanned = false
+  }
+
+  #plan(): void {
+    this.#isPlanned = true
+    const notes = exportPaths(this.#outlines.values())
+    const placed = exportFiles(notes, this.#notes.files().records)
+    const [pathsBefore, filesBefore] = [this.notePaths, this.files]
+    this.#links = new ExportLinks(notes, placed)
+    this.notePaths = new Map(notes.map(({ path, note }) => [note.id, path]))
+    this.files = new Map(placed.map(({ path, file }) => [path, file]))
+    this.#noteIds = new Map(notes.map(({ path, note }) => [path, note.id]))
+    const areFilesSame =
+      filesBefore.size === placed.length &&
+      placed.every(({ path, file }) => filesBefore.get(path)?.hash === file.hash)
+    for (const { path, note } of notes) {
+      const { id, fileLinks = [] } = note
+      const linksMayDiffer = this.#linking.has(id) || (!areFilesSame && fileLinks.length > 0)
+      if (linksMayDiffer || pathsBefore.get(id) !== path) this.dirty.add(id)
+    }
+  }
+}

@@ -1,0 +1,169 @@
+/** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
+import type { Disk } from '../disk/disk.ts'
+import { MirrorError, type MirrorFolder } from './folder.ts'
+import { Incoming } from './incoming.ts'
+import { writeChanges } from './outgoing.ts'
+import type { MirroredNotes } from './ports.ts'
+import { Records } from './records.ts'
+import { Session } from './session.ts'
+
+/** From an edit to its file, and between two looks at a file that is changing. */
+export const settleMs = 500
+/** The folder is scanned this often, or more seldom if that would take over a fiftieth of the time. */
+export const scanMs = 1_500
+const scanMsMax = 15_000
+const scanShare = 50
+const retryMs = 3_000
+export const skippedShownMax = 20
+
+export interface MirrorPorts {
+  readonly folder: MirrorFolder
+  /** The id of the folder's file system when it was chosen. */
+  readonly fileSystem: number
+  readonly disk: Disk
+  readonly clock: Clock
+  notes(): Promise<MirroredNotes>
+  changed(): void
+}
+
+export class Mirror {
+  readonly #ports: MirrorPorts
+  readonly #stopping = new AbortController()
+  readonly #running: Promise<void>
+  #open: { readonly session: Session; readonly incoming: Incoming } | null = null
+  #error: string | null = null
+  #isBehind = true
+  #hasNews = false
+  #scanAt = 0
+  #wake: () => void = () => undefined
+
+  constructor(ports: MirrorPorts) {
+    this.#ports = ports
+    this.#running = this.#run()
+  }
+
+  get status(): MirrorStatus {
+    const skipped = [...(this.#open?.session.skipped ?? [])].slice(0, skippedShownMax)
+    return {
+      folder: this.#ports.folder.root,
+      isUpToDate: !this.#isBehind && this.#error === null,
+      error: this.#error,
+      skipped: skipped.map(([path, { reason }]) => ({ path, reason })),
+    }
+  }
+
+  /** Null: the attachments have changed. */
+  changed(ids: readonly NoteId[] | null): void {
+    const layout = this.#open?.session.layout
+    if (ids === null) layout?.filesChanged()
+    else for (const id of ids) layout?.noteChanged(id)
+    this.#hasNews = true
+    this.#wake()
+  }
+
+  /** The device has changed groups. */
+  reset(): void {
+    this.#open = null
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    this.#wake()
+    await this.#running
+  }
+
+  async #run(): Promise<void> {
+    const { clock, changed } = this.#ports
+    const { signal } = this.#stopping
+    for (let told = ''; !signal.aborted; ) {
+      let waitMs = retryMs
+      try {
+        waitMs = await this.#round()
+        this.#error = null
+      } catch (error) {
+        if (signal.aborted) return
+        // The next round starts from the records, as after a crash.
+        this.#open = null
+        this.#error = messageOf(error, this.#ports.folder.root)
+      }
+      const status = JSON.stringify(this.status)
+      if (status !== told) changed()
+      told = status
+      const began = clock.now()
+      const isDue = () =>
+        clock.now() - began >=
+        (this.#hasNews && this.#error === null ? Math.min(waitMs, settleMs) : waitMs)
+      while (!signal.aborted && !isDue())
+        await this.#sleep(Math.min(waitMs, this.#hasNews ? settleMs : waitMs))
+    }
+  }
+
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const stop = this.#ports.clock.after(ms, resolve)
+      this.#wake = () => {
+        stop()
+        resolve()
+      }
+    })
+  }
+
+  /** Returns how long to wait for the next one. */
+  async #round(): Promise<number> {
+    const { folder, fileSystem, clock } = this.#ports
+    this.#hasNews = false
+    await folder.ensureAvailable(fileSystem)
+    const { session, incoming } = this.#open ?? (await this.#begin())
+    const pause = () => session.pause()
+    await session.layout.update(pause)
+    if (clock.now() >= this.#scanAt) {
+      const lookMs = await incoming.scan()
+      // If the disk went away during the scan, its files only seemed deleted.
+      await folder.ensureAvailable(fileSystem)
+      this.#scanAt =
+        clock.now() +
+        (incoming.hasDoubts ? settleMs : Math.min(scanMsMax, Math.max(scanMs, scanShare * lookMs)))
+      await session.layout.update(pause)
+    }
+    const hasMore = await writeChanges(session, (path) => incoming.isInDoubt(path))
+    this.#isBehind = hasMore || incoming.hasDoubts
+    return hasMore ? 0 : Math.max(0, this.#scanAt - clock.now())
+  }
+
+  async #begin(): Promise<{ session: Session; incoming: Incoming }> {
+    const { folder, disk, clock } = this.#ports
+    const { signal } = this.#stopping
+    const records = new Records(disk)
+    await records.load(async ({ path, now, before }) => {
+      signal.throwIfAborted()
+      if (await folder.isStaged(path, now.hash)) return false
+      // A power cut may have undone the rename together with the staging.
+      return (
+        before === null ||
+        before.hash === now.hash ||
+        (await folder.find(path))?.stamp !== before.stamp
+      )
+    })
+    await folder.clearStaged()
+    const session = new Session({
+      folder,
+      records,
+      notes: await this.#ports.notes(),
+      clock,
+      signal,
+    })
+    this.#open = { session, incoming: new Incoming(session, clock) }
+    this.#scanAt = 0
+    return this.#open
+  }
+}
+
+export function messageOf(error: unknown, folder: string): string {
+  if (error instanceof MirrorError) return error.message
+  const { code, message } = error as NodeJS.ErrnoException
+  if (code === 'ENOSPC' || code === 'EDQUOT') return `The disk of ${folder} is full.`
+  return `${folder} can’t be updated: ${message}.`
+}

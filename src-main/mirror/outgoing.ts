@@ -1,0 +1,103 @@
+/** Brings the mirror's files up to date with the notes. */
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import { encodedMarkdown } from '../export/markdown-file.ts'
+import { MirrorError } from './folder.ts'
+import { type Entry, sha256 } from './records.ts'
+import type { Session } from './session.ts'
+
+/** Writes of one round. Between rounds, fresh edits and changes in the folder get their turn. */
+export const roundWritesMax = 200
+
+/** `isInDoubt`: another program has changed the file, and that is not taken in yet. Returns whether more is to write at once. */
+export async function writeChanges(
+  session: Session,
+  isInDoubt: (path: string) => boolean,
+): Promise<boolean> {
+  const { layout, records, notes, skipped } = session
+  const mayTouch = (path: string) => !isInDoubt(path) && !skipped.get(path)?.waitsFor(null)
+  for (const path of [...records.contents.keys()]) {
+    if (!layout.has(path) && mayTouch(path))
+      await session.attempt(path, null, () => remove(session, path))
+  }
+  let writes = 0
+  const turn = async (path: string, work: () => Promise<boolean>): Promise<void> => {
+    if (writes < roundWritesMax && mayTouch(path) && (await session.attempt(path, null, work)))
+      writes++
+  }
+  // The latest edit first: it must not wait for a whole vault.
+  for (const id of [...layout.dirty].reverse()) {
+    const path = layout.notePaths.get(id)
+    if (path === undefined) layout.dirty.delete(id)
+    else await turn(path, () => writeNote(session, id, path))
+  }
+  for (const [path, file] of layout.files) {
+    if (records.contents.get(path)?.hash === file.hash) continue
+    await turn(path, async () => {
+      const files = notes.files()
+      const entry = { hash: file.hash, noteId: null, base: null }
+      return (
+        (await files.isHere(file)) && replace(session, path, entry, files.stream(file), file.at)
+      )
+    })
+  }
+  return writes >= roundWritesMax
+}
+
+/** Whether it wrote. */
+async function writeNote(session: Session, noteId: NoteId, path: string): Promise<boolean> {
+  const { layout, notes, records } = session
+  const note = await notes.read(noteId)
+  if (note === null) return false
+  const { text, links } = layout.textOf(path, note)
+  const bytes = encodedMarkdown(text, note.origin?.bom ?? false)
+  const entry = { hash: sha256(bytes), noteId, base: { text: note.body, rev: note.rev, links } }
+  const there = records.contents.get(path)
+  const isCurrent = there?.hash === entry.hash && there.noteId === noteId
+  const isWritten = !isCurrent && (await replace(session, path, entry, bytes, note.updatedAt))
+  if (isCurrent || isWritten) layout.dirty.delete(noteId)
+  return isWritten
+}
+
+/** [I2] The record is written between staging and placing, so a staged file that is left tells a start which content is in place. */
+async function replace(
+  session: Session,
+  path: string,
+  entry: Omit<Entry, 'stamp'>,
+  bytes: Uint8Array | AsyncIterable<Uint8Array>,
+  modifiedAt: string,
+): Promise<boolean> {
+  const { folder, records } = session
+  const before = await records.entry(path)
+  if (!(await isAsRecorded(session, path))) return false
+  const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))
+  await records.put(path, { ...entry, stamp: staged.stamp }, before)
+  let isPlaced = false
+  try {
+    isPlaced = await folder.place(staged, path, before?.stamp ?? null)
+  } finally {
+    if (!isPlaced) {
+      await (before === null ? records.remove(path) : records.put(path, before))
+      await folder.clearStaged()
+    }
+  }
+  if (!isPlaced && (await folder.find(path)) === null)
+    throw new MirrorError('A folder or a link is in its place.')
+  return isPlaced
+}
+
+async function remove(session: Session, path: string): Promise<void> {
+  const { folder, records } = session
+  const stamp = records.contents.get(path)?.stamp ?? ''
+  if ((await isAsRecorded(session, path)) && (await folder.remove(path, stamp)))
+    await records.remove(path)
+}
+
+/** Compares the bytes too: on some file systems a change keeps size and time. A file that differs is left to the next scan. */
+async function isAsRecorded({ folder, records }: Session, path: string): Promise<boolean> {
+  const [file, recorded] = [await folder.find(path), records.contents.get(path)]
+  if (file === null || recorded === undefined) return file === null && recorded === undefined
+  if (file.stamp !== recorded.stamp) return false
+  if ((await folder.hash(path)) === recorded.hash) return true
+  records.contents.set(path, { ...recorded, stamp: '' })
+  return false
+}

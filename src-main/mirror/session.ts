@@ -1,0 +1,93 @@
+/** One folder while it is available: what both directions of the mirror share. */
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { DiskFailed } from '../disk/disk.ts'
+import { MirrorError, type MirrorFolder } from './folder.ts'
+import { Layout } from './layout.ts'
+import type { MirroredNotes } from './ports.ts'
+import type { Records } from './records.ts'
+
+/** How long a file that could not be read or written is left alone, unless it changes. */
+export const skipMs = 30_000
+const sliceMs = 8
+/** Errors of one file. All others concern the whole folder. */
+const fileErrors = new Set([
+  'EACCES',
+  'EPERM',
+  'EBUSY',
+  'ENAMETOOLONG',
+  'EISDIR',
+  'EEXIST',
+  'EINVAL',
+  'EILSEQ',
+])
+
+export interface Skipped {
+  readonly reason: string
+  /** Whether a file with this stamp is not tried again yet. */
+  waitsFor(stamp: string | null): boolean
+}
+
+interface SessionPorts {
+  readonly folder: MirrorFolder
+  readonly records: Records
+  readonly notes: MirroredNotes
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
+
+export class Session {
+  readonly folder: MirrorFolder
+  readonly records: Records
+  readonly notes: MirroredNotes
+  readonly layout: Layout
+  readonly skipped = new Map<string, Skipped>()
+  readonly #clock: Clock
+  readonly #signal: AbortSignal
+  #pausedAt = 0
+
+  constructor({ folder, records, notes, clock, signal }: SessionPorts) {
+    this.folder = folder
+    this.records = records
+    this.notes = notes
+    this.layout = new Layout(notes)
+    this.#clock = clock
+    this.#signal = signal
+  }
+
+  /** Gives other work a turn now and then. Throws when the mirror is stopped. */
+  async pause(): Promise<void> {
+    this.#signal.throwIfAborted()
+    if (this.#clock.now() - this.#pausedAt < sliceMs) return
+    await new Promise<void>((resume) => this.#clock.after(0, resume))
+    this.#pausedAt = this.#clock.now()
+  }
+
+  /** Works on one file. An error of that file is noted for the status, and stops nothing else. */
+  async attempt<T>(path: string, stamp: string | null, work: () => Promise<T>): Promise<T | null> {
+    await this.pause()
+    try {
+      const result = await work()
+      this.skipped.delete(path)
+      return result
+    } catch (error) {
+      const { code = '', message } = error as NodeJS.ErrnoException
+      if (error instanceof DiskFailed || !(error instanceof MirrorError || fileErrors.has(code)))
+        throw error
+      const until = this.#clock.now() + skipMs
+      const reason = error instanceof MirrorError ? message : `The system refuses it (${code}).`
+      this.skipped.set(path, {
+        reason,
+        waitsFor: (now) => now === stamp && this.#clock.now() < until,
+      })
+      return null
+    }
+  }
+
+  /** The file is gone, so it is written again if it still belongs there. */
+  async forget(path: string): Promise<void> {
+    await this.pause()
+    await this.records.remove(path)
+    const id = this.layout.noteAt(path)
+    if (id !== undefined) this.layout.dirty.add(id)
+  }
+}

@@ -1,0 +1,50 @@
+import type { z } from 'zod'
+import { assert } from '../../src-shared/base/assert.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
+import type { AskFailed, AskRefused } from './network.ts'
+
+export interface PeersPorts {
+  /** The other members that are connected. */
+  online(): readonly DeviceId[]
+  ask(to: DeviceId, name: string, body: unknown, ms: number): Promise<Outcome<unknown, AskFailed>>
+}
+
+export type Answer = Outcome<unknown, AskRefused>
+
+/** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
+export class Peers {
+  readonly online: PeersPorts['online']
+  readonly ask: PeersPorts['ask']
+  readonly #answers = new Map<string, (body: unknown, from: DeviceId) => Answer | Promise<Answer>>()
+
+  constructor({ online, ask }: PeersPorts) {
+    this.online = online
+    this.ask = ask
+  }
+
+  /** Registers a handler. A request that does not match `shape` is refused before the handler runs. */
+  on<Body>(
+    name: string,
+    shape: z.ZodType<Body>,
+    answer: (body: Body, from: DeviceId) => Answer | Promise<Answer>,
+  ): void {
+    assert(!this.#answers.has(name), 'a question is answered by one module')
+    this.#answers.set(name, (body, from) => {
+      const asked = shape.safeParse(body)
+      return asked.success ? answer(asked.data, from) : fail(malformed)
+    })
+  }
+
+  /** Handles a request from another member, or from this one. */
+  async answer(from: DeviceId, name: string, body: unknown): Promise<Answer> {
+    const answer = this.#answers.get(name)
+    if (answer !== undefined) return answer(body, from)
+    return fail({ kind: 'unknown-ask', message: `This device does not know ${name}.` })
+  }
+}
+
+const malformed: AskRefused = {
+  kind: 'malformed',
+  message: 'This is not the shape of such a question.',
+}

@@ -1,0 +1,210 @@
+import { z } from 'zod'
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { Coalesced } from '../../../src-shared/base/coalesce.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import type { Present, WindowId } from '../../../src-shared/ipc/contract.ts'
+import {
+  type AgreedCursors,
+  type Cursor,
+  toAgreed,
+  toScreen,
+} from '../../../src-shared/notes/editing/cursors.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { Answer, Peers } from '../../net/peer-requests.ts'
+
+export const presenceAsk = 'presence'
+/** Limits per message: windows, and cursors per window. */
+export const presentNotesMax = 4
+export const cursorsMax = 8
+/** At most ten messages a second to each member. */
+export const presenceGapMs = 100
+/** Presence expires unless its sender renews it. */
+export const presenceRenewMs = 5_000
+export const presenceExpireMs = 12_000
+/** Can be slow: a window maps remote cursors through edits by itself, so this update is only a correction. */
+export const presenceMovedMs = 250
+const answerMs = 5_000
+
+const at = z.int().min(0).max(mergedBodyBytesMax)
+const shape = z.strictObject({
+  places: z
+    .array(
+      z.strictObject({
+        note: z.string().refine(isNoteId),
+        rev: z.int().min(0),
+        cursors: z.array(z.tuple([at, at])).max(cursorsMax),
+      }),
+    )
+    .max(presentNotesMax),
+})
+
+export interface PresencePorts {
+  readonly clock: Clock
+  isOn(): boolean
+  readonly peers: Peers
+  document(id: NoteId): Document | undefined
+  /** Another device's open notes or cursors changed. */
+  changed(): void
+}
+
+/** Where a window of this device is: its note, and its cursors in the text at its version. */
+export interface WindowPlace {
+  readonly id: NoteId
+  readonly version: number
+  readonly cursors: readonly Cursor[]
+}
+
+interface Place extends AgreedCursors {
+  readonly note: NoteId
+}
+
+interface Heard {
+  readonly places: readonly Place[]
+  readonly at: number
+}
+
+/**
+ * Exchanges open notes and cursors. Presence is ephemeral: it is never stored or replicated through raft, expires by itself, and
+ * has low priority. At most one message is in flight to each member, and the next carries only the newest state, so no queue
+ * grows on a slow link.
+ */
+export class PresenceExchange {
+  readonly #ports: PresencePorts
+  /** In order of last update. */
+  readonly #own = new Map<WindowId, Place>()
+  readonly #heard = new Map<DeviceId, Heard>()
+  readonly #speaking = new Set<DeviceId>()
+  readonly #owed = new Set<DeviceId>()
+  readonly #stopClock: () => void
+  #stopGap: (() => void) | null = null
+  readonly #moved: Coalesced
+  #spokeAt = Number.NEGATIVE_INFINITY
+  #isClosed = false
+
+  constructor(ports: PresencePorts) {
+    this.#ports = ports
+    ports.peers.on(presenceAsk, shape, (said, from) => this.#heardOf(from, said))
+    this.#stopClock = ports.clock.every(1_000, () => this.#look())
+    this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
+  }
+
+  /** Sets a window's note and cursors; null: it has no note open. */
+  tell(window: WindowId, where: WindowPlace | null): void {
+    const document = where === null ? undefined : this.#ports.document(where.id)
+    const agreed =
+      where === null || document === undefined
+        ? null
+        : toAgreed(document, where.version, where.cursors.slice(0, cursorsMax))
+    const wasThere = this.#own.delete(window)
+    if (where !== null && agreed !== null) this.#own.set(window, { note: where.id, ...agreed })
+    else if (!wasThere) return
+    this.#speakSoon()
+  }
+
+  #heardOf(from: DeviceId, said: z.infer<typeof shape>): Answer {
+    if (!this.#ports.isOn() || this.#isClosed) return ok(null)
+    const places = said.places.map(({ note, rev, cursors }) => ({
+      note,
+      rev,
+      cursors: cursors.map(([anchor, head]) => ({ anchor, head })),
+    }))
+    if (places.length === 0) this.#heard.delete(from)
+    else this.#heard.set(from, { places, at: this.#ports.clock.now() })
+    this.#ports.changed()
+    return ok(null)
+  }
+
+  /** The notes that other devices have open. Cursors are given only for notes open here, and refer to `version`. */
+  present(): readonly Omit<Present, 'name'>[] {
+    const all: Omit<Present, 'name'>[] = []
+    for (const [id, { places }] of this.#heard) {
+      for (const { note, ...agreed } of places) {
+        const document = this.#ports.document(note)
+        const cursors = document === undefined ? null : toScreen(document, id, agreed)
+        const version = cursors === null ? null : (document?.version ?? null)
+        all.push({ id, note, cursors: cursors ?? [], version })
+      }
+    }
+    return all
+  }
+
+  /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
+  moved(note: NoteId): void {
+    const isIn = (place: Place): boolean => place.note === note && place.cursors.length > 0
+    if ([...this.#heard.values()].some(({ places }) => places.some(isIn))) this.#moved.ask()
+  }
+
+  /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
+  met(id: DeviceId, online: boolean): void {
+    if (online) {
+      if (this.#own.size > 0) this.#speakSoon()
+    } else if (this.#heard.delete(id)) this.#ports.changed()
+  }
+
+  /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
+  turned(): void {
+    if (!this.#ports.isOn()) this.#heard.clear()
+    this.#speakSoon()
+    this.#ports.changed()
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#stopClock()
+    this.#stopGap?.()
+    this.#moved.close()
+  }
+
+  #look(): void {
+    const now = this.#ports.clock.now()
+    let isLess = false
+    for (const [id, { at }] of this.#heard) {
+      if (now - at >= presenceExpireMs) isLess = this.#heard.delete(id) || isLess
+    }
+    if (isLess) this.#ports.changed()
+    const isDue = now - this.#spokeAt >= presenceRenewMs
+    if (isDue && this.#own.size > 0 && this.#ports.isOn()) this.#speakSoon()
+  }
+
+  #speakSoon(): void {
+    for (const id of this.#ports.peers.online()) this.#owed.add(id)
+    this.#schedule()
+  }
+
+  #schedule(): void {
+    if (this.#isClosed || this.#stopGap !== null) return
+    const { clock } = this.#ports
+    const wait = Math.max(0, this.#spokeAt + presenceGapMs - clock.now())
+    this.#stopGap = clock.after(wait, () => {
+      this.#stopGap = null
+      this.#speak()
+    })
+  }
+
+  #speak(): void {
+    const owed = [...this.#owed].filter((id) => !this.#speaking.has(id))
+    if (owed.length === 0) return
+    this.#spokeAt = this.#ports.clock.now()
+    const body = { places: this.#ports.isOn() ? this.#ownPlaces() : [] }
+    for (const id of owed) {
+      this.#owed.delete(id)
+      this.#speaking.add(id)
+      // A failure needs no retry: the renewal repeats the message before it expires.
+      void this.#ports.peers.ask(id, presenceAsk, body, answerMs).then(() => {
+        this.#speaking.delete(id)
+        if (this.#owed.has(id)) this.#schedule()
+      })
+    }
+  }
+
+  #ownPlaces() {
+    const newest = [...this.#own.values()].slice(-presentNotesMax)
+    return newest.map(({ note, rev, cursors }) => ({
+      note,
+      rev,
+      cursors: cursors.map(({ anchor, head }) => [anchor, head]),
+    }))
+  }
+}

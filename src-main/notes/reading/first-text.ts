@@ -1,0 +1,115 @@
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
+import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
+import {
+  noteKey,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import type { HostDisk } from '../../data-dir/layout.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { diskUnder } from '../../disk/disk-under.ts'
+import { recoveredFrom } from '../../journal/recovered.ts'
+import { surveyDirectory } from '../../journal/survey.ts'
+import { openOutbox } from '../../outbox/outbox.ts'
+import type { Entry } from '../../raft/entry.ts'
+import { payloadSize } from '../../raft/log/entry-size.ts'
+import { decodedConfChange } from '../../replica/conf-change.ts'
+import type { StateRecord } from '../../replica/ports.ts'
+import { snapshotBytes, snapshotEntries } from '../../replica/snapshots.ts'
+
+/** Each edit in the log copies the text, all in one turn. Above this many UTF-16 units the note is left to the start. */
+export const copiedUnitsMax = 64 * 1024 * 1024
+
+/** Reads single notes while the device starts. The start waits meanwhile, or both would end at the same time. */
+export class FirstTexts {
+  readonly #disk: Disk
+  readonly #selfId: DeviceId
+  #reading: Promise<unknown> | null = null
+  /** For the start: a disk whose reads wait while a note is read. */
+  readonly yieldingDisk: HostDisk
+
+  constructor(disk: HostDisk, selfId: DeviceId) {
+    this.#disk = disk
+    this.#selfId = selfId
+    this.yieldingDisk = {
+      ...diskUnder(disk, ''),
+      close: () => disk.close(),
+      read: (...range) => this.#reading?.then(() => disk.read(...range)) ?? disk.read(...range),
+    }
+  }
+
+  /** See `readOneText`. Also null while another note is read, so that many clicks cannot hold up the start. */
+  async read(id: NoteId): Promise<string | null> {
+    if (this.#reading !== null) return null
+    const reading = readOneText(this.#disk, this.#selfId, id)
+    this.#reading = Promise.allSettled([reading]).then(() => {
+      this.#reading = null
+    })
+    await this.#reading
+    return reading
+  }
+}
+
+/**
+ * A note's text as the start will show it: from the snapshot, the committed log and the outbox. Decodes no other note of the
+ * snapshot, and writes nothing. Null if the note is missing or in the trash, or if only the whole start can tell.
+ */
+export async function readOneText(
+  disk: Disk,
+  client: DeviceId,
+  noteId: NoteId,
+): Promise<string | null> {
+  const outbox = await openOutbox(disk, { dir: 'outbox' })
+  if (!outbox.ok) return null
+  const state = await stateWith(disk, noteId, outbox.value.agreed)
+  if (state === null || state.purged.has(noteId)) return null
+  const note = awakeNote(state, noteId) ?? null
+  const pending = outbox.value.pending.find((each) => each.noteId === noteId) ?? null
+  const document = openDocument({ noteId, client, note, pending, version: 0 })
+  const draft = draftOfDocument(document)
+  return draft === null || draft.trashed || draft.purged ? null : document.text
+}
+
+/** A state in which this one note is right. `agreed`: the entry that the outbox knows to be committed [O3]. */
+async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<NotesState | null> {
+  let records: Uint8Array[] = []
+  const take = ({ key, bytes }: StateRecord): void => {
+    const isNeeded = key === noteKey(id) || !/^(note|files)\//.test(key)
+    if (isNeeded && bytes !== null) records.push(bytes.slice())
+  }
+  const surveyed = await surveyDirectory(disk, () => {
+    records = []
+    return take
+  })
+  if (!surveyed.ok || surveyed.value.kind !== 'log') return null
+  const { snapshot, hardState, entries } = recoveredFrom(surveyed.value.survey)
+  const reading = snapshotReader(true)
+  if (snapshot !== null && !records.every((bytes) => readRecord(reading, bytes).ok)) return null
+  const hasAgreed = entries.some(
+    ({ index, term }) => index === agreed.index && term === agreed.term,
+  )
+  const commit = Math.max(hardState.commit, hasAgreed ? agreed.index : 0)
+  const committed = entries.filter(({ index }) => index <= commit)
+  // A snapshot was held back or cut short. The start is then slow enough without applying all this twice.
+  if (committed.length > snapshotEntries || payloadSize(committed) > snapshotBytes) return null
+  return tryToApply(reading.state, committed) ? reading.state : null
+}
+
+/** False at an entry in a newer format, at a removal, which decides whether later commands count, and above `copiedUnitsMax`. */
+function tryToApply(state: NotesState, entries: readonly Entry[]): boolean {
+  let copied = 0
+  return entries.every((entry) => {
+    if (entry.type !== 'EntryNormal') {
+      return decodedConfChange(entry).changes.every(({ type }) => type !== 'ConfChangeRemoveNode')
+    }
+    const applied = applyEntry(state, entry.data, entry)
+    if (applied.kind === 'note' && applied.command.kind === 'note.change') {
+      copied += applied.note?.body.length ?? 0
+    }
+    return applied.kind !== 'newer' && copied <= copiedUnitsMax
+  })
+}

@@ -1,0 +1,326 @@
+/**
+ * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page,
+ * search and export must combine the two in the same way.
+ */
+
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { isWallTime } from '../../../src-shared/base/json.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { Calls } from '../../../src-shared/ipc/calls.ts'
+import type {
+  Durability,
+  FirstRow,
+  NoteSummary,
+  SearchAnswer,
+} from '../../../src-shared/ipc/contract.ts'
+import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
+import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { shownFields } from '../../../src-shared/notes/fields.ts'
+import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
+import { queryLengthMax, readQuery } from '../../../src-shared/notes/query.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
+import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
+import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
+import { type Head, headOf } from '../../../src-shared/notes/title.ts'
+import type { ListNotes, NoteDetail, NotePage, Refused } from '../../app/api/device-api.ts'
+import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'
+import {
+  chosenNote,
+  type ExportedNote,
+  exportedNote,
+  exportPaths,
+} from '../../export/export-paths.ts'
+import type { KnownNote } from '../../import/apply/known-files.ts'
+import { search } from '../../search/search.ts'
+import { SearchIndex } from '../../search/search-index.ts'
+import type { Documents } from '../editing/documents.ts'
+import { AgeOrder } from './age-order.ts'
+import type { Steady } from './debounced-status.ts'
+
+export interface NotesViewPorts {
+  readonly state: () => NotesState
+  readonly documents: Documents
+  readonly holdings: Holdings
+  readonly clock: Clock
+  readonly group: () => NotesGroup
+  readonly steady: Steady
+  /** Whether a member has the files that the note shows; null: it shows none. */
+  readonly hasFiles: (note: NoteId) => ((member: DeviceId) => boolean) | null
+  /** As far as the link index knows them. */
+  readonly inlineTags: (note: NoteId) => readonly string[]
+}
+
+/** Other work gets a turn this often while many texts are looked at. */
+const sliceMs = 8
+
+/** Present members, and the last index that is applied here. */
+export interface NotesGroup {
+  readonly members: readonly DeviceId[]
+  readonly applied: number
+  /** If given, durability is reported as of a second ago, for display. */
+  readonly steady?: Steady
+}
+
+export class NotesView {
+  readonly #ports: NotesViewPorts
+  /** Cache of titles and previews. */
+  readonly #heads = new WeakMap<Note, Head>()
+  readonly #byAge = new AgeOrder()
+  readonly searchIndex: SearchIndex
+
+  constructor(ports: NotesViewPorts) {
+    this.#ports = ports
+    this.searchIndex = new SearchIndex({
+      clock: ports.clock,
+      ids: () => this.#ids(),
+      prepare: () => this.lookAhead(),
+      summary: (id) => {
+        const note = this.summary(id, { members: [], applied: 0 })
+        return note?.inlineTags === undefined ? note : { ...note, tags: tagsOf(note) }
+      },
+      text: (id) => {
+        const text = ports.documents.get(id)?.text ?? ports.state().notes.get(id)?.body
+        return typeof text === 'string' ? text : null
+      },
+    })
+  }
+
+  get total(): number {
+    let total = this.#ports.state().notes.size
+    for (const _ of this.#ports.documents.uncreated()) total++
+    return total
+  }
+
+  /** Null: there is no such note (any more). */
+  summary(id: NoteId, group = this.#ports.group()): NoteSummary | null {
+    const note = this.#ports.state().notes.get(id) ?? null
+    const document = this.#ports.documents.get(id)
+    const pending = document?.pending.commands.length ?? 0
+    const summary =
+      document !== undefined && pending > 0
+        ? this.#draftSummary(document, group)
+        : note && this.#noteSummary(note, group)
+    const inlineTags = this.#ports.inlineTags(id)
+    return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
+  }
+
+  /** As a window shows it. */
+  shown(id: NoteId): NoteSummary | null {
+    return this.summary(id, { ...this.#ports.group(), steady: this.#ports.steady })
+  }
+
+  /** As a window shows them, newest first by `updatedAt`, then by id. */
+  all(): NoteSummary[] {
+    const summaries: NoteSummary[] = []
+    const group = { ...this.#ports.group(), steady: this.#ports.steady }
+    for (const id of this.#ids()) {
+      const summary = this.summary(id, group)
+      if (summary !== null) summaries.push(summary)
+    }
+    return summaries.sort(byAge)
+  }
+
+  /** The top of the list as a window shows it first, of these notes or of all: pinned ones, then the newest. */
+  first(among: Iterable<NoteId> = this.#ids()): FirstRow[] {
+    const group = this.#ports.group()
+    return topOf(this.#places(among)).flatMap(({ id }) => {
+      const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
+      return 'id' in row ? [row] : []
+    })
+  }
+
+  /** Fills the cache of titles and previews in time slices, so that `all` does not block for long. */
+  async lookAhead(): Promise<void> {
+    const { state, clock } = this.#ports
+    let began = clock.now()
+    for (const id of [...state().notes.keys()]) {
+      const note = state().notes.get(id)
+      if (note !== undefined) this.#head(note)
+      if (clock.now() - began < sliceMs) continue
+      await new Promise<void>((resume) => clock.after(0, resume))
+      began = clock.now()
+    }
+  }
+
+  page(ask: ListNotes): Outcome<NotePage, Refused> {
+    const after = ask.cursor === null ? null : readCursor(ask.cursor)
+    if (ask.cursor !== null && after === null) {
+      return fail({ kind: 'malformed', message: 'cursor: not one of ours' })
+    }
+    if ((ask.query ?? '').length > queryLengthMax) {
+      return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
+    }
+    const conditions = readQuery(ask.query ?? '')
+    const { tag, notebook = null } = ask
+    const isWanted = (place: Place) =>
+      place.trashed === (ask.trashed ?? false) &&
+      (tag === null ||
+        hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
+      (notebook === null || isInNotebook(place.notebook, notebook))
+    // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
+    const group = this.#ports.group()
+    const notes: NoteSummary[] = []
+    const places =
+      conditions.length > 0
+        ? this.searchIndex.matches(conditions, after, isWanted)
+        : this.#placesAfter(after, isWanted)
+    for (const { id } of places) {
+      const note = this.summary(id, group)
+      if (note === null) continue
+      if (notes.length === ask.limit) return ok({ notes, cursor: cursorAfter(notes) })
+      notes.push(note)
+    }
+    return ok({ notes, cursor: null })
+  }
+
+  /** The note's text must be in memory. */
+  detail(id: NoteId): Omit<NoteDetail, 'files'> | null {
+    const summary = this.summary(id)
+    if (summary === null) return null
+    const body = this.#textOf(id)
+    const document = this.#ports.documents.get(id)
+    const draft = summary.pending > 0 ? (document?.text ?? null) : null
+    return { summary, body, draft, pending: summary.pending }
+  }
+
+  /** All texts must be in memory, as for `page` with a query and for `exported`. */
+  search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
+    return search(this.searchIndex.candidates(), ask, this.#ports.clock)
+  }
+
+  /** The named notes, or all outside the trash, with their pending edits. */
+  *exported(named: readonly NoteId[] | null = null): Iterable<ExportedNote> {
+    const { state, documents } = this.#ports
+    const take = named === null ? exportedNote : chosenNote
+    for (const id of named ?? this.#ids()) {
+      const note = awakeNote(state(), id) ?? null
+      const exported = take(id, note, documents.get(id)?.pending ?? null)
+      if (exported !== null) yield exported
+    }
+  }
+
+  /** The notes outside the trash, each with its import origin and its export path. */
+  files(): KnownNote[] {
+    const { state, documents } = this.#ports
+    const notes = this.all().flatMap(({ id, title, notebook, createdAt, trashed }) => {
+      if (trashed) return []
+      const document = documents.get(id)
+      const note = document === undefined ? state().notes.get(id) : draftOfDocument(document)
+      const names = nameFieldsIn(note?.fields ?? {})
+      return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
+    })
+    return exportPaths(notes).map(({ path, note: { id, origin } }) => ({ id, origin, path }))
+  }
+
+  *#ids(): Iterable<NoteId> {
+    yield* this.#ports.state().notes.keys()
+    for (const { noteId } of this.#ports.documents.uncreated()) yield noteId
+  }
+
+  /** Unsorted; includes pending edits. */
+  *#places(among = this.#ids()): Iterable<Place> {
+    const { state, documents } = this.#ports
+    for (const id of among) {
+      const document = documents.get(id)
+      const isPending = document !== undefined && document.pending.commands.length > 0
+      const draft = isPending ? draftOfDocument(document) : null
+      const place = (isPending ? draft : state().notes.get(id)) ?? null
+      if (place === null || draft?.purged) continue
+      const { trashed, tags, fields, updatedAt } = place
+      const { notebook, pinned } = shownFields(fields)
+      yield { id, trashed, tags, notebook, pinned, updatedAt }
+    }
+  }
+
+  /** Newest first. */
+  *#placesAfter(after: Age | null, isWanted: (place: Place) => boolean): Iterable<Place> {
+    const { state, documents, group } = this.#ports
+    const drafts = [...this.#places(Array.from(documents.withPending(), ({ noteId }) => noteId))]
+    for (const { id } of this.#byAge.after(after, state(), group().applied, drafts)) {
+      yield* [...this.#places([id])].filter(isWanted)
+    }
+  }
+
+  #textOf(id: NoteId): string {
+    return awakeNote(this.#ports.state(), id)?.body ?? ''
+  }
+
+  #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
+    const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
+    const head = this.#head(note)
+    const durability = this.#durability(id, { index, pending: 0 }, group)
+    const places = { tags, trashed, ...shownFields(fields) }
+    const facts = { id, rev, index, ...places, createdAt, updatedAt, durability }
+    return {
+      ...facts,
+      ...head,
+      titleDerived: title === null,
+      pending: 0,
+      reviews: note.receipts.length,
+    }
+  }
+
+  #head(note: HeldNote): Head {
+    if (!isAwake(note)) return note.body.head
+    const known = this.#heads.get(note)
+    if (known !== undefined) return known
+    const head = headOf(note)
+    this.#heads.set(note, head)
+    return head
+  }
+
+  #draftSummary(document: Document, group: NotesGroup): NoteSummary | null {
+    const draft = draftOfDocument(document)
+    if (draft === null || draft.purged) return null
+    const { noteId: id, note, pending: queue, text } = document
+    const head = headOf({ title: draft.title, body: text, origin: draft.origin })
+    const { title, tags, trashed, fields, createdAt, updatedAt } = draft
+    const pending = queue.commands.length
+    const index = note?.index ?? 0
+    const { documents } = this.#ports
+    const isUnsaved = documents.isUnsaved(id)
+    const isYoung = group.steady !== undefined && !documents.isWaiting(id, group.steady)
+    const waiting = isYoung && note !== null ? 0 : pending
+    return {
+      id,
+      ...head,
+      titleDerived: title === null,
+      rev: note?.rev ?? 0,
+      index,
+      tags,
+      trashed,
+      ...shownFields(fields),
+      createdAt: note?.createdAt ?? createdAt,
+      updatedAt,
+      pending,
+      reviews: note?.receipts.length ?? 0,
+      durability: this.#durability(id, { index, pending: waiting, isUnsaved }, group),
+    }
+  }
+
+  #durability(id: NoteId, last: Parameters<typeof durabilityOf>[1], group: NotesGroup): Durability {
+    const index = Math.min(last.index, group.steady?.index ?? Number.POSITIVE_INFINITY)
+    const hasFiles = this.#ports.hasFiles(id)
+    const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
+    return durabilityOf(this.#ports.holdings, note, group)
+  }
+}
+
+/** The fields that a page is filtered and sorted by. */
+type Place = Pick<NoteSummary, 'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'updatedAt'>
+
+/** Where the next page begins; null after an empty one. */
+function cursorAfter(notes: readonly NoteSummary[]): string | null {
+  const last = notes.at(-1)
+  if (last === undefined) return null
+  const { updatedAt, id } = last
+  return Buffer.from(`${updatedAt} ${id}`).toString('base64url')
+}
+
+function readCursor(cursor: string): Age | null {
+  const [updatedAt, id, ...rest] = Buffer.from(cursor, 'base64url').toString('latin1').split(' ')
+  if (!isWallTime(updatedAt) || id === undefined || !isNoteId(id)) return null
+  return rest.length === 0 ? { updatedAt, id } : null
+}

@@ -1,0 +1,147 @@
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
+import { type Rebased, rebased, type SinceBase } from '../../../src-shared/notes/editing/rebase.ts'
+import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
+import { push } from '../../../src-shared/notes/editing/window-steps.ts'
+import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import {
+  bodyMaxInWords,
+  mergedBodyBytesMax,
+  mergedBodyMaxInWords,
+} from '../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  invert,
+  isIdle,
+  misfit,
+  readChanges,
+  replacing,
+  weightOf,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import type { Refused } from '../../app/api/device-api.ts'
+import type { Edited, PlannedEdit } from './planned-edit.ts'
+
+/**
+ * A script makes its edits against a revision, not against the screen. They are rebased over the later committed changes and the
+ * pending ones, so that they merge and never overwrite.
+ */
+
+export const tooLarge: Refused = {
+  kind: 'too-large',
+  message: `One edit adds at most ${bodyMaxInWords}, and a note holds at most ${mergedBodyMaxInWords}.`,
+}
+
+/** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
+export type IsLive = (rev: number) => boolean
+
+/** The text at an earlier revision; null when the note does not remember it. */
+export function textAt(note: Note | null, rev: number): string | null {
+  if (rev === 0) return note === null ? '' : null
+  if (note === null || rev > note.rev) return null
+  const undoing = changesSince(note, rev)?.map(({ changes, removed }) => invert(changes, removed))
+  return undoing === undefined ? null : spliceAll(note.body, undoing.reverse())
+}
+
+function changesSince(note: Note, rev: number): Note['recent'] | null {
+  if (rev > note.rev) return null
+  const since = note.recent.filter((change) => change.rev > rev)
+  return since.length === note.rev - rev ? since : null
+}
+
+type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, Refused>
+
+/** Plans a change set that was made at `baseRev`. */
+export function planChanges(
+  document: Document,
+  ask: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
+): Planned {
+  const changes = readChanges(ask.changes)
+  if (changes === null) return refuse('does-not-fit', 'That is not a change set.')
+  const base = textAt(document.note, ask.baseRev)
+  if (base === null) return baseUnknown(document, ask.baseRev)
+  const fault = misfit(changes, base)
+  if (fault !== null) {
+    return refuse('does-not-fit', `The changes do not fit the text at ${ask.baseRev}: ${fault}.`)
+  }
+  const since = sinceBase(document, base, ask)
+  // Mapping costs by the changes; only a merge reads the whole text.
+  const mapped = since === null ? [] : [changes, ...since.changes]
+  const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
+  const units = since?.kind === 'apart' ? weight + base.length : weight
+  return ok({ work: rebased, args: [document.text, changes, since], units, finish: pushed })
+}
+
+/** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
+export function planText(
+  document: Document,
+  ask: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
+): Planned {
+  const { baseRev, body, isLive } = ask
+  if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
+  const fault = textFault(body)
+  if (fault !== null) return refuse('does-not-fit', `It cannot be taken: ${fault}.`)
+  let since: SinceBase | null = null
+  if (baseRev !== null) {
+    const base = textAt(document.note, baseRev)
+    if (base === null) return baseUnknown(document, baseRev)
+    since = sinceBase(document, base, { baseRev, isLive })
+  }
+  const units = Math.max(body.length, document.text.length)
+  return ok({ work: rebased, args: [document.text, body, since], units, finish: pushed })
+}
+
+/** Null if the screen shows the base. */
+function sinceBase(
+  { note, client, pending }: Document,
+  base: string,
+  { baseRev, isLive }: { readonly baseRev: number; readonly isLive: IsLive },
+): SinceBase | null {
+  const committed = (note === null ? null : changesSince(note, baseRev)) ?? []
+  const over = committed.map((each) => each.changes)
+  // After an offline restart, the pending commands may be based on a revision that is not applied yet.
+  if (note !== null && note.rev < pending.base) over.push(diff(note.body, pending.baseText))
+  for (const command of pending.commands) {
+    if (command.kind === 'note.create') over.push(replacing(0, 0, 0, command.body))
+    if (command.kind === 'note.change') over.push(command.changes)
+  }
+  const [first, ...rest] = over
+  if (first === undefined) return null
+  const isApart = committed.some((each) => each.client !== client && !isLive(each.rev))
+  const isOwn = committed.length === 0 && pending.commands.length > 0
+  return {
+    base,
+    changes: [first, ...rest],
+    kind: isApart ? 'apart' : isOwn ? 'own' : 'live',
+    revs: { base: baseRev, over: [baseRev + 1, note?.rev ?? 0] },
+  }
+}
+
+export function pushed(document: Document, edit: Rebased, at: string): Edited {
+  const { changes, merged } = edit
+  if (isIdle(changes)) return ok(document)
+  const after = push(document, document.version, [{ author: scriptAuthor, changes }], at, merged)
+  if (after.ok) return after
+  if (after.error.kind === 'too-large') return fail(tooLarge)
+  const why = after.error.kind === 'refused' ? after.error.reason : after.error.kind
+  return refuse('does-not-fit', `It cannot be taken: ${why}.`)
+}
+
+function baseUnknown(document: Document, baseRev: number): Outcome<never, Refused> {
+  const rev = document.note?.rev ?? 0
+  if (baseRev > rev) {
+    return refuse('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
+  }
+  return refuse(
+    'rev-too-old',
+    `Revision ${baseRev} is no longer known; read revision ${rev} and try again.`,
+  )
+}
+
+function refuse(
+  kind: Refused['kind'],
+  message: string,
+): { readonly ok: false; readonly error: Refused } {
+  return fail({ kind, message })
+}

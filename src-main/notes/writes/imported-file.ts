@@ -1,0 +1,43 @@
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
+import { type RebasedFile, rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
+import { pushed } from './based-edit.ts'
+import { withWishes } from './metadata-edit.ts'
+import type { PlannedEdit } from './planned-edit.ts'
+
+/** The current content of a file that a note was imported from. */
+export interface TakenFile {
+  readonly source: string
+  readonly path: string
+  readonly bom: boolean
+  readonly text: string
+  /** `textHash` of the text. */
+  readonly hash: string
+  /** The file's text at the previous import; null: unknown. */
+  readonly base: string | null
+}
+
+/** Plans to merge what changed in the file with what the screen shows, and to record the file as the note's origin. */
+export function planFile(
+  { text: screen, note }: Document,
+  { source, path, bom, base, text, hash }: TakenFile,
+): PlannedEdit<Parameters<typeof rebasedFile>, RebasedFile> {
+  const agreed = note?.body === screen ? undefined : note?.body
+  return {
+    work: rebasedFile,
+    args: [screen, { base: base ?? '', text }, agreed],
+    units: Math.max(text.length, screen.length),
+    finish(document, edit, at) {
+      const after = pushed(document, edit, at)
+      if (!after.ok) return after
+      // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
+      const { pending } = after.value
+      const way =
+        after.value.text === text
+          ? { rev: Math.max(1, pending.base + pending.commands.filter(raisesRev).length) }
+          : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
+      const origin = { path, bom, taken: { source, text: hash, ...way } }
+      return withWishes(after.value, [{ kind: 'origin', origin }], at)
+    },
+  }
+}

@@ -1,0 +1,52 @@
+/** Edits of everything but a note's text. */
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
+import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import { settingsOf } from '../../../src-shared/notes/fields.ts'
+import { type EditNote, noSuchNote, type Refused } from '../../app/api/device-api.ts'
+import type { Edited } from './planned-edit.ts'
+
+/** Atomic: if one wish is refused, none is applied. */
+export function withWishes(document: Document, wishes: readonly Wish[], at: string): Edited {
+  let next = document
+  for (const wanted of wishes) {
+    const wished = wish(next, wanted, at)
+    if (!wished.ok)
+      return fail(draftOfDocument(next) === null ? noSuchNote : doesNotFit(wished.error.reason))
+    next = wished.value
+  }
+  return ok(next)
+}
+
+export function wishesOf(document: Document, ask: EditNote): readonly Wish[] {
+  const wishes: Wish[] = []
+  if (ask.title !== undefined) wishes.push({ kind: 'title', title: ask.title })
+  for (const setting of settingsOf(ask)) wishes.push({ kind: 'set', ...setting })
+  if (ask.tags !== undefined) {
+    const edit = 'add' in ask.tags ? ask.tags : retagged(document, ask.tags)
+    wishes.push({ kind: 'tags', ...edit })
+  }
+  // Dates come last, because every other wish sets `updatedAt` to now.
+  const { createdAt, updatedAt } = ask
+  if ((createdAt ?? updatedAt) !== undefined) {
+    const dates = {
+      ...(createdAt === undefined ? {} : { createdAt }),
+      ...(updatedAt === undefined ? {} : { updatedAt }),
+    }
+    wishes.push({ kind: 'dates', ...dates })
+  }
+  return wishes
+}
+
+function retagged(document: Document, after: readonly string[]): TagsEdit {
+  const before = draftOfDocument(document)?.tags ?? []
+  return {
+    add: after.filter((tag) => !before.includes(tag)),
+    remove: before.filter((tag) => !after.includes(tag)),
+  }
+}
+
+export function doesNotFit(reason: string): Refused {
+  return { kind: 'does-not-fit', message: `It cannot be taken: ${reason}.` }
+}

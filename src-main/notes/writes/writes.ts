@@ -1,0 +1,279 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { Offload } from '../../../src-shared/base/offload.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
+import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
+import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
+import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
+import {
+  type ChangeText,
+  type EditNote,
+  noSuchNote,
+  type PutText,
+  type Refused,
+  type ResolveReview,
+  type Wait,
+  type Written,
+} from '../../app/api/device-api.ts'
+import { DiskFailed } from '../../disk/disk.ts'
+import type { ReviewedPast } from '../../history/remerge.ts'
+import { reviewedElsewhere, withChoice } from '../../history/reviews.ts'
+import type { Documents } from '../editing/documents.ts'
+import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
+import { type IsLive, planChanges, planText } from './based-edit.ts'
+import { planFile, type TakenFile } from './imported-file.ts'
+import { doesNotFit, wishesOf, withWishes } from './metadata-edit.ts'
+import { type Edit, offloaded } from './planned-edit.ts'
+
+export interface WritesPorts {
+  readonly documents: Documents
+  readonly clock: Clock
+  readonly offload: Offload
+  /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
+  wake(id: NoteId): Promise<void> | null
+  /** Why writes are refused now; null: they are allowed. */
+  refusal(): Refused | null
+  /** The requesting window. The steps carry its id, so that it can undo them. */
+  readonly by?: WindowId
+  /** Adds what must be saved together with an edit of a text or a title. */
+  amend?(before: Document, after: Document, at: string): Document
+}
+
+type Result = Outcome<Written, Refused>
+
+/**
+ * Writes from a script or a menu, addressed by note id: each becomes a command in the note's queue. Saved means durable in this
+ * device's outbox; applied means committed and in this device's state.
+ */
+export class Writes {
+  readonly #ports: WritesPorts
+
+  constructor(ports: WritesPorts) {
+    this.#ports = ports
+  }
+
+  /** `id`: the preferred id, used if it is free. */
+  async create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null = null): Promise<Result> {
+    const refused = this.#ports.refusal()
+    if (refused !== null) return fail(refused)
+    const created = this.#ports.documents.create(note, id)
+    if (!created.ok) return fail(doesNotFit(created.error))
+    return this.#submit(created.value, created.value.document, wait)
+  }
+
+  /** Idempotent: the caller chooses the id, so a retry creates no second note. */
+  async createOnce(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId): Promise<Result> {
+    return this.#ports.documents.isGiven(id) ? this.#again(id, wait) : this.create(note, wait, id)
+  }
+
+  /** Answers a retry by a caller that missed the first response. */
+  async #again(id: NoteId, wait: Wait): Promise<Result> {
+    const { documents } = this.#ports
+    const committed = documents.committed(id)
+    if (committed !== null) return ok({ state: 'applied', id, ...committed, isRepeat: true })
+    const open = documents.find(id)
+    if (open === null) return fail(noSuchNote)
+    const written = await this.#submit(open, open.document, wait)
+    return written.ok && written.value.state === 'applied'
+      ? ok({ ...written.value, isRepeat: true })
+      : written
+  }
+
+  putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
+    const isLive = this.#isLive(id)
+    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...ask, isLive }))
+    return this.#edit(id, wait, (document, at) => {
+      const after = text(document, at)
+      if (after instanceof Promise || !after.ok) return after
+      return withWishes(after.value, wishesOf(document, ask), at)
+    })
+  }
+
+  changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {
+    const isLive = this.#isLive(id)
+    const plan = (document: Document) => planChanges(document, { isLive, ...ask })
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+  }
+
+  /** Merges the changes in an imported file with the edits made to its note. */
+  takeFile(id: NoteId, file: TakenFile, wait: Wait): Promise<Result> {
+    const plan = (document: Document) => ok(planFile(document, file))
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+  }
+
+  /** Ends the review of a merge; `past` is the note's. */
+  resolve(past: ReviewedPast, ask: ResolveReview, wait: Wait): Promise<Result> {
+    const { review: id, as, places } = ask
+    return this.#edit(past.note.id, wait, (document, at) =>
+      withChoice(past, document, { id, as, places }, at),
+    )
+  }
+
+  edit(id: NoteId, ask: EditNote, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withWishes(document, wishesOf(document, ask), at))
+  }
+
+  /** Trash, restore, purge, or forget older versions everywhere. */
+  wish(id: NoteId, wanted: Wish, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => withWishes(document, [wanted], at))
+  }
+
+  /** Any edit, as it is: `amend` adds nothing to it. */
+  change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, edit, false)
+  }
+
+  #isLive(id: NoteId): IsLive {
+    return (rev) => this.#ports.documents.isLive(id, rev)
+  }
+
+  async #edit(id: NoteId, wait: Wait, change: Edit, amends = true): Promise<Result> {
+    const { documents, clock } = this.#ports
+    const earlier = documents.writeOrder.enter(id)
+    if (earlier !== null) await earlier
+    try {
+      for (;;) {
+        const refused = this.#ports.refusal()
+        if (refused !== null) return fail(refused)
+        const waking = woken(this.#ports, id)
+        const unread = waking === null ? null : ((await waking) ?? this.#ports.refusal())
+        if (unread !== null) return fail(unread)
+        const open = documents.find(id)
+        if (open === null) return fail(noSuchNote)
+        const at = clock.wall()
+        const changed = change(open.document, at)
+        if (!(changed instanceof Promise) && changed.ok) {
+          const amended = amends ? this.#ports.amend?.(open.document, changed.value, at) : undefined
+          // Not awaited: the document has the edit at once, and the next write need not wait for the group.
+          return this.#submit(open, this.#signed(open.document, amended ?? changed.value), wait)
+        }
+        documents.letGo(open)
+        if (!(changed instanceof Promise)) return changed
+        await changed
+      }
+    } finally {
+      documents.writeOrder.leave(id)
+    }
+  }
+
+  #signed(before: Document, after: Document): Document {
+    const { by } = this.#ports
+    const first = after.steps.length - (after.version - before.version)
+    if (by === undefined || first === after.steps.length) return after
+    const steps = after.steps.map((step, at) => (at < first ? step : { ...step, author: by }))
+    return { ...after, steps }
+  }
+
+  async #submit(open: OpenNote, document: Document, wait: Wait): Promise<Result> {
+    const { documents } = this.#ports
+    const isSame = document.pending === open.document.pending && document.note !== null
+    // A write that repeats a pending one waits for it: the group does not have it yet.
+    if (isSame && document.pending.commands.length === 0) {
+      documents.letGo(open)
+      return ok(standing(document))
+    }
+    const waiting = this.#wait(open, document)
+    try {
+      await documents.edit(open, document)
+    } catch {
+      open.waiters.delete(waiting.waiter)
+      return fail(notSaved) // the courier has reported the error
+    }
+    const fate = await waiting.fate(wait.ms)
+    open.waiters.delete(waiting.waiter)
+    documents.letGo(open)
+    return answerTo(document, fate)
+  }
+
+  #wait(
+    open: OpenNote,
+    document: Document,
+  ): { readonly waiter: Waiter; fate(ms: number): Promise<Fate | null> } {
+    let known: Fate | null = null
+    let tell: (fate: Fate | null) => void = () => undefined
+    const seq = document.pending.commands.at(-1)?.seq ?? 0
+    const waiter: Waiter = {
+      seq,
+      settle: (fate) => {
+        known = fate
+        tell(fate)
+      },
+    }
+    if (seq === 0)
+      known = { kind: 'applied', rev: 0, index: 0 } // the note was purged before it was ever sent
+    else open.waiters.add(waiter)
+    const fate = (ms: number): Promise<Fate | null> => {
+      if (known !== null || ms <= 0) return Promise.resolve(known)
+      return new Promise((resolve) => {
+        const stopClock = this.#ports.clock.after(ms, () => resolve(null))
+        tell = (told) => {
+          stopClock()
+          resolve(told)
+        }
+      })
+    }
+    return { waiter, fate }
+  }
+}
+
+/** Loads a note's text, or resolves to the reason why it cannot. Returns null synchronously if it is loaded. */
+export function woken(
+  { wake, refusal }: Pick<WritesPorts, 'wake' | 'refusal'>,
+  id: NoteId,
+): Promise<Refused | null> | null {
+  const waking = wake(id)
+  if (waking === null) return null
+  return waking.then(
+    () => null,
+    (cause) => {
+      if (!(cause instanceof DiskFailed)) throw cause
+      return refusal() ?? unreadable
+    },
+  )
+}
+
+/** The response to a write that changes nothing. */
+function standing(document: Document): Written {
+  const { noteId, note } = document
+  return { state: 'applied', id: noteId, rev: note?.rev ?? 0, index: note?.index ?? 0 }
+}
+
+function answerTo(document: Document, fate: Fate | null): Result {
+  const { noteId: id, note } = document
+  if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
+  switch (fate.kind) {
+    case 'applied':
+      return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
+    case 'gone':
+      return fail({
+        kind: 'not-found',
+        message:
+          'This note was deleted for ever on another device meanwhile. Words that were on their way are kept in a note of their own.',
+      })
+    case 'refused':
+      if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
+      if (fate.reason === changedSinceSeen) return fail(notPurged)
+      return fail(doesNotFit(fate.reason))
+    case 'removed':
+      return fail({ kind: 'removed', message: 'This device was removed from its group.' })
+  }
+}
+
+const notSaved: Refused = {
+  kind: 'stopped',
+  message:
+    'This change was not saved, because the disk refused it. It may still arrive if the disk recovers, so read the note before you repeat it.',
+}
+
+const notPurged: Refused = {
+  kind: 'changed-meanwhile',
+  message: 'The note was not deleted, because it was changed on another device meanwhile.',
+}
+
+const unreadable: Refused = {
+  kind: 'stopped',
+  message: 'The text of this note cannot be read from the disk. Nothing was changed.',
+}

@@ -1,0 +1,233 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Random } from '../../src-shared/base/random.ts'
+import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import type { Refused } from '../app/api/device-api.ts'
+import type { Member } from '../app/membership/membership.ts'
+import { codeCheck } from '../identity/code-check.ts'
+import {
+  type Answering,
+  type NewcomerFacts,
+  type PairingWindowState,
+  windowMs,
+} from '../identity/pairing.ts'
+import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
+import { updateFirst } from '../identity/refusal-messages.ts'
+import type { PeerListener } from '../net/listener.ts'
+import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
+import { burnt } from './join-messages.ts'
+
+export interface HostingPorts {
+  readonly clock: Clock
+  readonly random: Random
+  readonly listener: PeerListener
+  name(): string
+  /** "HOST:PORT" where a neighbour can reach this device, best first. */
+  places(): readonly string[]
+  member(): Member
+  inviting(): InvitingPorts
+  /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
+  asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>>
+  /** Publishes the pairing state. */
+  tell(state: PairingState): void
+  /** Called when the listener or the announcement may need an update. */
+  changed(): void
+  /** Whether somebody guessed at the last code of either kind. It outlasts a restart. */
+  isGuessedAt(): boolean
+  guessedAt(isGuessedAt: boolean): void
+}
+
+const closed: PairingState = {
+  state: 'closed',
+  code: null,
+  expiresAt: null,
+  address: null,
+  detail: null,
+  progress: null,
+  isHost: true,
+}
+
+/**
+ * Reverse pairing, for a newcomer whose firewall blocks incoming connections: a member shows the code and the newcomer types it.
+ * Knowing the code is not enough; the user must approve on the member before any group data is sent.
+ */
+export class Hosting {
+  readonly #ports: HostingPorts
+  #window: PairingWindow | null = null
+  #state = closed
+  #stopAnsweringBurnt: (() => void) | null = null
+  #answer: (isWelcome: boolean) => void = () => undefined
+
+  constructor(ports: HostingPorts) {
+    this.#ports = ports
+  }
+
+  get state(): PairingState {
+    return this.#state
+  }
+
+  get isWaiting(): boolean {
+    return this.#state.state === 'waiting'
+  }
+
+  /** A device that tries a burnt code learns why it fails. */
+  get needsPort(): boolean {
+    return (
+      this.#stopAnsweringBurnt !== null ||
+      ['waiting', 'asking', 'joining'].includes(this.#state.state)
+    )
+  }
+
+  /** Each call shows a new code and invalidates the previous one. */
+  open(): Outcome<PairingState, Refused> {
+    const { clock, random, listener, member } = this.#ports
+    const { leaderId, identity } = member()
+    if (leaderId === null) {
+      const message =
+        'Only a device in a group whose devices agree with one another lets others in.'
+      return fail({ kind: 'not-now', message })
+    }
+    this.close()
+    const isLong = this.#ports.isGuessedAt()
+    const window: PairingWindow = openPairing({
+      random,
+      clock,
+      check: codeCheck(random),
+      pin: identity.credential.pin,
+      isLong,
+      whyNot: () => null,
+      describe: () => this.#card(),
+      join: async () => fail('This device lets others in, and joins nobody.'),
+      admit: (asked) => this.#asked(asked),
+      changed: (state) => {
+        if (this.#window === window) this.#changed(state)
+      },
+    })
+    this.#window = window
+    listener.admitPairing((link) => window.accept(link))
+    this.#changed(window.state)
+    return ok(this.#state)
+  }
+
+  /** Takes the user's decision about the newcomer. */
+  answer(isWelcome: boolean): PairingState {
+    this.#answer(isWelcome)
+    return this.#state
+  }
+
+  /** Dismisses the code or the result. A join in progress continues. */
+  close(): PairingState {
+    if (this.#stopAnsweringBurnt !== null) this.#shut()
+    this.#window?.close()
+    this.#answer(false)
+    if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
+    return this.#state
+  }
+
+  #shut(): void {
+    this.#stopAnsweringBurnt?.()
+    this.#stopAnsweringBurnt = null
+    this.#ports.listener.admitPairing(null)
+    this.#ports.changed()
+  }
+
+  /** Describes only this device, not the group, because the user has not approved the newcomer yet. */
+  #card(): NewcomerFacts {
+    const { name, places, member } = this.#ports
+    const { selfId, identity } = member()
+    const { pin } = identity.credential
+    const addresses = [...places()]
+    return { id: selfId, name: name(), addresses, pin, hasNotes: false, isHost: true }
+  }
+
+  async #asked(asked: Answering): Promise<void> {
+    const { name, member, inviting, asAdding } = this.#ports
+    const { newcomer, bring } = asked
+    const { present } = newcomer
+    const host = { id: member().selfId, name: name(), bring: false }
+    // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
+    if (present?.clusterId === member().identity.clusterId) {
+      if (!isLost(member(), present)) {
+        asked.refuse(`This device is in the group of ${name()} already, and goes on as it was.`)
+        return this.#show(closed)
+      }
+      asked.linked(host)
+      void member().reaching.link(present.id, newcomer.addresses)
+      return this.#show({ ...closed, state: 'joined', detail: `${newcomer.name} is linked again.` })
+    }
+    const outdated = tooOld(member(), newcomer)
+    if (outdated !== null) {
+      asked.refuse(outdated.message)
+      return this.#show({ ...closed, state: 'failed', detail: outdated.message })
+    }
+    if (!(await this.#isWelcome(newcomer))) {
+      asked.refuse(`${name()} did not let this device in.`)
+      return this.#show(closed)
+    }
+    this.#show({ ...closed, state: 'joining', detail: `${newcomer.name} is coming in.` })
+    let isLeftToLetIn = false
+    const admitted = await asAdding(async () => {
+      const can = await member().group.canChange()
+      isLeftToLetIn = can.ok
+      return can.ok ? letIn(inviting(), asked, bring) : can
+    })
+    if (!admitted.ok && !isLeftToLetIn) asked.refuse(admitted.error.message)
+    this.#show(
+      admitted.ok
+        ? { ...closed, state: 'joined', detail: `${newcomer.name} is in the group now.` }
+        : { ...closed, state: 'failed', detail: admitted.error.message },
+    )
+  }
+
+  /** Asks the user. A timeout counts as a refusal. */
+  #isWelcome(newcomer: NewcomerFacts): Promise<boolean> {
+    return new Promise((settle) => {
+      const stopClock = this.#ports.clock.after(windowMs, () => this.#answer(false))
+      this.#answer = (isWelcome) => {
+        this.#answer = () => undefined
+        stopClock()
+        settle(isWelcome)
+      }
+      const lines = [`Let ${newcomer.name} in?`, leftBehind(newcomer) ?? []]
+      this.#show({ ...closed, state: 'asking', detail: lines.flat().join(' ') })
+    })
+  }
+
+  #changed(state: PairingWindowState): void {
+    if (state.kind !== 'waiting') this.#ports.guessedAt(this.#window?.isGuessedAt ?? false)
+    // A device that tries a burnt code learns why it fails.
+    if (state.kind !== 'waiting' && state.kind !== 'burnt') this.#ports.listener.admitPairing(null)
+    switch (state.kind) {
+      case 'waiting': {
+        const { code, expiresAt, outdated } = state
+        const detail = outdated === undefined ? null : updateFirst(outdated)
+        const [address = null, ...otherAddresses] = this.#ports.places()
+        this.#show({
+          ...closed,
+          state: 'waiting',
+          code,
+          expiresAt,
+          address,
+          otherAddresses,
+          detail,
+        })
+        break
+      }
+      case 'burnt':
+        this.#stopAnsweringBurnt ??= this.#ports.clock.after(windowMs, () => this.#shut())
+        this.#show({ ...closed, state: 'burnt', detail: burnt(state.hosts) })
+        break
+      case 'expired':
+        this.#show({ ...closed, state: state.kind })
+        break
+      default:
+        break // #asked reports the later states
+    }
+  }
+
+  #show(state: PairingState): void {
+    this.#state = state
+    this.#ports.tell(state)
+    this.#ports.changed()
+  }
+}

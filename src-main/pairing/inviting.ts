@@ -1,0 +1,267 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Random } from '../../src-shared/base/random.ts'
+import { hasSpoken } from '../../src-shared/members/table.ts'
+import { refusalOf } from '../app/api/access.ts'
+import type { RefusalKind, Refused } from '../app/api/device-api.ts'
+import type { Member } from '../app/membership/membership.ts'
+import type { Parent } from '../data-dir/parent-file.ts'
+import { codeCheck } from '../identity/code-check.ts'
+import { type Credential, newCredential } from '../identity/credential.ts'
+import { pairWith } from '../identity/pair-with.ts'
+import type {
+  Answering,
+  NewcomerFacts,
+  PairedNewcomer,
+  PairingRefused,
+  PairingRefusedKind,
+  PresentGroup,
+} from '../identity/pairing.ts'
+import { updateFirst } from '../identity/refusal-messages.ts'
+import type { ChannelOf } from '../net/channel.ts'
+import { firstAnswer, pairingDialler } from '../net/pairing-link.ts'
+import type { Log } from '../replica/ports.ts'
+
+export interface InvitingPorts {
+  readonly clock: Clock
+  readonly log: Log
+  readonly random: Random
+  readonly channel: ChannelOf
+  /** This device's current addresses. */
+  readonly addresses: readonly string[]
+  readonly member: Member
+  readonly name: string
+  /** The group that ours was recovered from. */
+  readonly parent: Parent | null
+  /** Called if the dialled device is hosting (reverse pairing), which makes this device the newcomer. */
+  enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>>
+}
+
+export interface EntryByCode {
+  readonly paired: PairedNewcomer
+  /** The key used for pairing. It becomes this device's key as a member. */
+  readonly credential: Credential
+  readonly addresses: readonly string[]
+  readonly bring: boolean
+}
+
+export interface Inviting {
+  /** The newcomer's addresses, the most likely first. */
+  readonly addresses: readonly string[]
+  readonly code: string
+  readonly bring: boolean
+  /** The newcomer's name, if discovery currently sees it. */
+  readonly heard: string | null
+}
+
+/** Without a leader a join cannot progress; the user is told so after this time. */
+export const leaderlessMs = 10_000
+/** How long to wait for the newcomer to switch memberships, so that it is ready when the user sees success. */
+export const movedInMs = 60_000
+
+/**
+ * Adds a newcomer; runs on any member. Checks the code, then the consent to bring the newcomer's notes, then that the group can
+ * commit. Only then is the code consumed and the leader asked for the change.
+ */
+export async function invite(
+  ports: InvitingPorts,
+  ask: Inviting,
+): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+  const { random, clock, member } = ports
+  // This device may turn out to be the newcomer, and a new membership needs a new key.
+  const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
+  const { addresses, code, bring } = ask
+  const [address = ''] = addresses
+  const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses, clock)
+  const { pin } = credential
+  const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
+  if (!paired.ok) {
+    const isWalled = ask.heard !== null && paired.error.kind === 'unreachable'
+    return fail(isWalled ? walledOff(ask.heard) : asRefused(paired.error))
+  }
+  const { newcomer } = paired.value
+  const { present } = newcomer
+  if (newcomer.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
+  const rejected = refusalOf(member)
+  if (rejected !== null) {
+    paired.value.abandon()
+    return fail(rejected)
+  }
+  if (present !== undefined && isLost(member, present)) {
+    paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
+    if (await member.reaching.link(present.id, addresses)) return ok({ deviceId: present.id })
+    const message = `${newcomer.name} is in your group already, and no link to it came about. Leave both on for a moment.`
+    return fail({ kind: 'not-now', message })
+  }
+  const refused = await whyNot(member, paired.value, bring)
+  if (refused !== null) {
+    paired.value.abandon()
+    return fail(refused)
+  }
+  const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
+  if (!confirmed.ok) return fail(asRefused(confirmed.error))
+  const { abandon } = paired.value
+  return letIn(ports, { ...paired.value, refuse: abandon }, bring)
+}
+
+/** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader to leave by. */
+export function mayJoin({ roster, isRemoved, leaderId }: Member): boolean {
+  return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
+}
+
+/** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */
+export async function letIn(
+  ports: InvitingPorts,
+  paired: Pick<Answering, 'newcomer' | 'complete' | 'refuse'>,
+  bring: boolean,
+): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+  const { member } = ports
+  const { id, name, addresses, pin } = paired.newcomer
+  // The group may have switched its format while the user was asked.
+  const outdated = tooOld(member, paired.newcomer)
+  const added =
+    outdated !== null
+      ? fail(outdated)
+      : await member.group.add({ id, name, addresses: [...addresses], pin })
+  if (!added.ok) {
+    paired.refuse(added.error.message)
+    return added
+  }
+  const answer = sendInvitation(ports, paired, bring)
+  const answered = await heardFrom(member, paired.newcomer, answer)
+  return answered.ok ? ok({ deviceId: id }) : answered
+}
+
+function walledOff(name: string): Refused {
+  const message = `${name} is there, but a firewall on it keeps this device out. Under its code ${name} shows the command that opens its port, which stays the same. Or show a code here, and type it there.`
+  return { kind: 'unreachable', message }
+}
+
+/**
+ * True if the device is a current member that only lost contact. It must keep its id, or the group would lose its vote. It is a
+ * clone instead if that member is online, or if it does not know this device.
+ */
+export function isLost(member: Member, { clusterId, id, others }: PresentGroup): boolean {
+  const { identity, selfId, roster, network, outdatedMembers } = member
+  if (clusterId !== identity.clusterId || !others.includes(selfId)) return false
+  return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
+}
+
+/** Tells the user what the newcomer's notes would come without; null if they come whole. */
+export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): string | null {
+  if (!hasNotes || reads !== undefined) return null
+  return `${name} runs an older version of Quire, so the version history of its notes is left behind. To keep the history, update Quire on ${name} first.`
+}
+
+/** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
+export function tooOld({ machine }: Member, { name, reads = 1 }: NewcomerFacts): Refused | null {
+  return reads >= machine.state.format ? null : { kind: 'not-now', message: updateFirst(name) }
+}
+
+async function whyNot(
+  member: Member,
+  { newcomer }: PairedNewcomer,
+  bring: boolean,
+): Promise<Refused | null> {
+  const outdated = tooOld(member, newcomer)
+  if (outdated !== null) return outdated
+  if (newcomer.hasNotes && !bring) {
+    const kind = 'newcomer-has-notes'
+    const message = `${newcomer.name} has notes of its own. Add it with its notes, or not at all; the code is still good.`
+    const warning = leftBehind(newcomer)
+    return warning === null
+      ? { kind, message }
+      : { kind, message: `${message} ${warning}`, warning }
+  }
+  const can = await member.group.canChange()
+  if (can.ok) return null
+  // Only our own members are unreachable. The newcomer answered, and the same code may be typed again.
+  const kind = can.error.kind === 'unavailable' ? 'not-now' : can.error.kind
+  return { kind, message: `${can.error.message} The code is still good.` }
+}
+
+/** The newcomer's reply to its invitation. `refusal` is null unless it has refused. */
+interface Answer {
+  refusal: string | null
+}
+
+/** Removes the newcomer at once if it reports that it cannot join. The leader removes a silent one after a timeout. */
+function sendInvitation(
+  { member, log, addresses, parent }: InvitingPorts,
+  paired: Pick<PairedNewcomer, 'newcomer' | 'complete'>,
+  bring: boolean,
+): Answer {
+  const answer: Answer = { refusal: null }
+  const { clusterId } = member.identity
+  const { id } = paired.newcomer
+  // Our own addresses in the log may be from another network.
+  const members = member.roster
+    .addressBook()
+    .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
+  const takenBack = async (): Promise<void> => {
+    const joined = await paired.complete({ clusterId, id, members, bring, parent })
+    if (joined.ok) return
+    answer.refusal = joined.error.message
+    log.warn(`app: ${id} was added and cannot join: ${answer.refusal}`)
+    await member.group.remove(id, null)
+  }
+  void takenBack()
+  return answer
+}
+
+/** Resolves when the newcomer has answered as a member, or the group has taken its addition back. */
+async function heardFrom(
+  member: Member,
+  { id, name }: PairedNewcomer['newcomer'],
+  answer: Answer,
+): Promise<Outcome<null, Refused>> {
+  const record = () => member.machine.state.members.get(id)
+  const isGone = () => record() === undefined || record()?.removedAt !== null
+  // Nobody can add this device while it waits here, and that may be its only way back.
+  const isStopped = () => refusalOf(member) !== null
+  while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
+    if (member.isRemoved) {
+      const message = `This device left its group before ${name} answered.`
+      return fail({ kind: 'removed', message })
+    }
+    if (member.leaderId !== null && !isStopped()) continue
+    const message = `${name} was added, and your devices do not agree on anything at the moment. It goes on by itself when they do.`
+    return fail({ kind: 'unavailable', message })
+  }
+  if (isGone()) {
+    const { refusal } = answer
+    const message =
+      refusal === null
+        ? `${name} was added, but nothing was heard from it, so that was taken back. Its notes are on it as they were. To try again, show a new code there.`
+        : `${name} was added, but does not join, so that was taken back. It says: ${refusal}`
+    return fail({ kind: 'not-now', message })
+  }
+  await member.conditions.until(
+    () => member.roster.joined(id) === 'whole' || isStopped(),
+    movedInMs,
+  )
+  return ok(null)
+}
+
+const kinds: Readonly<Record<PairingRefusedKind, RefusalKind>> = {
+  'wrong-code': 'wrong-code',
+  burnt: 'code-burnt',
+  expired: 'code-expired',
+  closed: 'code-expired',
+  busy: 'not-now',
+  'not-allowed': 'not-now',
+  unreachable: 'unreachable',
+  'timed-out': 'unreachable',
+  malformed: 'malformed',
+  failed: 'not-now',
+}
+
+export function asRefused({ kind, message, triesLeft }: PairingRefused): Refused {
+  return { kind: kinds[kind], message: `${message}${triesLeft === null ? '' : left(triesLeft)}` }
+}
+
+function left(tries: number): string {
+  if (tries === 0) return ' That was the last try: show a new code there.'
+  return tries === 1 ? ' One more try.' : ` ${tries} more tries.`
+}

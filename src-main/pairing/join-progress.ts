@@ -1,0 +1,50 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
+import type { Member } from '../app/membership/membership.ts'
+
+/** Interval between progress updates. */
+export const arrivalLookMs = 250
+
+export interface ArrivalPorts {
+  readonly clock: Clock
+  /** Settles when there is nothing more to wait for. */
+  readonly over: Promise<unknown>
+  /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
+  readonly idleMs: number
+  look(): JoiningProgress | null
+  tell(progress: JoiningProgress): void
+}
+
+/** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
+export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Promise<boolean> {
+  return new Promise((resolve) => {
+    let seen = ''
+    const end = (isHere: boolean): void => {
+      stopLooking()
+      stopWaiting()
+      resolve(isHere)
+    }
+    const waitAgain = () => clock.after(idleMs, () => end(false))
+    let stopWaiting = waitAgain()
+    const stopLooking = clock.every(arrivalLookMs, () => {
+      const progress = look()
+      const now = JSON.stringify(progress)
+      if (progress === null || now === seen) return
+      seen = now
+      stopWaiting()
+      stopWaiting = waitAgain()
+      tell(progress)
+    })
+    void over.then(() => end(true))
+  })
+}
+
+/** Catch-up progress; null until the total is known. */
+export function arrivedAt(member: Member): JoiningProgress | null {
+  const { network, holdings, machine } = member
+  const { incoming } = network
+  if (incoming !== null) return { unit: 'bytes', ...incoming }
+  const total = holdings.commit
+  if (total === 0) return null
+  return { unit: 'changes', done: Math.min(machine.index, total), total }
+}

@@ -1,0 +1,103 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { Credential } from '../identity/credential.ts'
+import type { ChannelOf } from '../net/channel.ts'
+import type { PeerListener } from '../net/listener.ts'
+import type { Log } from '../replica/ports.ts'
+
+export interface ListeningPorts {
+  readonly clock: Clock
+  readonly log: Log
+  readonly listener: PeerListener
+  readonly channel: ChannelOf
+  /** The key to listen with; null if the port should be closed. */
+  wanted(): Credential | null
+  /** Called after the port has opened or closed. */
+  moved(): void
+}
+
+/** Delay before closing the port, so that a member that was just removed can still learn of its removal. */
+export const lingerMs = 2_000
+/** Retry delay after the port could not be opened. */
+export const retryMs = 5_000
+
+/** Keeps the peer port open only while the group has other members or a pairing code is shown. */
+export class Listening {
+  readonly #ports: ListeningPorts
+  #now: Credential | null = null
+  #moving: Promise<void> | null = null
+  #stopTimer: (() => void) | null = null
+  #isClosed = false
+
+  constructor(ports: ListeningPorts) {
+    this.#ports = ports
+  }
+
+  get isOpen(): boolean {
+    return this.#now !== null
+  }
+
+  /** Call when `wanted` may have changed. Does not wait for a delayed close or retry. */
+  look(): Promise<void> {
+    if (this.#moving !== null) return this.#moving
+    if (this.#isClosed || this.#stopTimer !== null || !this.#isOff()) return Promise.resolve()
+    if (this.#ports.wanted() === null) {
+      this.#later(lingerMs)
+      return Promise.resolve()
+    }
+    return this.#move()
+  }
+
+  /** Like `look`, but skips the retry delay, because the user is waiting. True if the port is open with the wanted key. */
+  async hurry(): Promise<boolean> {
+    this.#stopTimer?.()
+    this.#stopTimer = null
+    await this.look()
+    while (this.#moving !== null) await this.#moving
+    return this.isOpen && !this.#isOff()
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopTimer?.()
+    await this.#moving
+    this.#now = null
+    await this.#ports.listener.close()
+  }
+
+  #isOff(): boolean {
+    return this.#ports.wanted()?.pin !== this.#now?.pin
+  }
+
+  #move(): Promise<void> {
+    this.#moving = this.#step().finally(() => {
+      this.#moving = null
+      this.#ports.moved()
+      if (this.#isClosed || !this.#isOff() || this.#stopTimer !== null) return
+      if (this.#ports.wanted() === null) this.#later(lingerMs)
+      else void this.#move()
+    })
+    return this.#moving
+  }
+
+  async #step(): Promise<void> {
+    const { listener, channel, log, wanted } = this.#ports
+    this.#now = null
+    await listener.close()
+    const credential = wanted()
+    if (credential === null || this.#isClosed) return
+    const started = await listener.start(channel(credential))
+    if (started.ok) {
+      this.#now = credential
+      return
+    }
+    log.warn(`app: the port cannot be opened: ${started.error.message}`)
+    this.#later(retryMs)
+  }
+
+  #later(ms: number): void {
+    this.#stopTimer = this.#ports.clock.after(ms, () => {
+      this.#stopTimer = null
+      if (!this.#isClosed && this.#isOff()) void this.#move()
+    })
+  }
+}

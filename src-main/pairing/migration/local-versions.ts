@@ -1,0 +1,129 @@
+/** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
+import { diff } from '../../../src-shared/notes/editing/diff.ts'
+import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
+import type { MergedFrom, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Note, Receipt } from '../../../src-shared/notes/replicated/note.ts'
+import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { type Author, Authors } from '../../history/storage/authors.ts'
+import type { HistoryFrame, StepFrame } from '../../history/storage/frames.ts'
+import { type NotePast, pastOf, textAt } from '../../history/storage/note-history.ts'
+
+export interface OwnVersion {
+  /** Its number in the old group. */
+  readonly rev: number
+  readonly at: string
+  /** Null: this device. */
+  readonly author: Required<Author> | null
+  /** From the previous version in the list; for the first, from the empty text. */
+  readonly changes: Changes
+  /** A merge that nobody has reviewed. Its revisions are the old group's. */
+  readonly receipt?: MergedFrom
+}
+
+export interface OwnNote {
+  /** Oldest first. The last one has the draft's text. */
+  readonly versions: readonly OwnVersion[]
+  /** A title that was overwritten, and waits for its review. */
+  readonly lostTitle: string | null
+  /** The applied commands, as far as known, and the pending ones, whose index is infinite. */
+  readonly steps: readonly Pick<StepFrame, 'index' | 'command'>[]
+  /** `steps` has every change of the note's title, tags and fields. */
+  readonly isComplete: boolean
+}
+
+export interface OwnSources {
+  readonly note: Note | null
+  readonly frames: readonly HistoryFrame[]
+  readonly pending: PendingNote | null
+  /** Has the text that the last version must have. */
+  readonly draft: NoteDraft
+  /** Null for this device, under any of its ids. */
+  named(author: Author): Required<Author> | null
+}
+
+export function ownNote({ note, frames, pending, draft, named }: OwnSources): OwnNote {
+  const applied = frames.filter((frame) => frame.kind === 'step')
+  const unsent = pending?.commands ?? []
+  const resolved = new Set(unsent.map(receiptResolvedBy))
+  const receipts = (note?.receipts ?? []).filter(({ index }) => !resolved.has(index))
+  const past = note === null ? null : pastOf(note, frames)
+  const versions = past === null ? [] : appliedVersions(past, receipts, named)
+  let rev = note?.rev ?? 0
+  let text = textOfVersions(versions)
+  const reach = (wanted: string, at: string): void => {
+    if (versions.length > 0 && wanted === text) return
+    versions.push({ rev, at, author: null, changes: between(text, wanted) })
+  }
+  const [first] = unsent
+  const isCreation = first?.kind === 'note.create'
+  if (isCreation) rev = 1
+  const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
+  reach(start, isCreation ? first.at : (note?.updatedAt ?? draft.createdAt))
+  const authors = new Authors()
+  for (const { command } of applied) authors.of(command)
+  for (const command of unsent) {
+    const author = named(authors.of(command))
+    if (command.kind !== 'note.change') continue
+    const { at, changes, receipt } = command
+    versions.push({ rev: ++rev, at, author, changes, ...(receipt && { receipt }) })
+  }
+  text = textOfVersions(versions)
+  rev++
+  reach(draft.text, draft.updatedAt)
+  const later = unsent.map((command) => ({ index: Number.POSITIVE_INFINITY, command }))
+  return {
+    versions,
+    lostTitle: receipts.find((receipt) => receipt.kind === 'title')?.lost ?? null,
+    steps: [...applied, ...later],
+    isComplete:
+      note === null ||
+      (applied.at(-1)?.index === note.index && frames.every(({ kind }) => kind !== 'gap')),
+  }
+}
+
+export function textOfVersions(versions: readonly OwnVersion[]): string {
+  return spliceAll(
+    '',
+    versions.map(({ changes }) => changes),
+  )
+}
+
+/** The log index of the receipt whose review this command ends. */
+export function receiptResolvedBy(command: NoteCommand): number | undefined {
+  if (command.kind === 'note.resolve') return command.receipt
+  return command.kind === 'note.change' ? command.resolves?.receipt : undefined
+}
+
+/** Where versions are missing or forgotten, the next known one follows as a difference. */
+function appliedVersions(
+  past: NotePast,
+  receipts: readonly Receipt[],
+  named: OwnSources['named'],
+): OwnVersion[] {
+  const versions: OwnVersion[] = []
+  for (const [rev, { version, changes: own }] of [...past.known].sort(([a], [b]) => a - b)) {
+    let changes = versions.at(-1)?.rev === rev - 1 ? own : null
+    if (changes === null) {
+      const text = textAt(past, rev)
+      if (text === null) continue
+      changes = between(textOfVersions(versions), text)
+    }
+    const open = receipts.find((receipt) => receipt.kind === 'text' && receipt.rev === rev)
+    const receipt =
+      open?.kind === 'text' ? { base: open.base, changes: open.changes, over: open.over } : null
+    versions.push({
+      rev,
+      at: version.at,
+      author: named(version),
+      changes,
+      ...(receipt && { receipt }),
+    })
+  }
+  return versions
+}
+
+function between(before: string, after: string): Changes {
+  return before === '' ? replacing(0, 0, 0, after) : diff(before, after)
+}

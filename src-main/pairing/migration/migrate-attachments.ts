@@ -1,0 +1,79 @@
+import {
+  addressOf,
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+} from '../../../src-shared/files/file.ts'
+import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
+import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
+import type { Member } from '../../app/membership/membership.ts'
+import { filesShownIn } from '../../export/export-files.ts'
+import { homeOfNote } from '../../notes/note-home.ts'
+import type { LastState } from './last-state.ts'
+
+/** Rewrites a note's links to files that got a different name in the new group. */
+export type Relink = (text: string, origin: Origin | null) => string
+
+type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'>
+
+/** Both groups have the same log up to `index`; `notes` were written here after it. */
+interface Since {
+  readonly index: number
+  readonly notes: Parameters<typeof filesShownIn>[0]
+}
+
+/**
+ * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
+ * next free name, and the returned function updates the links.
+ */
+export async function bringFiles(from: FilesFrom, to: Member, since: Since): Promise<Relink> {
+  const { naming } = to.attachments
+  const renamed = new Map<string, NamedFile>()
+  const free: NamedFile[] = []
+  for (const file of filesOf(from, to, since)) {
+    const standing = naming.standing(file)
+    if (standing === 'free') free.push(file)
+    if (standing === 'taken' || standing === 'trashed') {
+      renamed.set(addressOf(file), await naming.name(file))
+    }
+  }
+  await naming.giveAll(free)
+  if (renamed.size === 0) return (text) => text
+  const names = new FileNames(from.state.files.values())
+  return (text, origin) =>
+    relinked(text, (target, link) => {
+      const file = names.resolve(link, homeOfNote(origin))
+      const now = file === null ? undefined : renamed.get(addressOf(file))
+      return now === undefined ? null : withName(target, link.kind === 'wiki', now)
+    })
+}
+
+/** Replaces the file name in a link and keeps its folder as written. */
+function withName(target: string, isWiki: boolean, { path }: NamedFile): string {
+  const name = path.slice(path.lastIndexOf('/') + 1)
+  const isLiteral = isWiki && !/[[\]|#]/.test(name)
+  return target.slice(0, target.lastIndexOf('/') + 1) + (isLiteral ? name : linkTo(name))
+}
+
+/** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
+function filesOf(
+  { clusterId, state, pendingFiles }: FilesFrom,
+  to: Member,
+  since: Since,
+): readonly NamedFile[] {
+  if (clusterId === to.identity.clusterId) return pendingFiles
+  const linked = new Set(filesShownIn(since.notes, state.files.values()))
+  const isKnown = (file: FileRecord): boolean => {
+    const theirs = to.machine.state.files.get(fileKey(file))
+    if (theirs?.hash !== file.hash || (theirs.state === 'purged' && linked.has(file))) return false
+    return file.changedAt <= since.index || file.state === theirs.state
+  }
+  const agreed = [...state.files.values()].filter(
+    (file) => file.state !== 'purged' && !isKnown(file),
+  )
+  return [...agreed.map(nameIn), ...pendingFiles]
+}
+
+function nameIn({ source, path, hash, size, type }: FileRecord): NamedFile {
+  return { source, path, hash, size, type }
+}

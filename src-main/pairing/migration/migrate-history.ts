@@ -1,0 +1,112 @@
+/** Brings single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import type { Member } from '../../app/membership/membership.ts'
+import { type Author, authorField } from '../../history/storage/authors.ts'
+import { pastWith } from '../../history/storage/note-history.ts'
+import type { KnownToGroup } from './known-to-group.ts'
+import type { LastState } from './last-state.ts'
+import { type OwnNote, ownNote, receiptResolvedBy } from './local-versions.ts'
+import { commonVersion, replaySince, replayWhole } from './replay.ts'
+
+export type NewGroup = Pick<Member, 'selfId' | 'documents' | 'texts' | 'machine'>
+
+export interface Sides {
+  readonly from: LastState
+  readonly to: NewGroup
+}
+
+export type BroughtNote = NoteDraft & { readonly id: NoteId }
+
+/**
+ * Creates a note that the group lacks; under a new id, if it was deleted there. Resolves when it is durable. False: a version is
+ * too large, and nothing was brought.
+ */
+export async function bringWhole({ from, to }: Sides, draft: BroughtNote): Promise<boolean> {
+  const isPurged = to.machine.state.purged.has(draft.id)
+  const noteId = isPurged ? sha256Hex(`brought ${draft.id} ${to.selfId}`).slice(0, 32) : draft.id
+  if (isPurged && to.documents.isGiven(noteId)) return true // before a crash
+  const own = await readOwn(from, draft)
+  if (to.documents.isGiven(noteId)) return false
+  const pending = replayWhole({ noteId, client: to.selfId }, own, draft)
+  if (pending !== null) await to.documents.enqueue(pending)
+  return pending !== null
+}
+
+/**
+ * Adds to the group's note what happened here since the last common version, and the changes of its title, tags, fields and trash
+ * after log index `since`. Resolves when it is durable. `text`: those changes are not all known. `nothing`: no common version is.
+ */
+export async function bringDiverged(
+  { from, to }: Sides,
+  draft: BroughtNote,
+  { known, since }: { readonly known: KnownToGroup; readonly since: number },
+): Promise<'all' | 'text' | 'nothing'> {
+  const { id } = draft
+  const own = await readOwn(from, draft)
+  const past = await known.past(id)
+  const theirs = new Set((await known.commands(id)).map(withoutSender))
+  await to.texts.wake(id)
+  const note = awakeNote(to.machine.state, id)
+  if (past === null || note === undefined) return 'nothing'
+  const common = commonVersion(own.versions, pastWith(past, note))
+  if (common === null) return 'nothing'
+  // A whole history is the better witness: a note's share of a rename has no seq of its own.
+  const isWhole = past.isComplete && note.kept === undefined
+  const isMissing = (command: NoteCommand, index: number): boolean => {
+    const isCounted = command.seq <= (note.seqs[command.client]?.seq ?? 0)
+    return (
+      !theirs.has(withoutSender(command)) && (!isCounted || (isWhole && Number.isFinite(index)))
+    )
+  }
+  const isOpenThere = (receipt: number) =>
+    receipt <= since && note.receipts.some(({ index }) => index === receipt)
+  const facts = own.steps
+    .filter(({ index, command }) => index > since && isMissing(command, index))
+    .flatMap(({ command }) => factsOf(command, isOpenThere))
+  const target = { noteId: id, client: to.selfId }
+  const pending = replaySince(target, own.versions, { note, common }, facts)
+  if (pending === null) return 'nothing'
+  if (pending.commands.length > 0) await to.documents.enqueue(pending)
+  return own.isComplete ? 'all' : 'text'
+}
+
+/** The part of a command that needs no revision of the text. */
+function factsOf(command: NoteCommand, isOpenThere: (receipt: number) => boolean): NoteCommand[] {
+  switch (command.kind) {
+    case 'note.title':
+    case 'note.tags':
+    case 'note.trash':
+    case 'note.restore':
+      return [command]
+    case 'note.set':
+      return command.field === authorField ? [] : [command]
+    default: {
+      const receipt = receiptResolvedBy(command)
+      if (receipt === undefined || !isOpenThere(receipt)) return []
+      const { noteId, client, seq, at } = command
+      const as = command.kind === 'note.resolve' ? command.as : 'done'
+      return [{ kind: 'note.resolve', noteId, client, seq, at, receipt, as }]
+    }
+  }
+}
+
+/** Equal for a pending command that was sent under two ids of a device. */
+function withoutSender(command: NoteCommand): string {
+  const { kind, at } = command
+  if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
+  return `${kind} ${at}`
+}
+
+async function readOwn(from: LastState, draft: BroughtNote): Promise<OwnNote> {
+  const { state, selfId } = from
+  const ownName = state.members.get(selfId)?.name
+  const named = ({ deviceId, deviceName = state.members.get(deviceId)?.name }: Author) =>
+    deviceName === undefined || deviceName === ownName ? null : { deviceId, deviceName }
+  const note = awakeNote(state, draft.id) ?? null
+  const frames = note === null ? [] : await from.frames(draft.id)
+  return ownNote({ note, frames, pending: from.pending.get(draft.id) ?? null, draft, named })
+}

@@ -1,0 +1,53 @@
+/** Brings what is not text to another group: titles, tags and fields, and permanent deletions. */
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
+import { authorField } from '../../history/storage/authors.ts'
+import type { BroughtNote, NewGroup, Sides } from './migrate-history.ts'
+
+/** True if an attempt before a crash already brought the note. Other members may have edited it since. */
+export function wasBrought(to: NewGroup, id: NoteId): boolean {
+  const isPending = (to.documents.get(id)?.pending.commands.length ?? 0) > 0
+  return isPending || awakeNote(to.machine.state, id)?.seqs[to.selfId] !== undefined
+}
+
+/** Gives the note in the new group the title, tags and fields that it lacks. Replaces nothing. */
+export async function setLacking(
+  to: NewGroup,
+  { id, title, tags, fields }: BroughtNote,
+): Promise<void> {
+  await to.texts.wake(id)
+  const open = to.documents.find(id)
+  const known = open === null ? null : draftOfDocument(open.document)
+  if (open === null || known === null) return
+  const lacking = Object.entries(fields).filter(
+    ([field]) => field !== authorField && !Object.hasOwn(known.fields, field),
+  )
+  const wishes: Wish[] = [
+    { kind: 'title', title: known.title ?? title },
+    { kind: 'tags', add: tags.filter((tag) => !known.tags.includes(tag)), remove: [] },
+    ...lacking.map(([field, value]) => ({ kind: 'set', field, value }) as const),
+  ]
+  const at = open.document.pending.commands.at(-1)?.at ?? open.document.note?.updatedAt ?? ''
+  let { document } = open
+  for (const wanted of wishes) {
+    const wished = wish(document, wanted, at)
+    if (wished.ok) document = wished.value
+  }
+  if (document === open.document) to.documents.letGo(open)
+  else await to.documents.edit(open, document)
+}
+
+/** Deletes the notes that were deleted permanently here since the groups diverged, unless the group has changed them since. */
+export async function bringPurges({ from, to }: Sides, shared: number): Promise<void> {
+  const purging = [...from.state.purged.values()].map(async ({ id, index }) => {
+    if (index <= shared) return
+    const theirs = await to.texts.note(id)
+    if (theirs === undefined || theirs.index > shared || wasBrought(to, id)) return
+    const open = to.documents.find(id)
+    const purged = open && wish(open.document, { kind: 'purge' }, theirs.updatedAt)
+    if (open !== null && purged?.ok) await to.documents.edit(open, purged.value)
+  })
+  await Promise.all(purging)
+}

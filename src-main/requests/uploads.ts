@@ -1,0 +1,85 @@
+import { PassThrough } from 'node:stream'
+import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { WindowId } from '../../src-shared/ipc/contract.ts'
+import type { Refused } from '../app/api/device-api.ts'
+
+export interface UploadPiece {
+  /** Id of the upload, chosen by the window. */
+  readonly run: string
+  /** Byte offset. After a lost connection it keeps the tail of an upload from being taken for a whole file. */
+  readonly from: number
+  readonly bytes: Uint8Array
+  readonly isLast: boolean
+}
+
+interface Upload<T> {
+  readonly window: WindowId
+  readonly stream: PassThrough
+  readonly told: Promise<Outcome<T, Refused>>
+  received: number
+}
+
+interface UploadsPorts<P extends UploadPiece, T> {
+  /** `first`: the first piece, which carries the metadata. */
+  take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, Refused>>
+  /** At this limit, a new upload aborts the oldest one. */
+  readonly atOnceMax: number
+  /** The error for a piece of an aborted or unknown upload. */
+  readonly givenUp: Refused
+}
+
+/** Joins the pieces that windows send into one stream per upload. */
+export class Uploads<P extends UploadPiece, T> {
+  readonly #ports: UploadsPorts<P, T>
+  readonly #uploads = new Map<string, Upload<T>>()
+
+  constructor(ports: UploadsPorts<P, T>) {
+    this.#ports = ports
+  }
+
+  /** Returns null until the last piece has arrived or the upload has failed. */
+  async add(piece: P, window: WindowId): Promise<Outcome<T | null, Refused>> {
+    const { run, from, bytes } = piece
+    const before = this.#uploads.get(run)
+    if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)
+    const upload = before ?? this.#begin(piece, window)
+    const { stream, told } = upload
+    upload.received += bytes.length
+    const written = new Promise<null>((resolve) => {
+      stream.write(bytes, () => resolve(null))
+    })
+    if (piece.isLast) stream.end()
+    const answer = await (piece.isLast ? told : Promise.race([told, written]))
+    if (answer === null) return ok(null)
+    if (this.#uploads.get(run)?.stream === stream) this.#uploads.delete(run)
+    return answer
+  }
+
+  windowGone(window: WindowId): void {
+    for (const [run, upload] of this.#uploads) if (upload.window === window) this.#giveUp(run)
+  }
+
+  #begin(first: P, window: WindowId): Upload<T> {
+    const { take, atOnceMax, givenUp } = this.#ports
+    const [oldest] = this.#uploads.keys()
+    if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#giveUp(oldest)
+    const stream = new PassThrough()
+    stream.on('error', () => undefined) // The stream's reader reports the error.
+    const told = take(stream, first, window).catch((cause: unknown) => {
+      if (cause instanceof GivenUp) return fail(givenUp)
+      throw cause
+    })
+    const upload = { window, stream, told, received: 0 }
+    this.#uploads.set(first.run, upload)
+    return upload
+  }
+
+  #giveUp(run: string): void {
+    this.#uploads.get(run)?.stream.destroy(new GivenUp())
+    this.#uploads.delete(run)
+  }
+}
+
+class GivenUp extends Error {
+  override readonly name = 'GivenUp'
+}

@@ -1,0 +1,81 @@
+/** The words under a hit's title that show why it was found. */
+import type { Searchable } from '../../src-shared/notes/query.ts'
+import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
+import { TextMemo } from '../../src-shared/notes/text-memo.ts'
+import { onOneLine, plainWords, preview, withoutTitle } from '../../src-shared/notes/title.ts'
+
+/** In UTF-16 units. Short, so that the match is visible in a narrow list. */
+const excerptBefore = 20
+const excerptMax = 160
+/** Text taken on each side of a match: enough for an excerpt after white space and marks are removed. */
+const nearby = 600
+/** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
+export const excerptParseUnitsMax = 65_536
+
+/** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
+export function excerptOf(note: Searchable, words: readonly RegExp[]): string {
+  const { title, tags, notebook } = note
+  const excerpt = excerptOfText(note, words)
+  const unseen = words.filter((word) => !word.test(title) && !word.test(excerpt))
+  const places = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((place) =>
+    unseen.some((word) => word.test(place)),
+  )
+  if (places.length === 0) return excerpt
+  return [...places, excerpt || preview(note.text, title)].filter((part) => part !== '').join(' · ')
+}
+
+/** Shows plain text, unless the match is only in what is hidden: an address, a comment, a property. */
+function excerptOfText(note: Searchable, words: readonly RegExp[]): string {
+  if (words.length === 0) return ''
+  const { title, text, memo = new TextMemo() } = note
+  if (text.length > excerptParseUnitsMax && firstMatch(text, words) !== null) {
+    return excerptIn(text, words, plainWords) || excerptIn(text, words, onOneLine)
+  }
+  const read = excerptIn(withoutTitle(memo.plainText(text), title), words, onOneLine)
+  if (read !== '') return read
+  const unnamed = words.filter((word) => !word.test(title))
+  if (unnamed.length === 0) return ''
+  return excerptIn(text.replace(/^---[ \t]*$/gm, ''), unnamed, onOneLine)
+}
+
+function firstMatch(text: string, words: readonly RegExp[]): number | null {
+  const found = words.map((word) => text.search(word)).filter((at) => at >= 0)
+  return found.length === 0 ? null : Math.min(...found)
+}
+
+/** "" if there is no match, before or after `onLine`. */
+function excerptIn(
+  text: string,
+  words: readonly RegExp[],
+  onLine: (text: string) => string,
+): string {
+  const at = firstMatch(text, words)
+  if (at === null) return ''
+  const [start, end] = linesAround(text, at)
+  const line = onLine(text.slice(start, end))
+  const match = firstMatch(line, words)
+  if (match === null) return ''
+  const from = wordStart(line, Math.max(0, match - excerptBefore), match)
+  const isCut = from > 0 || text.search(/\S/) < start
+  return `${isCut ? '…' : ''}${line.slice(from, whole(line, from + excerptMax))}`
+}
+
+/** The whole lines that an excerpt may show, as far as they are `nearby`. */
+function linesAround(text: string, at: number): readonly [number, number] {
+  const [from, to] = [wordStart(text, Math.max(0, at - nearby), at), whole(text, at + nearby)]
+  const before = text.slice(from, Math.max(from, at - excerptBefore)).lastIndexOf('\n')
+  const after = text.slice(at + excerptMax, to).indexOf('\n')
+  return [from + before + 1, after < 0 ? to : at + excerptMax + after]
+}
+
+/** Start of the first word at or after `from`. Falls back to `from` if none starts before `at`, as in text without spaces. */
+function wordStart(text: string, from: number, at: number): number {
+  if (from === 0) return 0
+  const gap = text.slice(from - 1, at).search(/\s/u)
+  return gap < 0 ? whole(text, from) : from + gap
+}
+
+/** Never between the halves of a surrogate pair. */
+function whole(text: string, at: number): number {
+  return isInsidePair(text, at) ? at - 1 : at
+}

@@ -1,0 +1,66 @@
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
+import {
+  encodeFiles,
+  encodeHead,
+  encodeNote,
+  encodeSeries,
+} from '../../src-shared/notes/replicated/snapshot-codec.ts'
+import type { FrozenNotesState } from '../../src-shared/notes/replicated/state.ts'
+import { awake, isAwake, type RestingNote } from '../../src-shared/notes/resting.ts'
+import type { FrozenState as Records, StateRecord } from '../replica/ports.ts'
+
+export interface Freezing {
+  /** The clients that had a half-sent command at any time since this state was loaded. */
+  readonly seriesSeen: ReadonlySet<DeviceId>
+  /** Loads the text of a resting note. */
+  whole(note: RestingNote): Promise<Note>
+  /** Encodes long notes. */
+  readonly offload: Offload
+}
+
+/** For a state whose texts are all in memory. */
+export const allAwake: Freezing = {
+  seriesSeen: new Set(),
+  whole: async (note) => awake(note),
+  offload: noOffload,
+}
+
+/**
+ * The state as snapshot records: all of it, or only the changes after an index for an incremental snapshot. A resting text is
+ * loaded only while its record is written.
+ */
+export function frozenRecords(frozen: FrozenNotesState, freezing = allAwake): Records {
+  return { records: (since) => recordsSince(frozen, freezing, since) }
+}
+
+function* recordsSince(
+  frozen: FrozenNotesState,
+  { seriesSeen, whole, offload }: Freezing,
+  since: number,
+): Generator<StateRecord | Promise<StateRecord>> {
+  const encode = (note: Note) =>
+    note.body.length < offload.unitsMin ? encodeNote(note) : offload.run(encodeNote, note)
+  yield* encodeHead(frozen)
+  for (const note of frozen.notes) {
+    if (touchedAt(note) <= since) continue
+    yield isAwake(note) ? encode(note) : whole(note).then(encode)
+  }
+  if (since > 0) yield* goneSince(frozen, seriesSeen, since)
+  for (const series of frozen.series) yield encodeSeries(series)
+  yield* encodeFiles(frozen.files, since)
+}
+
+function* goneSince(
+  { purged, series }: FrozenNotesState,
+  seriesSeen: ReadonlySet<DeviceId>,
+  since: number,
+): Generator<StateRecord> {
+  for (const { id, index } of purged) if (index > since) yield { key: `note/${id}`, bytes: null }
+  const live = new Set(series.map(({ client }) => client))
+  for (const client of seriesSeen) {
+    if (!live.has(client)) yield { key: `series/${client}`, bytes: null }
+  }
+}

@@ -1,0 +1,139 @@
+import { z } from 'zod'
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import type { Peers } from '../net/peer-requests.ts'
+import {
+  type HashesOf,
+  type HashesVerdict,
+  hashesKept,
+  judgeHashes,
+  newestKept,
+  type StateHash,
+} from './state-hashes.ts'
+
+/** Delay after a start, in ticks of 100 ms: enough to connect to the members that are online. */
+export const firstCompareTicks = 50
+/** Retry interval while no member is online, a member did not answer, or a difference is unresolved. */
+export const compareAgainTicks = 600
+export const compareEveryTicks = 36_000
+/** Short, because a member answers from memory. */
+const answerMs = 2_000
+
+export const hashesAsk = 'state/hashes'
+export const differsAsk = 'state/differs'
+
+export interface StateComparisonPorts {
+  readonly selfId: DeviceId
+  /** The app's version: another version may compute the hash differently. */
+  readonly version: string
+  hashes(): readonly StateHash[]
+  readonly peers: Peers
+  wall(): string
+  judged(verdict: HashesVerdict): void
+}
+
+/** The last comparison: its time, index, result and the members concerned. */
+export interface Compared {
+  readonly at: string
+  readonly index: number
+  readonly verdict: Exclude<HashesVerdict['kind'], 'alone'>
+  readonly with: readonly DeviceId[]
+}
+
+const nothingShape = z.null()
+const answerShape = z.strictObject({
+  version: z.string().max(64),
+  hashes: z
+    .array(z.strictObject({ index: z.int().positive(), hash: z.string().length(64) }))
+    .max(hashesKept + newestKept + 1),
+})
+
+/**
+ * The same log gives the same state on every device, unless bad memory, a bad disk or a bug changed it. So members compare state
+ * hashes: soon after each start, every hour, and at once when one of them finds a difference.
+ */
+export class StateComparison {
+  readonly #ports: StateComparisonPorts
+  #ticksLeft = firstCompareTicks
+  #isUnderWay = false
+  #isFirstDone = false
+  #last: Compared | null = null
+  #toldOf: HashesVerdict['kind'] = 'agreed'
+
+  constructor(ports: StateComparisonPorts) {
+    this.#ports = ports
+    const { peers } = ports
+    peers.on(hashesAsk, nothingShape, () => ok({ version: ports.version, hashes: ports.hashes() }))
+    peers.on(differsAsk, nothingShape, () => {
+      this.hurry()
+      return ok(null)
+    })
+  }
+
+  /** Whether a comparison has run since the start. Until then the local state is unverified. */
+  get isFirstDone(): boolean {
+    return this.#isFirstDone
+  }
+
+  /** Null: not yet in this run. */
+  get last(): Compared | null {
+    return this.#last
+  }
+
+  /** `ticks`: the time passed, in units of 100 ms. */
+  tick(ticks = 1): void {
+    this.#ticksLeft -= ticks
+    if (this.#ticksLeft > 0 || this.#isUnderWay) return
+    void this.compare()
+  }
+
+  /** A member connected: compare soon, unless the last comparison included it. */
+  met(id: DeviceId): void {
+    if (this.#last?.with.includes(id) !== true) this.hurry()
+  }
+
+  /** Compares at the next tick. */
+  hurry(): void {
+    this.#ticksLeft = Math.min(this.#ticksLeft, 1)
+  }
+
+  async compare(): Promise<void> {
+    if (this.#isUnderWay) return
+    const { selfId, hashes, peers, judged, wall } = this.#ports
+    this.#isUnderWay = true
+    const asked = peers.online()
+    const answers = await Promise.all(asked.map((id) => this.#askOne(id)))
+    const heard = answers.filter((answer) => answer !== null)
+    const verdict = judgeHashes({ id: selfId, hashes: hashes() }, heard)
+    const isSettled = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
+    const isWhole = isSettled && heard.length === asked.length
+    this.#ticksLeft = isWhole ? compareEveryTicks : compareAgainTicks
+    this.#isUnderWay = false
+    this.#isFirstDone = true
+    if (verdict.kind === 'alone') return judged(verdict)
+    const others = verdict.kind === 'agreed' ? verdict.with : verdict.others
+    this.#last = { at: wall(), index: verdict.index, verdict: verdict.kind, with: others }
+    if (this.#isNews(verdict.kind) && verdict.kind !== 'agreed') this.#tell(others)
+    judged(verdict)
+  }
+
+  /** Report each verdict once, or two members would keep triggering each other's comparison. */
+  #isNews(kind: HashesVerdict['kind']): boolean {
+    const isNews = this.#toldOf !== kind
+    this.#toldOf = kind
+    return isNews
+  }
+
+  /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */
+  #tell(others: readonly DeviceId[]): void {
+    for (const id of others) void this.#ports.peers.ask(id, differsAsk, null, answerMs)
+  }
+
+  /** Null: the member gave no valid answer, or runs another version. */
+  async #askOne(id: DeviceId): Promise<HashesOf | null> {
+    const asked = await this.#ports.peers.ask(id, hashesAsk, null, answerMs)
+    const answer = asked.ok ? answerShape.safeParse(asked.value) : null
+    if (answer?.success !== true || answer.data.version !== this.#ports.version) return null
+    return { id, hashes: answer.data.hashes }
+  }
+}

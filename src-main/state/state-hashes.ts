@@ -1,0 +1,98 @@
+import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { type Digest, digestHex } from '../../src-shared/notes/replicated/digest.ts'
+
+/** The state hash is kept at the last `hashesKept` multiples of this index. */
+export const hashEvery = 128
+export const hashesKept = 64
+/** It is also kept at this many of the newest indices: members of a quiet group are seldom further apart. */
+export const newestKept = 64
+
+/** Hash of the whole state after the entry at `index`. */
+export interface StateHash {
+  readonly index: number
+  readonly hash: string
+}
+
+export interface HashesOf {
+  readonly id: DeviceId
+  /** Ascending by index. */
+  readonly hashes: readonly StateHash[]
+}
+
+interface Kept {
+  readonly index: number
+  readonly digest: Digest
+}
+
+/** Recent state hashes. All devices keep them at the same indices, so that two devices have one to compare. */
+export class StateHashes {
+  #sparse: Kept[] = []
+  #newest: Kept[] = []
+
+  /** Records the digest after the entry at `index`; idempotent. Copies the digest, because the state mutates it. */
+  passed(index: number, digest: Digest): void {
+    if (index === 0 || this.#newest.at(-1)?.index === index) return
+    const kept = { index, digest: digest.slice() }
+    this.#newest.push(kept)
+    if (this.#newest.length > newestKept) this.#newest.shift()
+    if (index % hashEvery !== 0) return
+    this.#sparse.push(kept)
+    if (this.#sparse.length > hashesKept) this.#sparse.shift()
+  }
+
+  /** Called when the state is replaced. */
+  clear(): void {
+    this.#sparse = []
+    this.#newest = []
+  }
+
+  /** Ascending by index. */
+  get all(): readonly StateHash[] {
+    const from = this.#newest[0]?.index ?? Number.POSITIVE_INFINITY
+    const older = this.#sparse.filter(({ index }) => index < from)
+    return [...older, ...this.#newest].map(({ index, digest }) => ({
+      index,
+      hash: digestHex(digest),
+    }))
+  }
+}
+
+/**
+ * Only members that share an index with this device count. alone: there are none. agreed: all hashes match. outvoted: a majority
+ * has another hash. disputed: no hash has a majority. confirmed: this device's hash has a majority, and `others` differ.
+ */
+export type HashesVerdict =
+  | { readonly kind: 'alone' }
+  | { readonly kind: 'agreed'; readonly index: number; readonly with: readonly DeviceId[] }
+  | {
+      readonly kind: 'outvoted' | 'disputed' | 'confirmed'
+      readonly index: number
+      readonly others: readonly DeviceId[]
+    }
+
+/** Compares at the newest of the indices that most members share. Each device has one vote, this one included. */
+export function judgeHashes(own: HashesOf, answers: readonly HashesOf[]): HashesVerdict {
+  let best: { index: number; heard: readonly HashesOf[] } | null = null
+  for (const { index } of own.hashes) {
+    const heard = answers.filter(({ hashes }) => hashAt(hashes, index) !== null)
+    if (heard.length > 0 && heard.length >= (best?.heard.length ?? 0)) best = { index, heard }
+  }
+  if (best === null) return { kind: 'alone' }
+  const { index, heard } = best
+  const ours = hashAt(own.hashes, index)
+  const others = heard.filter(({ hashes }) => hashAt(hashes, index) !== ours).map(({ id }) => id)
+  if (others.length === 0) return { kind: 'agreed', index, with: heard.map(({ id }) => id) }
+  const total = heard.length + 1
+  if (2 * (total - others.length) > total) return { kind: 'confirmed', index, others }
+  const counts = new Map<string, number>()
+  for (const { hashes } of heard) {
+    const hash = hashAt(hashes, index) ?? ''
+    counts.set(hash, (counts.get(hash) ?? 0) + 1)
+  }
+  const isOutvoted = [...counts].some(([hash, count]) => hash !== ours && 2 * count > total)
+  return { kind: isOutvoted ? 'outvoted' : 'disputed', index, others }
+}
+
+function hashAt(hashes: readonly StateHash[], index: number): string | null {
+  return hashes.find((each) => each.index === index)?.hash ?? null
+}

@@ -1,0 +1,216 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../src-shared/notes/replicated/purging.ts'
+import { noteIn, noteKey } from '../../src-shared/notes/replicated/snapshot-codec.ts'
+import { awakeNote } from '../../src-shared/notes/replicated/state.ts'
+import {
+  type HeldNote,
+  isAwake,
+  type RestingNote,
+  rested,
+  wokenFrom,
+} from '../../src-shared/notes/resting.ts'
+import { DiskFailed } from '../disk/disk.ts'
+import type { Journal, Log } from '../replica/ports.ts'
+import type { NoteStore } from '../store/note-store.ts'
+import type { StateMachine, TextLoader } from './machine.ts'
+
+/** Interval between scans for unused texts. */
+export const lookMs = 30_000
+/** A text stays in memory this long after its last use. */
+export const idleMs = 300_000
+/** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
+export const awakeUnitsMax = 1024 * 1024
+/** Other work gets a turn this often while texts are put to rest. */
+const sliceMs = 8
+
+export interface RestingTextsPorts {
+  readonly machine: StateMachine
+  readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
+  readonly journal: Pick<Journal, 'openSnapshot'>
+  /** Index of the newest durable snapshot. */
+  snapshotIndex(): number
+  /** The note is being edited here, or has pending commands. */
+  isOpen(id: NoteId): boolean
+  /** No copy of a text is readable, or an assertion failed. */
+  failed(error: unknown): void
+  readonly clock: Clock
+  readonly log: Log
+  /** Default: the production limits. */
+  readonly limits?: TextLimits
+}
+
+/** Eviction thresholds. Only tests lower them. */
+export interface TextLimits {
+  readonly lookMs: number
+  readonly idleMs: number
+  readonly awakeUnitsMax: number
+}
+
+const realLimits: TextLimits = { lookMs, idleMs, awakeUnitsMax }
+
+/**
+ * Evicts unused texts from memory (they rest), and loads them on demand (they wake).
+ *
+ * [E15] A text is evicted only if both the newest snapshot and the note's own file hold its current version. A loaded copy must
+ * match the note's chain. A file that does not match is rewritten from the snapshot; if neither matches, the member halts.
+ */
+export class RestingTexts implements TextLoader {
+  readonly #ports: RestingTextsPorts
+  readonly #limits: TextLimits
+  readonly #usedAt = new Map<NoteId, number>()
+  #allUsedAt = Number.NEGATIVE_INFINITY
+  /** Loaded texts, for frozen states that still hold the resting note: the disk may have a newer version by now. */
+  readonly #woken = new WeakMap<RestingNote, Note>()
+  #stopClock: (() => void) | null = null
+  #isLooking = false
+  /** Avoids a scan of all notes on each keystroke of a search. */
+  #mayAnyRest = false
+
+  constructor(ports: RestingTextsPorts) {
+    this.#ports = ports
+    this.#limits = ports.limits ?? realLimits
+  }
+
+  start(): void {
+    const { clock, failed } = this.#ports
+    this.#stopClock = clock.every(this.#limits.lookMs, () => {
+      this.rest().catch(failed)
+    })
+  }
+
+  /** Stops evicting. */
+  stop(): void {
+    this.#stopClock?.()
+    this.#stopClock = null
+  }
+
+  /** Null: there is nothing to wait for. Afterwards the text stays for `idleMs` at least. */
+  wake(id: NoteId): Promise<void> | null {
+    this.#usedAt.set(id, this.#ports.clock.now())
+    const note = this.#notes.get(id)
+    return note === undefined || isAwake(note) ? null : this.#wake(note)
+  }
+
+  async note(id: NoteId): Promise<Note | undefined> {
+    await this.wake(id)
+    return awakeNote(this.#ports.machine.state, id)
+  }
+
+  /** Loads all texts. They stay for `idleMs` at least. */
+  async wakeAll(): Promise<void> {
+    for (;;) {
+      this.#allUsedAt = this.#ports.clock.now()
+      if (!this.#mayAnyRest) return
+      const resting = [...this.#notes.values()].filter((note) => !isAwake(note)) as RestingNote[]
+      this.#mayAnyRest = resting.length > 0
+      if (!this.#mayAnyRest) return
+      // Reading the note files one by one would take seconds.
+      await this.#inSnapshot(resting, (note, found) => this.#takeBack(note, found))
+      for (const note of resting) if (this.#notes.get(note.id) === note) await this.#wake(note)
+    }
+  }
+
+  async whole(note: RestingNote): Promise<Note> {
+    return this.#woken.get(note) ?? (await this.#read(note)) ?? this.#lost(note)
+  }
+
+  /** Evicts texts that were not used for `idleMs`. */
+  async rest(): Promise<void> {
+    if (this.#isLooking) return
+    this.#isLooking = true
+    const { clock, log, machine } = this.#ports
+    let [began, count] = [clock.now(), 0]
+    for (const [id, at] of this.#usedAt) if (this.#isLongAgo(at)) this.#usedAt.delete(id)
+    let units = 0
+    for (const { body } of this.#notes.values()) if (typeof body === 'string') units += body.length
+    for (const id of [...this.#notes.keys()]) {
+      if (units <= this.#limits.awakeUnitsMax || this.#stopClock === null) break
+      const note = this.#notes.get(id)
+      if (note === undefined || !isAwake(note) || !this.#mayRest(note)) continue
+      machine.exchange(rested(note))
+      this.#mayAnyRest = true
+      units -= note.body.length
+      count++
+      if (clock.now() - began < sliceMs) continue
+      await new Promise<void>((resume) => clock.after(0, resume))
+      began = clock.now()
+    }
+    if (count > 0) log.info(`app: ${count} texts rest`)
+    this.#isLooking = false
+  }
+
+  get #notes(): ReadonlyMap<NoteId, HeldNote> {
+    return this.#ports.machine.state.notes
+  }
+
+  #mayRest(note: Note): boolean {
+    const { store, snapshotIndex, isOpen } = this.#ports
+    const usedAt = this.#usedAt.get(note.id) ?? Number.NEGATIVE_INFINITY
+    if (!this.#isLongAgo(usedAt) || !this.#isLongAgo(this.#allUsedAt)) return false
+    return !isOpen(note.id) && touchedAt(note) <= snapshotIndex() && store.holds(note)
+  }
+
+  #isLongAgo(at: number): boolean {
+    return this.#ports.clock.now() - at >= this.#limits.idleMs
+  }
+
+  async #wake(note: RestingNote): Promise<void> {
+    const found = await this.#read(note)
+    // Meanwhile the state may have been replaced, or another caller may have loaded the text.
+    if (this.#notes.get(note.id) !== note) return
+    this.#takeBack(note, found ?? this.#lost(note))
+  }
+
+  #takeBack(note: RestingNote, found: Note): void {
+    this.#woken.set(note, found)
+    if (this.#notes.get(note.id) === note) this.#ports.machine.exchange(found)
+  }
+
+  /** Null: neither the note's file nor the snapshot has the text. */
+  async #read(note: RestingNote): Promise<Note | null> {
+    const { store, log } = this.#ports
+    const stored = await store.read(note.id)
+    let found = stored === null ? null : wokenFrom(note, stored.note)
+    if (found !== null) return found
+    await this.#inSnapshot([note], (_note, whole) => {
+      found = whole
+    })
+    if (found === null) return null
+    log.warn(`app: the file of note ${note.id} cannot be read, and is written anew`)
+    if (this.#notes.get(note.id) === note) store.reflect(found)
+    return found
+  }
+
+  async #inSnapshot(
+    resting: readonly RestingNote[],
+    take: (note: RestingNote, found: Note) => void,
+  ): Promise<void> {
+    const wanted = new Map(resting.map((note) => [noteKey(note.id), note]))
+    try {
+      const reader = await this.#ports.journal.openSnapshot()
+      if (reader === null) return
+      try {
+        for await (const { key, bytes } of reader.records()) {
+          const note = wanted.get(key)
+          if (note === undefined || bytes === null) continue
+          const copy = noteIn(bytes)
+          const found = copy === null ? null : wokenFrom(note, copy)
+          if (found !== null) take(note, found)
+        }
+      } finally {
+        await reader.close()
+      }
+    } catch (error) {
+      this.#ports.log.warn(`app: texts in the snapshot: ${String(error)}`) // the note files may still have them
+    }
+  }
+
+  #lost({ id }: RestingNote): never {
+    const why = 'it cannot be read, and neither can the snapshot that has the same text'
+    const failure = new DiskFailed('broken', `notes/${id}.json`, why)
+    this.#ports.failed(failure)
+    throw failure
+  }
+}

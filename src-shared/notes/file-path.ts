@@ -1,0 +1,56 @@
+import { fail, type Outcome, ok } from '../base/outcome.ts'
+import { isWellFormed, utf8Length } from '../base/utf8.ts'
+import { mergedBodyMaxInWords, pathLengthMax } from './replicated/limits.ts'
+
+/** File systems' limit for one path segment, in UTF-8 bytes. For the whole path see `pathLengthMax`. */
+export const nameBytesMax = 255
+
+export const tooLong = `It is longer than ${mergedBodyMaxInWords}.`
+
+/** Validates a path, and removes `./` and doubled slashes. */
+export function checkedName(path: string): Outcome<string, string> {
+  const fault = pathFault(path)
+  if (fault !== null) return fail(fault)
+  const names = path.split('/').filter((name) => name !== '' && name !== '.')
+  const fullName = names.at(-1)
+  if (fullName === undefined || path.endsWith('/')) return fail('It is a folder, not a file.')
+  if (names.includes('..')) return fail('Its path leads out of the folder (“..”).')
+  if (names.some((name) => utf8Length(name) > nameBytesMax)) {
+    return fail(`A name in its path is longer than ${nameBytesMax} bytes.`)
+  }
+  return ok(names.join('/'))
+}
+
+function pathFault(path: string): string | null {
+  if (path.length > pathLengthMax) return `Its path is longer than ${pathLengthMax} characters.`
+  if (path.startsWith('/')) return 'Its path is absolute.'
+  // `A: plan.md` is an ordinary name outside Windows.
+  if (/^[A-Za-z]:(?! )/.test(path)) return 'Its path begins with a drive letter.'
+  if (path.includes('\\'))
+    return 'Its path holds a backslash, which means another thing on every system.'
+  if (/\p{Cc}/u.test(path)) return 'Its path holds a control character.'
+  return isWellFormed(path) ? null : 'Its path is not valid Unicode.'
+}
+
+/** "" at the top level. */
+export function folderOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')))
+}
+
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1)
+}
+
+/** The name without its extension. */
+export function stemOf(path: string): string {
+  return nameOf(path).replace(/(?<=.)\.\w{1,12}$/, '')
+}
+
+export function joinPath(folder: string, name: string): string {
+  return folder === '' ? name : `${folder}/${name}`
+}
+
+/** The name of an export without its extension. A second download is called `notes (1).zip`. */
+export function exportName(path: string): string {
+  return nameOf(path).replace(/(?: \(\d+\))?(?:\.tar)?\.\w{1,12}$/, '')
+}

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import type {
+  MemberNetwork,
+  NetworkWiring,
+} from '../../src-main/app/membership/membership-options.ts'
+import { openMember } from '../../src-main/app/membership/open-membership.ts'
+import { Contents } from '../../src-main/attachments/storage/contents.ts'
+import { outdatedAsk } from '../../src-main/cluster/outdated-members.ts'
+import { soloIdentity } from '../../src-main/identity/identity.ts'
+import { newMessage } from '../../src-main/raft/message.ts'
+import { noOffload } from '../../src-shared/base/offload.ts'
+import { HandClock } from '../net/hand-clock.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+import { seededRandom } from '../support/seeded-random.ts'
+import { value } from './support/devices.ts'
+
+const nothing = (): undefined => undefined
+/** Does nothing, except for the methods given. */
+const idle = <T>(methods: Record<string | symbol, unknown> = {}) =>
+  new Proxy({}, { get: (_, name) => methods[name] ?? nothing }) as T
+
+const random = seededRandom(1)
+const identity = { ...soloIdentity(random, 'Laptop'), bootCounter: 1 }
+
+async function started(disk: LyingDisk) {
+  const wirings: NetworkWiring[] = []
+  const asked: string[] = []
+  const member = value(
+    await openMember({
+      disk,
+      contents: new Contents({ disk, warn: nothing }),
+      clock: new HandClock(),
+      random,
+      log: idle(),
+      offload: noOffload,
+      version: '1',
+      identity,
+      addresses: () => [],
+      beginning: { kind: 'found' },
+      network: (wiring) => {
+        wirings.push(wiring)
+        return idle<MemberNetwork>({
+          ask: (to: string, name: string) => asked.push(`${to} ${name}`),
+        })
+      },
+      isPresenceOn: () => false,
+      versionFloor: 0,
+      notices: [],
+      events: idle(),
+    }),
+  )
+  await member.start()
+  return { member, asked, hear: wirings[0]?.events.onMessage ?? nothing }
+}
+
+test('a member whose leader counts on an entry that it lacks says so and stands still, also after a restart', async () => {
+  const disk = new LyingDisk()
+  await disk.makeDir('identity')
+  const { member, asked, hear } = await started(disk)
+  expect(member.isDisowned).toBe(false)
+  hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
+  expect(member.isDisowned).toBe(true)
+  expect(asked).toEqual([`2 ${outdatedAsk}`])
+  await member.close()
+  expect((await started(disk)).member.isDisowned).toBe(true)
+})

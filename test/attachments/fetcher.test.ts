@@ -1,0 +1,212 @@
+import { expect, test } from 'vitest'
+import {
+  Fetcher,
+  givingWayMs,
+  lookSoonMs,
+  pieceAsk,
+  piecesAhead,
+  rangeAsk,
+  rangeBytesMax,
+  restMs,
+} from '../../src-main/attachments/fetcher.ts'
+import { pieceBytes } from '../../src-main/attachments/storage/content-file.ts'
+import { Contents } from '../../src-main/attachments/storage/contents.ts'
+import { Peers } from '../../src-main/net/peer-requests.ts'
+import type { PipeIn, PipeOut } from '../../src-main/net/pipes.ts'
+import { fail, ok } from '../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../src-shared/files/file.ts'
+import { turns } from '../app/support/desk.ts'
+import { HandClock } from '../net/hand-clock.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+
+const log = { debug() {}, info() {}, warn() {}, error() {} }
+const film = Buffer.alloc(100 * pieceBytes, 'film')
+
+test('while somebody writes one piece comes at a time, with a rest between; afterwards as many as before', async () => {
+  const clock = new HandClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('film', [film])
+  if (!added.ok) throw new Error(added.error.kind)
+  const { hash, size } = added.value
+  /** Questions that nobody has answered yet. */
+  const open: (() => void)[] = []
+  const peers = new Peers({
+    online: () => ['1'],
+    ask: async (_to, name, body) => {
+      expect(name).toBe(pieceAsk)
+      const { from } = body as { from: number }
+      await new Promise<void>((answer) => open.push(answer))
+      return ok(await there.read(hash, from, from + pieceBytes))
+    },
+  })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const record = { hash, size, state: 'kept' } as FileRecord
+  const pipes = { pipeFrom: async () => null, pipeTo: () => null }
+  const records = () => [record]
+  const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
+  const fetcher = new Fetcher(ports)
+  const answerAll = async (): Promise<void> => {
+    for (const answer of open.splice(0)) answer()
+    await turns()
+  }
+  fetcher.start()
+  clock.advance(1_000)
+  await turns()
+  expect(open).toHaveLength(piecesAhead)
+
+  fetcher.giveWay()
+  await answerAll()
+  for (let n = 0; n < 5; n++) {
+    clock.advance(restMs)
+    await turns()
+    expect(open.length).toBeLessThanOrEqual(1)
+    await answerAll()
+    expect(open).toHaveLength(0)
+  }
+  clock.advance(givingWayMs)
+  await turns()
+  await answerAll()
+  expect(open).toHaveLength(piecesAhead)
+  fetcher.close()
+})
+
+/**
+ * A device that has the film and one that lacks it, with a pipe from the one to the other that carries so many bytes. `ranges`
+ * are those asked for; what comes over the link is counted.
+ */
+async function piped({ bytesMax }: { readonly bytesMax: number }) {
+  const clock = new HandClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const here = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const added = await there.add('film', [film])
+  if (!added.ok) throw new Error(added.error.kind)
+  there.named(added.value.hash)
+  const record = { ...added.value, state: 'kept' } as unknown as FileRecord
+  const records = [record]
+  const addPicture = async (): Promise<string> => {
+    const picture = await there.add('picture', [Buffer.from('a picture')])
+    if (!picture.ok) throw new Error(picture.error.kind)
+    records.push({ ...record, ...picture.value })
+    return picture.value.hash
+  }
+  let into: Uint8Array = new Uint8Array(0)
+  let filled = 0
+  let left = bytesMax
+  let settle = (_isFull: boolean): void => undefined
+  const pipeFrom = async (): Promise<PipeIn> => ({
+    fill: (bytes) => {
+      ;[into, filled] = [bytes, 0]
+      return new Promise((resolve) => {
+        settle = resolve
+      })
+    },
+    close: () => settle(false),
+  })
+  const pipeTo = (): PipeOut => async (bytes) => {
+    left -= bytes.length
+    if (left < 0) return false
+    into.set(bytes, filled)
+    filled += bytes.length
+    if (filled === into.length) settle(true)
+    return true
+  }
+  const seen = { ranges: [] as number[], pieces: 0, arrived: 0 }
+  const nobody = new Peers({ online: () => [], ask: async () => fail({ kind: 'lost' }) })
+  new Fetcher({
+    ...{ contents: there, clock, log, peers: nobody, records: () => [record] },
+    ...{ arrived: () => undefined, pipes: { pipeFrom: async () => null, pipeTo } },
+  })
+  const peers = new Peers({
+    online: () => ['1'],
+    ask: async (_to, name, body) => {
+      const { from, to } = body as { from: number; to: number }
+      if (name === rangeAsk) seen.ranges.push(to - from)
+      else seen.pieces += 1
+      const answer = await nobody.answer('2', name, body)
+      return answer.ok ? answer : fail({ kind: 'refused', refusal: answer.error })
+    },
+  })
+  const fetcher = new Fetcher({
+    ...{ contents: here, clock, log, peers, records: () => records },
+    ...{ arrived: () => seen.arrived++, pipes: { pipeFrom, pipeTo: () => null } },
+  })
+  const isHere = async (): Promise<boolean> => {
+    const bytes = await here.read(record.hash, 0, film.length)
+    return bytes !== null && Buffer.compare(bytes, film) === 0
+  }
+  return { clock, fetcher, seen, isHere, addPicture, forget: () => there.remove(record.hash) }
+}
+
+test('a large file comes through a pipe, in ranges that grow while the way is quick', async () => {
+  const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  clock.advance(1_000)
+  for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
+  expect(await isHere()).toBe(true)
+  expect(seen.pieces).toBe(0)
+  expect(Math.max(...seen.ranges)).toBe(rangeBytesMax)
+  fetcher.close()
+})
+
+test('what a broken pipe did not bring comes over the link', async () => {
+  const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length / 2 })
+  fetcher.start()
+  clock.advance(1_000)
+  for (let n = 0; n < 100 && seen.arrived === 0; n++) await turns()
+  expect(await isHere()).toBe(true)
+  expect(seen.pieces).toBeGreaterThan(0)
+  expect(seen.pieces).toBeLessThan(film.length / pieceBytes)
+  fetcher.close()
+})
+
+test('a file that is deleted while a pipe brings it is refused, and no fault', async () => {
+  const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  fetcher.giveWay()
+  clock.advance(lookSoonMs)
+  for (let n = 0; n < 5; n++) {
+    await turns()
+    if (n === 2) await forget()
+    clock.advance(restMs)
+  }
+  await turns()
+  expect(seen).toMatchObject({ ranges: { length: 3 }, pieces: 1, arrived: 0 })
+  fetcher.close()
+})
+
+test('while somebody writes a pipe brings one piece at a time, with a rest before it', async () => {
+  const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
+  fetcher.start()
+  fetcher.giveWay()
+  clock.advance(lookSoonMs)
+  await turns()
+  expect(seen.ranges).toHaveLength(0)
+  for (let n = 1; n <= 10; n++) {
+    fetcher.giveWay()
+    clock.advance(restMs)
+    await turns()
+    expect(seen.ranges).toHaveLength(n)
+  }
+  expect(Math.max(...seen.ranges)).toBe(pieceBytes)
+  fetcher.close()
+})
+
+test('a picture that a window wants overtakes a film, which then goes on where it was', async () => {
+  const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
+  const pass = async (rests: number): Promise<void> => {
+    for (let n = 0; n < rests; n++) {
+      fetcher.giveWay()
+      clock.advance(restMs)
+      await turns()
+    }
+  }
+  fetcher.start()
+  await pass(5)
+  fetcher.want([await addPicture()])
+  await pass(5)
+  expect([seen.arrived, await isHere()]).toEqual([1, false])
+  await pass(film.length / pieceBytes + 5)
+  expect([seen.arrived, await isHere()]).toEqual([2, true])
+  expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
+  fetcher.close()
+})

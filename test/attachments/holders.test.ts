@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest'
+import { askAgainMs, Holders } from '../../src-main/attachments/holders.ts'
+import { Peers } from '../../src-main/net/peer-requests.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import type { FileRecord } from '../../src-shared/files/file.ts'
+import { HandClock } from '../net/hand-clock.ts'
+
+const hash = 'a'.repeat(64)
+const named = { source: '', path: 'a.png', hash, size: 1, type: 'image/png' }
+const picture: FileRecord = { ...named, state: 'kept', client: '1', at: '', changedAt: 5 }
+
+/** Device 1 has the picture, and has heard what device 2 lacks. */
+async function told(lacks: readonly string[]) {
+  const [members, records] = [['1', '2'], [picture]]
+  const ask = async () => ok({ index: 5, lacks, isAll: true })
+  const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], ask })]
+  const holders = new Holders({
+    selfId: '1',
+    clock,
+    peers,
+    applied: () => 5,
+    memberIds: () => members,
+    records: () => records,
+    here: () => new Set([hash]),
+    changed: () => undefined,
+  })
+  holders.named(5)
+  const poll = async (): Promise<void> => {
+    clock.advance(askAgainMs)
+    holders.tick()
+    await new Promise(setImmediate)
+  }
+  await poll()
+  return { holders, peers, poll, members, records }
+}
+
+test('a new file is on its way for the sentence as soon as for the badge', async () => {
+  const { holders, records } = await told([])
+  expect(holders.isAnyLacking).toBe(false)
+  const added = { ...picture, path: 'b.png', changedAt: 6 }
+  records.push(added)
+  holders.named(6)
+  expect([holders.has('2', added), holders.isAnyLacking]).toEqual([false, true])
+})
+
+test('no file is on its way to a device that was removed', async () => {
+  const { holders, members } = await told([hash])
+  expect(holders.isAnyLacking).toBe(true)
+  members.pop()
+  expect(holders.isAnyLacking).toBe(false)
+})
+
+test('a device that fell asleep before it reported on a file may be its only holder', async () => {
+  const { holders } = await told([hash])
+  const later = { ...picture, changedAt: 6 }
+  expect([holders.mayHave('2', picture), holders.mayHave('2', later)]).toEqual([false, true])
+})
+
+test.each(['tells of a loss', 'comes back'])('a device that %s is asked anew', async (why) => {
+  const lacks: string[] = []
+  const { holders, peers, poll } = await told(lacks)
+  lacks.push(hash)
+  await poll()
+  expect(holders.has('2', picture)).toBe(true)
+  if (why === 'comes back') holders.doubt()
+  else await peers.answer('2', 'files/lost', null)
+  await poll()
+  expect(holders.has('2', picture)).toBe(false)
+})

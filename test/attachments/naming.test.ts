@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { Naming } from '../../src-main/attachments/naming.ts'
+import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../src-shared/files/file.ts'
+import { HandClock } from '../net/hand-clock.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+import { quiet } from '../support/replica-world.ts'
+
+const soup: NamedFile = {
+  source: '',
+  path: 'soup.png',
+  hash: 'a'.repeat(64),
+  size: 3,
+  type: 'image/png',
+}
+
+/** A device that can agree with nobody; the names are what others gave meanwhile. */
+function alone(
+  disk: LyingDisk,
+  files = new Map<string, FileRecord>(),
+  saved = { commit: 0 },
+): Naming {
+  const clock = new HandClock()
+  return new Naming({
+    disk,
+    clock,
+    selfId: '1',
+    log: quiet,
+    conditions: new ConditionWaiter(clock),
+    state: () => ({ files, members: new Map() }),
+    savedCommit: () => saved.commit,
+    isLed: () => false,
+    isClosed: () => false,
+    changed: () => undefined,
+    propose: () => {
+      throw new Error('nobody leads')
+    },
+  })
+}
+
+test('a name that nobody has agreed to yet is given again after a start', async () => {
+  const disk = new LyingDisk()
+  await alone(disk).giveAll([soup])
+  const next = alone(disk.crash(() => false))
+  await next.open()
+  expect(next.pending).toEqual([soup])
+})
+
+test('an agreed name stays on the disk until the log there knows it to be agreed', async () => {
+  const [disk, files, saved] = [new LyingDisk(), new Map<string, FileRecord>(), { commit: 6 }]
+  const naming = alone(disk, files, saved)
+  const afterTickAndCrash = async () => {
+    naming.tick()
+    await new Promise(setImmediate)
+    const next = alone(disk.crash(() => false))
+    await next.open()
+    return next.pending
+  }
+  await naming.giveAll([soup])
+  files.set(fileKey(soup), { ...soup, state: 'kept', client: '1', at: '', changedAt: 7 })
+  expect(await afterTickAndCrash()).toEqual([soup])
+  saved.commit = 7
+  expect(await afterTickAndCrash()).toEqual([])
+})
+
+test('whose name was taken meanwhile gets the next one', async () => {
+  const files = new Map<string, FileRecord>()
+  const naming = alone(new LyingDisk(), files)
+  await naming.giveAll([soup])
+  const theirs = { ...soup, hash: 'b'.repeat(64), state: 'kept', client: '2', at: '', changedAt: 7 }
+  files.set(fileKey(soup), theirs as FileRecord)
+  naming.tick()
+  await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
+})
+
+test('who deletes a picture for ever does not delete the one that has its name by now', async () => {
+  const theirs = { ...soup, hash: 'b'.repeat(64), state: 'kept', client: '2', at: '', changedAt: 7 }
+  const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
+  expect(await naming.mark(soup, 'purged')).toBe(false)
+})

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { NoteLinks, soonUnitsMax } from '../../src-main/attachments/note-links.ts'
+import type { FileRecord } from '../../src-shared/files/file.ts'
+import { FileNames } from '../../src-shared/files/links.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { create, Log, noteId } from '../shared/notes/commands.ts'
+
+const named = { source: '', path: 'a.png', hash: 'a'.repeat(64), size: 1, type: 'image/png' }
+const file: FileRecord = { ...named, state: 'kept', client: '1', at: '', changedAt: 1 }
+
+function noteWith(body: string): Note {
+  const log = new Log()
+  log.apply(create({ body }))
+  return log.note
+}
+
+test('a note shows what its text mentions, also when the first file comes after it', () => {
+  let files: readonly FileRecord[] = []
+  const notes = [noteWith('![](a.png) ![](b.png)')]
+  const links = new NoteLinks(
+    () => files.length > 0,
+    () => new FileNames(files),
+    () => notes,
+  )
+  links.reset()
+  expect(links.filesOf(noteId)).toEqual([])
+  files = [file]
+  expect(links.filesOf(noteId)).toEqual([file])
+  links.applied(noteWith('no picture any more'))
+  expect(links.filesOf(noteId)).toEqual([])
+  links.applied(noteWith(`![](a.png)${' '.repeat(soonUnitsMax)}`))
+  expect(links.filesOf(noteId), 'a long text has time').toEqual([])
+  links.settle()
+  expect(links.filesOf(noteId)).toEqual([file])
+  links.gone(noteId)
+  expect(links.filesOf(noteId)).toEqual([])
+})
+
+test('after a start the notes that mention anything are known at once', () => {
+  const log = new Log()
+  log.apply(create({ body: '![](a.png)' }))
+  const links = new NoteLinks(
+    () => true,
+    () => new FileNames([file]),
+    () => [log.note],
+  )
+  links.reset()
+  expect([...links.noteIds()]).toEqual([noteId])
+})

@@ -1,0 +1,249 @@
+import { createHash } from 'node:crypto'
+import { setTimeout as pause } from 'node:timers/promises'
+import { expect, test } from 'vitest'
+import { type Content, Contents } from '../../../src-main/attachments/storage/contents.ts'
+import { syncStepBytes } from '../../../src-main/attachments/storage/new-file.ts'
+import { LyingDisk, luck } from '../../support/lying-disk.ts'
+import { seededRandom } from '../../support/seeded-random.ts'
+
+const text = (from: Uint8Array | null): string | null => from && new TextDecoder().decode(from)
+const hashOf = (words: string): string => createHash('sha256').update(words).digest('hex')
+
+function pieces(...words: string[]): Uint8Array[] {
+  return words.map((word) => new TextEncoder().encode(word))
+}
+
+function open(disk: LyingDisk, bytesMax?: number): { contents: Contents; lines: string[] } {
+  const lines: string[] = []
+  const warn = (line: string) => void lines.push(line)
+  const limit = bytesMax === undefined ? {} : { bytesMax }
+  return { contents: new Contents({ disk, warn, ...limit }), lines }
+}
+
+async function added(contents: Contents, ...words: string[]): Promise<Content> {
+  const content = await contents.add('words.txt', pieces(...words))
+  if (!content.ok) throw new Error(content.error.kind)
+  return content.value
+}
+
+async function all(contents: Contents, { hash, size }: Content): Promise<string | null> {
+  return text(await contents.read(hash, 0, size))
+}
+
+test('a content is read under its hash, whole and in part, also by the next run', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const content = await added(contents, 'hello ', 'world')
+  expect(content).toMatchObject({ hash: hashOf('hello world'), size: 11 })
+  const next = open(disk.crash(() => false)).contents
+  expect(await all(next, content)).toBe('hello world')
+  expect(text(await next.read(content.hash, 6, 9))).toBe('wor')
+  expect(await next.read(hashOf('other'), 0, 1)).toBeNull()
+})
+
+test('an empty file is a file, and the same content twice is there once', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const [empty] = [await added(contents), await added(contents, 'a'), await added(contents, 'a')]
+  expect(await all(contents, empty)).toBe('')
+  expect((await contents.hashes()).size).toBe(2)
+})
+
+test('[P1] after a power cut at any verb a content is whole, or not there; [P2] and its name is told', async () => {
+  for (let verbs = 1, isDone = false; !isDone; verbs++) {
+    const disk = new LyingDisk()
+    await added(open(disk).contents, 'before')
+    let left = verbs
+    disk.fault = () => (--left <= 0 ? { kind: 'cut' } : null)
+    const adding = await open(disk).contents.add('Отпуск.png', pieces('one ', 'two'))
+    isDone = adding.ok
+    const { contents } = open(disk.crash(luck(seededRandom(verbs))))
+    const cutOff = await contents.cutOff()
+    const found = text(await contents.read(hashOf('one two'), 0, 99))
+    expect(isDone ? ['one two'] : ['one two', null]).toContain(found)
+    expect([[], ['Отпуск.png']]).toContainEqual(cutOff)
+    expect(text(await contents.read(hashOf('before'), 0, 99))).toBe('before')
+    expect(await contents.cutOff(), 'it is told once').toEqual([])
+  }
+})
+
+test('[P2] a process that is killed in the middle tells at its next start what it was adding', async () => {
+  const disk = new LyingDisk()
+  async function* cut(): AsyncGenerator<Uint8Array> {
+    yield* pieces('half')
+    await new Promise(() => undefined)
+  }
+  void open(disk).contents.add('film.mp4', cut())
+  const written = () => [...disk.files().values()].some((bytes) => bytes.length === 4)
+  while (!written()) await disk.list('')
+  const { contents } = open(disk.copy())
+  expect(await contents.cutOff()).toEqual(['film.mp4'])
+  expect((await contents.hashes()).size).toBe(0)
+})
+
+test('what is too large, breaks off or finds no space leaves nothing behind, and the next one is taken', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk, 8)
+  expect(await contents.add('a', pieces('12345678'))).toMatchObject({ ok: true })
+  expect(await contents.add('a', pieces('12345678', '9'))).toMatchObject({
+    error: { kind: 'too-large' },
+  })
+  async function* broken(): AsyncGenerator<Uint8Array> {
+    yield* pieces('half')
+    throw new Error('the page was closed')
+  }
+  expect(await contents.add('b', broken())).toMatchObject({ error: { kind: 'broken-off' } })
+  disk.capacity = 12
+  expect(await contents.add('c', pieces('123', '456'))).toMatchObject({
+    error: { kind: 'disk', failure: 'full' },
+  })
+  expect([...disk.files().keys()]).toEqual([`files/${hashOf('12345678')}`])
+  disk.capacity = 99
+  expect(await contents.add('c', pieces('123', '456'))).toMatchObject({ ok: true })
+})
+
+test('[P3] a content that rotted is never given out, and is set aside', async () => {
+  const disk = new LyingDisk()
+  const content = await added(open(disk).contents, 'hello')
+  disk.tamper(`files/${content.hash}`, new TextEncoder().encode('hallo'))
+  const { contents, lines } = open(disk)
+  expect(await contents.has(content.hash)).toBe(true)
+  expect(await contents.read(content.hash, 0, 5)).toBeNull()
+  expect(await contents.has(content.hash)).toBe(false)
+  expect(lines).toEqual([expect.stringContaining('damaged')])
+  expect([...disk.files().keys()]).toEqual([`files/damaged/${content.hash}`])
+})
+
+test('[P4] after a sync that failed nothing more is taken in', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const before = await added(contents, 'before')
+  disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'full' } : null)
+  const broken = { error: { kind: 'disk', failure: 'broken' } }
+  expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
+  disk.fault = () => null
+  expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
+  expect(await contents.has(hashOf('a'))).toBe(false)
+  expect(await contents.arriving(hashOf('a'), 1)).toBeNull()
+  expect(await all(contents, before)).toBe('before')
+})
+
+test('[P4] neither after a sync in the middle of a large file', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const arriving = await contents.arriving(hashOf('a'), 2 * syncStepBytes)
+  disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
+  await arriving?.take(new Uint8Array(syncStepBytes - 1))
+  await expect(arriving?.take(new Uint8Array(1))).rejects.toThrow('sync')
+  arriving?.letGo()
+  disk.fault = () => null
+  expect(await contents.arriving(hashOf('a'), 2 * syncStepBytes)).toBeNull()
+})
+
+test('what comes from another device goes on where it stopped, and is believed by its hash alone', async () => {
+  const disk = new LyingDisk()
+  const hash = hashOf('hello world')
+  const first = await open(disk).contents.arriving(hash, 11)
+  await first?.take(pieces('hello ')[0] as Uint8Array)
+  const { contents } = open(disk.copy())
+  expect(await contents.cutOff()).toEqual([])
+  const second = await contents.arriving(hash, 11)
+  if (second === null) throw new Error('nobody else brings it in')
+  expect(await contents.arriving(hash, 11)).toBeNull()
+  expect(second.at).toBe(6)
+  await second.take(pieces('wOrld')[0] as Uint8Array)
+  expect(await second.finish()).toBe(false)
+  expect([second.at, await contents.has(hash)]).toEqual([0, false])
+  await second.take(pieces('hello world')[0] as Uint8Array)
+  expect([second.isWhole, await second.finish()]).toEqual([true, true])
+  expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
+})
+
+test('a fetch that resumes writes its bytes again once in a run, and gives their room back on a full disk', async () => {
+  const disk = new LyingDisk()
+  const hash = hashOf('hello world')
+  await (await open(disk).contents.arriving(hash, 11))?.take(pieces('hello ')[0] as Uint8Array)
+  const [later, full] = [disk.copy(), disk.copy()]
+  let writes = 0
+  later.fault = ({ verb }) => {
+    if (verb === 'write') writes++
+    return null
+  }
+  const { contents } = open(later)
+  for (let tries = 0; tries < 3; tries++) (await contents.arriving(hash, 11))?.letGo()
+  expect([writes, (await contents.arriving(hash, 11))?.at]).toEqual([1, 6])
+  full.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
+  await expect(open(full).contents.arriving(hash, 11)).rejects.toThrow()
+  expect(full.files().size).toBe(0)
+})
+
+test('a content is not removed while somebody is giving it a name', async () => {
+  const { contents } = open(new LyingDisk())
+  const { hash } = await added(contents, 'hello')
+  await contents.remove(hash)
+  expect(await contents.has(hash)).toBe(true)
+  contents.named(hash)
+  await contents.remove(hash)
+  expect(await contents.has(hash)).toBe(false)
+})
+
+test('a content that is removed while somebody reads it is whole or gone, and no fault of the disk', async () => {
+  const found = new Set<string | null>()
+  for (let verb = 1; verb <= 8; verb++) {
+    const disk = new LyingDisk()
+    const content = await added(open(disk).contents, 'words')
+    const { contents, lines } = open(disk)
+    let calls = 0
+    disk.fault = async () => {
+      // A removal waits for a check of the same content, so the disk cannot wait for it without end.
+      if (++calls === verb) await Promise.race([contents.remove(content.hash), pause(20)])
+      return null
+    }
+    found.add(await all(contents, content))
+    expect(lines).toEqual([])
+  }
+  expect(found).toEqual(new Set([null, 'words']))
+})
+
+test('an addition that failed does not keep an equal content from being removed', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const { hash } = await added(contents, 'hello')
+  contents.named(hash)
+  disk.fault = ({ verb }) => (verb === 'rename' ? { kind: 'fail', failure: 'full' } : null)
+  expect((await contents.add('again.txt', pieces('hello'))).ok).toBe(false)
+  await contents.remove(hash)
+  expect(await contents.has(hash)).toBe(false)
+})
+
+test('a content that rots while the device runs is found at the next verification', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const content = await added(contents, 'hello')
+  disk.tamper(`files/${content.hash}`, Buffer.from('hallo'))
+  contents.verifyAgain()
+  expect(await all(contents, content)).toBeNull()
+})
+
+test('seed 803815742: a slow removal does not take the same content that was added after it', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const { hash } = await added(contents, 'again')
+  contents.named(hash)
+  const remove = disk.remove.bind(disk)
+  disk.remove = (name) => pause(20).then(() => remove(name))
+  const [, content] = await Promise.all([contents.remove(hash), added(contents, 'again')])
+  expect(await all(contents, content)).toBe('again')
+})
+
+test('a sound copy is not set aside in place of the damaged one that it replaces', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  const content = await added(contents, 'sound')
+  await disk.write(`files/${content.hash}`, 0, Uint8Array.of(0))
+  contents.verifyAgain()
+  const makeDir = disk.makeDir.bind(disk)
+  disk.makeDir = (name) => pause(20).then(() => makeDir(name))
+  await Promise.all([all(contents, content), added(contents, 'sound')])
+  expect(await all(contents, content)).toBe('sound')
+})

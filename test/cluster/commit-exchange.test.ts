@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import {
+  agreedAgainTicks,
+  agreedAsk,
+  CommitExchange,
+} from '../../src-main/cluster/commit-exchange.ts'
+import { termLeapMax } from '../../src-main/net/limits.ts'
+import { Peers } from '../../src-main/net/peer-requests.ts'
+
+function agreement() {
+  const told: string[] = []
+  const learned: unknown[] = []
+  const peers = new Peers({
+    online: () => [],
+    ask: async (to) => {
+      told.push(to)
+      return { ok: true, value: null }
+    },
+  })
+  const subject = new CommitExchange({
+    replica: {
+      term: 2,
+      agreed: () => ({ index: 7, term: 2 }),
+      learnAgreed: (agreed) => learned.push(agreed),
+    },
+    peers,
+  })
+  return { subject, peers, told, learned }
+}
+
+test('[R2] without a leader all are told again, and at its first tick the count begins anew', () => {
+  const { subject, told } = agreement()
+  const others = (): readonly string[] => ['2', '3']
+  for (let n = 1; n < agreedAgainTicks; n++) subject.tick(false, others)
+  expect(told).toEqual([])
+  subject.tick(true, others)
+  for (let n = 1; n < agreedAgainTicks; n++) subject.tick(false, others)
+  expect(told).toEqual([])
+  subject.tick(false, others)
+  expect(told).toEqual(['2', '3'])
+})
+
+test('[R2] what is told is learnt, and what is no place in a log is refused', async () => {
+  const { peers, learned } = agreement()
+  expect((await peers.answer('2', agreedAsk, { index: 7, term: 2 })).ok).toBe(true)
+  expect((await peers.answer('2', agreedAsk, { index: 0, term: 2 })).ok).toBe(false)
+  expect((await peers.answer('2', agreedAsk, { index: 7.5, term: 2 })).ok).toBe(false)
+  expect(learned).toEqual([{ index: 7, term: 2 }])
+})
+
+test('[R2] a report from a term that no election leads to is ignored', async () => {
+  const { peers, learned } = agreement()
+  const atLimit = { index: 7, term: 2, reporterTerm: 2 + termLeapMax }
+  await peers.answer('2', agreedAsk, atLimit)
+  await peers.answer('2', agreedAsk, { ...atLimit, reporterTerm: 3 + termLeapMax })
+  expect(learned).toEqual([atLimit])
+})

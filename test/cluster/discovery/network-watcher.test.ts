@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { lookMs, NetworkWatcher } from '../../../src-main/cluster/discovery/network-watcher.ts'
+import { HandClock } from '../../net/hand-clock.ts'
+
+function scene() {
+  const clock = new HandClock()
+  const at = { networks: '192.168.1.7' }
+  let moves = 0
+  const surroundings = new NetworkWatcher({
+    clock,
+    networks: () => at.networks,
+    moved: () => {
+      moves += 1
+    },
+  })
+  return { clock, at, surroundings, moves: () => moves }
+}
+
+test('[45] another address is noticed within two seconds, once', () => {
+  const { clock, at, moves } = scene()
+  clock.advance(10 * lookMs)
+  expect(moves()).toBe(0)
+  at.networks = '10.0.0.3'
+  clock.advance(lookMs)
+  expect(moves()).toBe(1)
+  clock.advance(10 * lookMs)
+  expect(moves()).toBe(1)
+})
+
+test('[46] a cable that is pulled and put back is noticed both times', () => {
+  const { clock, at, moves } = scene()
+  at.networks = ''
+  clock.advance(lookMs)
+  at.networks = '192.168.1.7'
+  clock.advance(lookMs)
+  expect(moves()).toBe(2)
+})
+
+test('a closed one leaves no alarm', () => {
+  const { clock, at, surroundings, moves } = scene()
+  surroundings.close()
+  at.networks = ''
+  clock.advance(lookMs)
+  expect([clock.alarms, moves()]).toEqual([0, 0])
+})

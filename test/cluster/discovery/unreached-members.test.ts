@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import {
+  apartLookMs,
+  apartMs,
+  UnreachedMembers,
+} from '../../../src-main/cluster/discovery/unreached-members.ts'
+import { HandClock } from '../../net/hand-clock.ts'
+
+function scene() {
+  const clock = new HandClock()
+  const at = { unlinked: ['2'] as readonly string[], changes: 0 }
+  const apart = new UnreachedMembers({
+    clock,
+    unlinked: () => at.unlinked,
+    changed: () => {
+      at.changes += 1
+    },
+  })
+  apart.start()
+  return { clock, at, apart }
+}
+
+test('who is heard and not linked for some seconds is apart, and that is told once', () => {
+  const { clock, at, apart } = scene()
+  clock.advance(apartMs)
+  expect(apart.has('2')).toBe(false)
+  clock.advance(apartLookMs)
+  expect(apart.has('2')).toBe(true)
+  clock.advance(apartMs)
+  expect(at.changes).toBe(1)
+})
+
+test('a link, or silence, ends it; and a short moment without a link is none', () => {
+  const { clock, at, apart } = scene()
+  clock.advance(apartMs + apartLookMs)
+  at.unlinked = []
+  clock.advance(apartLookMs)
+  expect(apart.has('2')).toBe(false)
+  at.unlinked = ['2']
+  clock.advance(apartMs - apartLookMs)
+  at.unlinked = []
+  clock.advance(apartLookMs)
+  at.unlinked = ['2']
+  clock.advance(apartMs)
+  expect(apart.has('2')).toBe(false)
+  apart.close()
+  expect(clock.alarms).toBe(0)
+})
+
+test('a device that is still reading its group is not asked who is in it', () => {
+  const clock = new HandClock()
+  let asked = 0
+  const unlinked = () => {
+    asked += 1
+    return []
+  }
+  const apart = new UnreachedMembers({ clock, unlinked, changed: () => undefined })
+  clock.advance(3 * apartLookMs)
+  expect(asked).toBe(0)
+  apart.start()
+  clock.advance(apartLookMs)
+  expect(asked).toBe(1)
+})

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { clone } from '../../src-main/cluster/failure.ts'
+import { Health } from '../../src-main/cluster/health.ts'
+
+const outvoted = { kind: 'outvoted', index: 9, others: ['2', '3'] } as const
+const agreed = { kind: 'agreed', index: 12, with: ['2'] } as const
+
+test('a device whose notes differ does not take edits again because it is outdated too', () => {
+  const health = new Health()
+  health.judged(outvoted, String)
+  health.outdated()
+  expect(health.trouble?.kind).toBe('differs')
+  expect(health.trouble?.message).toContain('update Quire on this device')
+})
+
+test('a full disk is said on an outdated device, and the update again once there is space', () => {
+  const health = new Health()
+  health.outdated()
+  health.blocked('outbox', 'full')
+  expect(health.trouble?.kind).toBe('full')
+  health.blocked('outbox', null)
+  expect(health.trouble?.kind).toBe('outdated')
+})
+
+test('a disk that filled up during a repair is still full after it', () => {
+  const health = new Health()
+  health.judged(outvoted, String)
+  health.blocked('log', 'full')
+  health.judged(agreed, String)
+  expect(health.trouble?.kind).toBe('full')
+})
+
+test('nothing that happens later makes a copy a member again', () => {
+  const health = new Health()
+  health.stop(clone)
+  health.outdated()
+  health.judged(agreed, String)
+  health.blocked('log', null)
+  expect(health.trouble).toBe(clone)
+})

@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest'
+import { acknowledgedEveryMs, PeerRecords } from '../../src-main/cluster/peer-records.ts'
+import { turns } from '../app/support/desk.ts'
+import { HandClock } from '../net/hand-clock.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+
+const session = 'a'.repeat(32)
+const lines: string[] = []
+const silent = { debug() {}, info() {}, warn: (line: string) => void lines.push(line), error() {} }
+
+/** As it is when there is an identity. */
+async function newDisk(): Promise<LyingDisk> {
+  const disk = new LyingDisk()
+  await disk.makeDir('identity')
+  await disk.syncDir('')
+  return disk
+}
+
+async function opened(disk: LyingDisk, clock = new HandClock()) {
+  const outcome = await PeerRecords.open({ disk, clock, log: silent })
+  if (!outcome.ok) throw new Error(outcome.error)
+  return outcome.value
+}
+
+const table = (commit: number, match: number, boot: number | null = 5) => ({
+  term: 1,
+  commit,
+  rows: [{ id: '2', match, online: true, boot }],
+})
+
+test('whom a device met it knows after a crash, without having been closed', async () => {
+  const disk = await newDisk()
+  const met = await opened(disk)
+  met.set('2', { boot: 5, session, acknowledged: 0 })
+  await turns()
+  expect((await opened(disk.crash(() => false))).get('2')).toEqual({
+    boot: 5,
+    session,
+    acknowledged: 0,
+  })
+})
+
+test('what was acknowledged counts as far as it was agreed to, and never falls', async () => {
+  const met = await opened(await newDisk())
+  met.set('2', { boot: 5, session, acknowledged: 0 })
+  met.heard(table(10, 14))
+  expect(met.get('2')?.acknowledged).toBe(10)
+  met.heard(table(20, 14))
+  expect(met.get('2')?.acknowledged).toBe(14)
+  met.heard(table(30, 3))
+  expect(met.get('2')?.acknowledged).toBe(14)
+  expect(met.get('3')).toBe(undefined)
+  await met.close()
+})
+
+test('what a later life acknowledged to others is not counted before it was met', async () => {
+  const met = await opened(await newDisk())
+  met.set('2', { boot: 5, session, acknowledged: 0 })
+  met.heard(table(10, 10, 6))
+  expect(met.get('2')?.acknowledged).toBe(0)
+  met.set('2', { boot: 6, session: 'b'.repeat(32), acknowledged: 0 })
+  met.heard(table(10, 10, 6))
+  expect(met.get('2')?.acknowledged).toBe(10)
+  met.heard(table(12, 12, null))
+  expect(met.get('2')?.acknowledged).toBe(12)
+  await met.close()
+})
+
+test('what was acknowledged is written now and then, and at the close', async () => {
+  const disk = await newDisk()
+  const clock = new HandClock()
+  const met = await opened(disk, clock)
+  met.set('2', { boot: 5, session, acknowledged: 0 })
+  await turns()
+  met.heard(table(10, 10))
+  clock.advance(acknowledgedEveryMs - 1)
+  await turns()
+  expect((await opened(disk)).get('2')?.acknowledged).toBe(0)
+  clock.advance(1)
+  await turns()
+  expect((await opened(disk)).get('2')?.acknowledged).toBe(10)
+  met.heard(table(11, 11))
+  await met.close()
+  expect((await opened(disk)).get('2')?.acknowledged).toBe(11)
+})
+
+test('a damaged file is set aside, a newer one refuses the start', async () => {
+  const disk = await newDisk()
+  const met = await opened(disk)
+  met.set('2', { boot: 5, session, acknowledged: 7 })
+  await met.close()
+  const whole = await disk.read('identity/met.json', 0, 4_096)
+  const text = new TextDecoder().decode(whole)
+  await disk.write('identity/met.json', 0, new TextEncoder().encode(text.replace('7', '8')))
+  expect((await opened(disk)).get('2')).toBe(undefined)
+  expect((await disk.list('identity')).map(({ name }) => name)).toEqual(['met.json.unreadable'])
+  await disk.write('identity/met.json', 0, new TextEncoder().encode('{"version": 2}'))
+  const newer = await PeerRecords.open({ disk, clock: new HandClock(), log: silent })
+  expect(newer).toEqual({ ok: false, error: 'newer' })
+})

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest'
+import { durabilityOf, Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
+
+const members = ['1', '2', '3']
+const table = (term: number, ...matches: number[]) => ({
+  term,
+  commit: 100,
+  rows: matches.map((match, at) => ({ id: String(at + 1), match, online: true, boot: 1 })),
+})
+const rung = (
+  holdings: Holdings,
+  index: number,
+  more: { pending?: number; applied?: number } = {},
+) =>
+  durabilityOf(
+    holdings,
+    { index, pending: more.pending ?? 0 },
+    { members, applied: more.applied ?? index },
+  )
+
+test('one device alone is never more than saved', () => {
+  const alone = { members: ['1'], applied: 9 }
+  expect(durabilityOf(new Holdings('1'), { index: 5, pending: 0 }, alone)).toEqual({
+    state: 'saved',
+    holders: 1,
+    members: 1,
+  })
+})
+
+test('the rungs follow acknowledged indices', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(2, 10, 7, 5))
+  expect(rung(holdings, 5)).toEqual({ state: 'all', holders: 3, members: 3 })
+  expect(rung(holdings, 7)).toEqual({ state: 'safe', holders: 2, members: 3 })
+  expect(rung(holdings, 8)).toEqual({ state: 'saved', holders: 1, members: 3 })
+})
+
+test('what is pending here is saved here and nowhere else', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(2, 10, 10, 10))
+  expect(rung(holdings, 5, { pending: 1 })).toEqual({ state: 'saved', holders: 1, members: 3 })
+})
+
+test('a new leader that has not heard a sleeping member takes nothing from what it was known to hold', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(2, 10, 7, 5))
+  const asleep = { id: '2', match: 0, online: false, boot: 1 }
+  holdings.hear({ ...table(3, 10), rows: [...table(3, 10).rows, asleep] })
+  expect(holdings.held('2')).toBe(7)
+  holdings.hear({ ...table(3, 10), rows: [{ ...asleep, id: '9' }] })
+  expect(holdings.held('9')).toBe(null)
+  holdings.hear({ ...table(3, 10), rows: [{ ...asleep, id: '9', online: true }] })
+  expect(holdings.held('9')).toBe(0)
+})
+
+test('without a leader the count is unknown, and what was known to be safe stays safe', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(2, 10, 7, 5))
+  expect(holdings.tick(2)).toBe(false)
+  expect(holdings.tick(2)).toBe(true)
+  expect(holdings.tick(2)).toBe(false)
+  expect(rung(holdings, 7)).toEqual({ state: 'safe', holders: null, members: 3 })
+  expect(holdings.row('2')).toBeNull()
+})
+
+test('a leader that was deposed is not believed', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(5, 10, 7, 5))
+  expect(holdings.hear(table(4, 99, 99, 99))).toBeNull()
+  expect(rung(holdings, 50)).toEqual({ state: 'saved', holders: 1, members: 3 })
+})
+
+test('it tells which indices got another holder', () => {
+  const holdings = new Holdings('1')
+  holdings.hear(table(2, 10, 7, 5))
+  expect(holdings.hear(table(2, 10, 7, 5))).toBeNull()
+  expect(holdings.hear(table(2, 12, 9, 5))).toEqual({ from: 7, to: 12 })
+})
+
+test('what is not committed yet proves nothing, for another leader may overwrite it', () => {
+  const holdings = new Holdings('1')
+  holdings.hear({ ...table(2, 10, 10, 5), commit: 9 })
+  expect(rung(holdings, 9)).toEqual({ state: 'safe', holders: 2, members: 3 })
+  expect(rung(holdings, 10)).toEqual({ state: 'saved', holders: 1, members: 3 })
+})
+
+test('a note is only as safe as the files that it shows', () => {
+  const holdings = new Holdings('1')
+  const rows = ['1', '2', '3'].map((id) => ({ id, match: 9, online: true, boot: 1 }))
+  holdings.hear({ term: 1, commit: 9, rows })
+  const group = { members: ['1', '2', '3'], applied: 9 }
+  const rung = (...having: string[]) =>
+    durabilityOf(holdings, { index: 9, pending: 0, hasFiles: (id) => having.includes(id) }, group)
+  expect(rung('1')).toEqual({ state: 'saved', holders: 1, members: 3, filesOn: 1 })
+  expect(rung('1', '3')).toEqual({ state: 'safe', holders: 2, members: 3, filesOn: 2 })
+  expect(rung('1', '2', '3')).toEqual({ state: 'all', holders: 3, members: 3 })
+})

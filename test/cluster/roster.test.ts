@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest'
+import { Roster, type RosterPorts } from '../../src-main/cluster/roster.ts'
+import { emptyConfState } from '../../src-main/raft/log/memory-storage.ts'
+import {
+  addressesMax,
+  type MemberEntry,
+  type MemberTable,
+} from '../../src-shared/members/member.ts'
+
+const entry = (id: string, more: Partial<MemberEntry> = {}): MemberEntry => ({
+  id,
+  name: `Device ${id}`,
+  addresses: [],
+  pin: null,
+  addedAt: Number(id),
+  changedAt: Number(id),
+  removedAt: null,
+  removedBy: null,
+  ...more,
+})
+const gone = { removedAt: 9, removedBy: '1' } as const
+
+function roster(table: readonly MemberEntry[], more: Partial<RosterPorts> = {}): Roster {
+  const members: MemberTable = new Map(table.map((each) => [each.id, each]))
+  return new Roster({
+    selfId: '1',
+    table: () => members,
+    index: () => 10,
+    confState: () => emptyConfState,
+    seeds: [],
+    isLinked: () => false,
+    row: () => null,
+    holdsAll: () => false,
+    hints: () => [],
+    hours: {
+      own: { on: 1, of: 1 },
+      of: () => null,
+      away: () => 0,
+      isSettled: false,
+    },
+    ...more,
+  })
+}
+const removedIn = (book: Roster): string[] =>
+  book
+    .addressBook()
+    .filter(({ removedAt }) => removedAt !== null)
+    .map(({ id }) => id)
+
+test('a device does not tell others of its own removal, whoever told it', () => {
+  expect(removedIn(roster([entry('1', gone), entry('2'), entry('3', gone)]))).toEqual(['3'])
+  const told = roster([entry('1'), entry('2')])
+  told.learn([entry('1', gone), entry('4')])
+  expect(removedIn(told)).toEqual([])
+  expect(told.addressBook().map(({ id }) => id)).toEqual(['1', '2', '4'])
+})
+
+test('who goes keeps its way in while the joint configuration still counts it', () => {
+  const table = [entry('1'), entry('2'), entry('3', gone)]
+  const joint = { ...emptyConfState, voters: [1n, 2n], votersOutgoing: [1n, 2n, 3n] }
+  let confState = joint
+  const book = roster(table, { confState: () => confState })
+  expect(removedIn(book)).toEqual([])
+  confState = { ...joint, votersOutgoing: [] }
+  expect(removedIn(book)).toEqual(['3'])
+})
+
+test('where a member was heard to be comes before where it joined, up to what a table may name', () => {
+  const joined = Array.from({ length: addressesMax }, (_, at) => `10.0.0.${at}:1`)
+  const book = roster([entry('1'), entry('2', { addresses: joined })], {
+    hints: (id) => (id === '2' ? ['10.9.9.9:1', '10.0.0.1:1'] : []),
+  })
+  const addresses = book.addressBook()[1]?.addresses ?? []
+  expect(addresses.slice(0, 3)).toEqual(['10.9.9.9:1', '10.0.0.1:1', '10.0.0.0:1'])
+  expect(addresses).toHaveLength(addressesMax)
+})

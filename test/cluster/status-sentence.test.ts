@@ -1,0 +1,192 @@
+import { expect, test } from 'vitest'
+import {
+  type GroupView,
+  type MemberView,
+  refusalToRemove,
+  removalConsequences,
+  sentence,
+} from '../../src-main/cluster/status-sentence.ts'
+
+const self: MemberView = {
+  id: '1',
+  name: 'Laptop',
+  role: 'voter',
+  isSelf: true,
+  online: true,
+  holdsAll: true,
+}
+const other = (name: string, more: Partial<MemberView> = {}): MemberView => ({
+  ...self,
+  id: name,
+  name,
+  isSelf: false,
+  ...more,
+})
+const group = (members: MemberView[], more: Partial<GroupView> = {}): GroupView => ({
+  members,
+  leaderId: '1',
+  pending: 0,
+  trouble: null,
+  removed: null,
+  ...more,
+})
+const away = { online: false, holdsAll: false } as const
+const unknown = { online: null, holdsAll: null } as const
+
+test('one device: saved here, and no more is claimed', () => {
+  expect(sentence(group([self]))).toBe('All notes are saved on this device.')
+})
+
+test('all hold everything', () => {
+  expect(sentence(group([self, other('Desktop'), other('NAS')]))).toBe(
+    'All notes are on all 3 devices.',
+  )
+})
+
+test('safe on two, and who will catch up', () => {
+  expect(sentence(group([self, other('Desktop'), other('NAS', away)]))).toBe(
+    'All notes are safe (2 of 3). NAS is asleep and will catch up later.',
+  )
+})
+
+test('two asleep of three: who is missing, what is kept, when it goes on', () => {
+  const members = [self, other('Desktop', unknown), other('ThinkPad', unknown)]
+  expect(sentence(group(members, { leaderId: null }))).toBe(
+    'Desktop and ThinkPad are asleep. Your edits are kept here and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+  )
+})
+
+test('the leader just went and a majority is left: it is a matter of a moment', () => {
+  const members = [self, other('Desktop', unknown), other('NAS')]
+  expect(sentence(group(members, { leaderId: null, pending: 2 }))).toBe(
+    'Desktop is asleep. Your edits are kept here (2 so far) for a moment, until another device leads.',
+  )
+})
+
+const copy = (name: string, more: Partial<MemberView> = {}): MemberView =>
+  other(name, { role: 'learner', ...more })
+
+test('whoever has no vote is not waited for', () => {
+  const leaderless = (...members: MemberView[]) => sentence(group(members, { leaderId: null }))
+  const kept = 'Your edits are kept here'
+  const three = [self, other('Desktop'), other('NAS', unknown)]
+  expect(leaderless(...three, copy('Old', unknown), copy('Tablet', unknown))).toBe(
+    `NAS is asleep. ${kept} for a moment, until another device leads.`,
+  )
+  expect(leaderless(self, other('Desktop'), other('NAS'), copy('Old', unknown))).toBe(
+    `${kept} while the devices agree on who leads.`,
+  )
+  const two = [other('Desktop', unknown), other('NAS', unknown)]
+  expect(leaderless(self, ...two, copy('Old', unknown))).toBe(
+    `Desktop and NAS are asleep. ${kept} and will be shared when one of them wakes. If none ever will, use Recover with this copy.`,
+  )
+  // This device has no vote itself.
+  expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
+    `Attic, Desktop and NAS are asleep. ${kept} and will be shared when 2 of them wake. If too few ever will, use Recover with this copy.`,
+  )
+  const old = copy('Old', { ...unknown, isDisowned: true })
+  expect(leaderless(...three, old)).not.toContain('Recover')
+  const restored = other('Desktop', { ...unknown, isDisowned: true })
+  expect(leaderless(self, restored, other('NAS', unknown))).toBe(
+    `Desktop came back with an older copy of the notes and does not count any more. NAS is asleep. ${kept} and will be shared when it wakes. If it never will, use Recover with this copy.`,
+  )
+})
+
+test('where a firewall keeps the majority away, Recover is named too', () => {
+  const members = [self, other('Desktop', { ...unknown, isApart: true }), other('NAS', unknown)]
+  expect(sentence(group(members, { leaderId: null }))).toBe(
+    'Your edits are kept here. Desktop is awake, but a firewall keeps it apart: Devices says how to open it. If too few devices ever answer, use Recover with this copy.',
+  )
+})
+
+test('a copy holds what is written, and counts where that is said', () => {
+  const members = [self, other('Desktop', away), other('NAS', away), copy('Old'), copy('Tablet')]
+  expect(sentence(group(members))).toContain('All notes are safe (3 of 5).')
+  expect(sentence(group([self, other('NAS'), copy('Old')]))).toBe('All notes are on all 3 devices.')
+})
+
+test('nothing is said of files that a device may lack', () => {
+  const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
+  expect(sentence(view)).toBe('All texts are on all 2 devices.')
+})
+
+test('nobody has caught up yet', () => {
+  expect(sentence(group([self, other('NAS', { holdsAll: false })]))).toBe(
+    'All notes are saved here; NAS is catching up.',
+  )
+})
+
+test('trouble comes before everything', () => {
+  expect(sentence(group([self], { trouble: 'The disk is full.' }))).toBe('The disk is full.')
+})
+
+test('a removed device says by whom, what stays and what never arrived', () => {
+  expect(sentence(group([self], { removed: { by: 'Laptop', hasLeft: true } }))).toBe(
+    'This device left its group. Its notes stay readable here.',
+  )
+  expect(sentence(group([self], { removed: { by: 'Desktop' }, pending: 3 }))).toBe(
+    'Desktop removed this device. Its notes stay readable here. 3 edits never reached the others.',
+  )
+})
+
+const removal = (members: MemberView[], targetId: string, leaderId: string | null = '1') =>
+  removalConsequences({
+    ...{ members, targetId, leaderId },
+    ...{ heldNowhereElse: 0, pending: 0, filesNowhereElse: [] },
+  })
+
+test('a lost third device can be removed', () => {
+  expect(removal([self, other('Desktop'), other('Lost', away)], 'Lost').allowed).toBe(true)
+})
+
+test('removing an awake device is refused where the rest could not agree', () => {
+  const { allowed, lines } = removal([self, other('Desktop'), other('NAS', away)], 'Desktop')
+  expect(allowed).toBe(false)
+  expect(lines).toEqual([
+    'Without Desktop too few devices could agree, because NAS is asleep. Wake it first.',
+  ])
+})
+
+test('with two devices, removing the one out of reach points to Recover', () => {
+  const { allowed, lines } = removal([self, other('Lost', away)], 'Lost', null)
+  expect(allowed).toBe(false)
+  expect(lines.join()).toContain('Recover with this copy')
+})
+
+test('the last device cannot leave, an unknown one cannot be removed', () => {
+  expect(removal([self], '1').allowed).toBe(false)
+  expect(refusalToRemove({ members: [self], leaderId: '1' }, self)).toContain('nothing to leave')
+  expect(removal([self, other('NAS')], 'nobody').allowed).toBe(false)
+})
+
+test('a copy can be removed while it sleeps', () => {
+  const copy = other('Copy', { ...away, role: 'learner' })
+  expect(removal([self, other('NAS'), copy], 'Copy').allowed).toBe(true)
+})
+
+test('which copy counts in the place of a voter is said where that is sure', () => {
+  const three = [self, other('Desktop'), other('NAS')]
+  const place = (...copies: MemberView[]) =>
+    removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
+  expect(place(copy('Old'), copy('Tablet', away))).toEqual([
+    'Old, which was a copy so far, counts in its place.',
+  ])
+  expect(place(copy('Old'), copy('Tablet'))).toEqual([
+    'One of Old and Tablet, which were copies so far, counts in its place.',
+  ])
+  expect(place(copy('Old', away))).toEqual([])
+})
+
+test('what is held nowhere else is named', () => {
+  const view = {
+    members: [self, other('Desktop'), other('NAS')],
+    targetId: 'NAS',
+    leaderId: '1',
+    heldNowhereElse: 2,
+    pending: 0,
+    filesNowhereElse: ['a.png', 'b.png', 'c.png', 'd.png', 'e.png', 'f.png', 'g.png'],
+  }
+  const lines = removalConsequences(view).lines.join(' ')
+  expect(lines).toContain('2 notes')
+  expect(lines).toContain('“d.png”, “e.png” and 2 more: they would be lost')
+})

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import {
+  ElectionPace,
+  electionTicksMax,
+  type PaceFacts,
+} from '../../../src-main/cluster/timing/election-pace.ts'
+import { electionTicks } from '../../../src-main/cluster/timing/raft-settings.ts'
+
+const trips = (...ms: (number | null)[]) => ms.map((each, at) => ({ id: String(at + 2), ms: each }))
+const facts: PaceFacts = { leaderId: '2', campaigns: 0, trips: trips(1, 1), voters: 3 }
+const ticks = (more: Partial<PaceFacts>, pace = new ElectionPace(100)) =>
+  pace.ticks({ ...facts, ...more })
+
+test('on a quiet network a leader is missed as soon as ever', () => {
+  expect(ticks({})).toBe(electionTicks)
+  expect(ticks({ trips: trips(null, null) })).toBe(electionTicks)
+  expect(ticks({ trips: trips(250, 250) })).toBe(electionTicks)
+})
+
+test('at a second of round trip it takes four of them, and never more than ten seconds', () => {
+  expect(ticks({ trips: trips(1_000, 1_000) })).toBe(40)
+  expect(ticks({ trips: trips(9_000, 9_000) })).toBe(electionTicksMax)
+})
+
+test('one slow voter holds nobody up, unless it leads', () => {
+  expect(ticks({ leaderId: '3', trips: trips(3_000, 1) })).toBe(electionTicks)
+  expect(ticks({ leaderId: '2', trips: trips(1_000, 1) })).toBe(40)
+})
+
+test('an election without a winner doubles the time until the next, and a leader makes it short again', () => {
+  const pace = new ElectionPace(100)
+  const after = (campaigns: number, leaderId: string | null = null) =>
+    ticks({ campaigns, leaderId }, pace)
+  expect(
+    [5, 6, 7, 8, 30].map((campaigns) => after(campaigns, campaigns === 5 ? '2' : null)),
+  ).toEqual([electionTicks, electionTicks, 2 * electionTicks, 4 * electionTicks, electionTicksMax])
+  expect(after(30, '2')).toBe(electionTicks)
+})
+
+test('elections with too few voters there do not count: who comes back finds a member that is ready', () => {
+  const pace = new ElectionPace(100)
+  expect(ticks({ leaderId: null, campaigns: 50, trips: [] }, pace)).toBe(electionTicks)
+  expect(ticks({ leaderId: null, campaigns: 51 }, pace)).toBe(electionTicks)
+})

@@ -1,0 +1,152 @@
+import { expect, test } from 'vitest'
+import { dayHours } from '../../src-main/cluster/roles.ts'
+import {
+  Hours,
+  hourMs,
+  hoursFile,
+  hoursKept,
+  isAlwaysOn,
+  noticedHoursMin,
+} from '../../src-main/cluster/uptime.ts'
+import { replaceFile } from '../../src-main/disk/durable.ts'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+
+const log = {
+  debug: () => undefined,
+  info: () => undefined,
+  warn: () => undefined,
+  error: () => undefined,
+}
+
+/** Device 1 among two others, whose clock is moved by hand. */
+class Life {
+  readonly disk = new LyingDisk()
+  at = Date.UTC(2026, 4, 1, 12)
+  voters = ['1', '2', '3']
+  here = new Set(['2', '3'])
+
+  async open(): Promise<Hours> {
+    await this.disk.makeDir('identity')
+    const clock = { wall: () => new Date(this.at).toISOString() } as Clock
+    return Hours.open({ disk: this.disk, clock, log, hourMs })
+  }
+
+  look(hours: Hours): void {
+    hours.look({ members: ['2', '3'], voters: this.voters, isHere: (id) => this.here.has(id) })
+  }
+
+  /** It is on all the time. */
+  pass(hours: Hours, count: number): void {
+    for (let hour = 0; hour < count; hour++) {
+      this.at += hourMs
+      this.look(hours)
+    }
+  }
+}
+
+test('a device counts the hours in which it was on, over its restarts, and forgets those before last week', async () => {
+  const life = new Life()
+  const first = await life.open()
+  life.look(first)
+  life.pass(first, 9)
+  expect(first.own).toEqual({ on: 10, of: 10 })
+  await first.close()
+  life.at += 10 * hourMs
+  const second = await life.open()
+  life.look(second)
+  expect(second.own).toEqual({ on: 11, of: 20 })
+  life.pass(second, hoursKept)
+  expect(second.own).toEqual({ on: hoursKept, of: hoursKept })
+})
+
+test('always on is who was on for nearly all of a day or more', () => {
+  expect(isAlwaysOn({ on: 23, of: 23 })).toBe(false)
+  expect(isAlwaysOn({ on: 24, of: 24 })).toBe(true)
+  expect(isAlwaysOn({ on: 166, of: 168 })).toBe(true)
+  expect(isAlwaysOn({ on: 120, of: 168 })).toBe(false)
+})
+
+test('who is silent is away for as many whole hours, also after a restart of who counts', async () => {
+  const life = new Life()
+  const before = await life.open()
+  life.look(before)
+  life.here.delete('3')
+  life.pass(before, dayHours)
+  expect(before.away('3')).toBe(dayHours - 1)
+  await before.close()
+  const after = await life.open()
+  life.pass(after, 1)
+  expect([after.away('2'), after.away('3')]).toEqual([0, dayHours])
+  life.here.add('3')
+  life.look(after)
+  expect(after.away('3')).toBe(0)
+})
+
+test('after a night in which everybody slept nobody is away, until this device was there to notice', async () => {
+  const life = new Life()
+  const hours = await life.open()
+  life.look(hours)
+  life.here.delete('3')
+  life.at += 60 * hourMs
+  life.look(hours)
+  expect(hours.away('3')).toBe(0)
+  life.pass(hours, noticedHoursMin - 1)
+  expect(hours.away('3')).toBeGreaterThan(dayHours)
+})
+
+test('what another member heard of it counts as heard, and older news changes nothing', async () => {
+  const life = new Life()
+  const hours = await life.open()
+  life.look(hours)
+  life.here.delete('3')
+  life.pass(hours, 30)
+  hours.toldSilence('3', 40)
+  expect(hours.away('3')).toBe(29)
+  hours.toldSilence('3', 5)
+  expect(hours.away('3')).toBe(5)
+})
+
+test('who votes is settled a day after it changed, also where that was while this device was off', async () => {
+  const life = new Life()
+  const hours = await life.open()
+  life.look(hours)
+  life.pass(hours, dayHours)
+  expect(hours.isSettled).toBe(false)
+  life.pass(hours, 1)
+  expect(hours.isSettled).toBe(true)
+  life.voters = ['3', '2', '1']
+  life.look(hours)
+  expect(hours.isSettled).toBe(true)
+  await hours.close()
+  life.voters = ['1', '2', '4']
+  const next = await life.open()
+  life.look(next)
+  life.pass(next, dayHours)
+  expect(next.isSettled).toBe(false)
+  life.pass(next, 1)
+  expect(next.isSettled).toBe(true)
+})
+
+test('a clock that is set back by years leaves nothing in the future', async () => {
+  const life = new Life()
+  const hours = await life.open()
+  life.look(hours)
+  life.here.delete('3')
+  life.at -= 20_000 * hourMs
+  life.pass(hours, dayHours + 1)
+  expect(hours.own).toEqual({ on: dayHours + 1, of: dayHours + 1 })
+  expect(hours.away('3')).toBe(dayHours - 1)
+  expect(hours.isSettled).toBe(false)
+})
+
+test('a file that cannot be read costs the count and nothing else', async () => {
+  for (const text of ['', '{"version":2}', '{"version":1,"on":["a"]}']) {
+    const life = new Life()
+    await life.disk.makeDir('identity')
+    await replaceFile(life.disk, hoursFile, new TextEncoder().encode(text))
+    const hours = await life.open()
+    life.look(hours)
+    expect(hours.own).toEqual({ on: 1, of: 1 })
+  }
+})

@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest'
+import { exportFiles } from '../../src-main/export/export-files.ts'
+import type { ExportedNote } from '../../src-main/export/export-paths.ts'
+import type { FileRecord } from '../../src-shared/files/file.ts'
+
+test('a file takes the path of no folder and not that of the manifest, and lies below no file', () => {
+  const note = { body: '', origin: null } as ExportedNote
+  const wanted = ['a', 'a/b.png', 'quire.json', 'work']
+  const records = wanted.map((path) => ({ source: '', path, state: 'kept' }) as FileRecord)
+  const paths = exportFiles([{ path: 'Work/n.md', note }], records).map(({ path }) => path)
+  expect(paths).toEqual(['2/a/b.png', '2/quire.json', '2/work', 'a'])
+})

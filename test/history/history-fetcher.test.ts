@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest'
+import {
+  firstLookMs,
+  idleLookMs,
+  PastFetcher,
+  pieceBytesMax,
+  snapshotLookMs,
+} from '../../src-main/history/history-fetcher.ts'
+import type { History } from '../../src-main/history/storage/history.ts'
+import { Peers } from '../../src-main/net/peer-requests.ts'
+import { fail } from '../../src-shared/base/outcome.ts'
+import { turns } from '../app/support/desk.ts'
+import { LyingDisk } from '../support/lying-disk.ts'
+import { Author, noteId, openHistory } from './storage/support.ts'
+
+const log = { debug() {}, info() {}, warn() {}, error() {} }
+
+interface Member {
+  readonly fetcher: PastFetcher
+  readonly peers: Peers
+  readonly history: History
+  advance(ms: number): void
+}
+
+/** Members that ask one another directly; `asked` tells who was. */
+function members(histories: Record<string, ReturnType<typeof openHistory>>) {
+  const asked: string[] = []
+  const offline = new Set<string>()
+  const all = new Map<string, Member>()
+  for (const [id, { history, clock }] of Object.entries(histories)) {
+    const peers = new Peers({
+      online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
+      ask: async (to, name, body) => {
+        asked.push(to)
+        const answer = await all.get(to)?.peers.answer(id, name, body)
+        if (answer === undefined) return fail({ kind: 'unreachable' })
+        return answer.ok ? answer : fail({ kind: 'refused', refusal: answer.error })
+      },
+    })
+    const fetcher = new PastFetcher({ history, clock, log, peers })
+    all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
+  }
+  const member = (id: string): Member => all.get(id) as Member
+  return { member, asked, offline }
+}
+
+function withPast(body = 'one'): { author: Author; holder: ReturnType<typeof openHistory> } {
+  const holder = openHistory(new LyingDisk())
+  const author = new Author().begin(body, holder.history)
+  for (let n = 0; n < 5; n++) author.edit(0, 0, `${n} `, holder.history)
+  return { author, holder }
+}
+
+async function settle(): Promise<void> {
+  for (let n = 0; n < 5; n++) await turns()
+}
+
+test('a device that got a note in a snapshot soon has its past, from whoever has it', async () => {
+  const { author, holder } = withPast()
+  const empty = openHistory(new LyingDisk(), [author.note])
+  const newcomer = openHistory(new LyingDisk(), [author.note])
+  const { member, asked } = members({ '1': empty, '2': holder, '3': newcomer })
+  member('3').fetcher.lookIn(snapshotLookMs)
+  member('3').advance(snapshotLookMs)
+  await settle()
+  expect(asked).toEqual(['1', '2'])
+  expect((await newcomer.history.read(author.note)).isComplete).toBe(true)
+  member('3').advance(idleLookMs)
+  await settle()
+  expect(asked).toHaveLength(2)
+})
+
+test('a long past comes in pieces', async () => {
+  const { author, holder } = withPast('x'.repeat(2 * pieceBytesMax))
+  const newcomer = openHistory(new LyingDisk(), [author.note])
+  const { member, asked } = members({ '2': holder, '3': newcomer })
+  expect(await member('3').fetcher.fetch(noteId)).toBe(true)
+  expect(asked.length).toBeGreaterThanOrEqual(3)
+})
+
+test('while nobody is there nobody is asked, and later it is looked for again', async () => {
+  const { author, holder } = withPast()
+  const newcomer = openHistory(new LyingDisk(), [author.note])
+  const { member, asked, offline } = members({ '2': holder, '3': newcomer })
+  offline.add('2')
+  member('3').fetcher.lookIn(firstLookMs)
+  member('3').advance(firstLookMs)
+  await settle()
+  expect(asked).toEqual([])
+  offline.delete('2')
+  member('3').advance(idleLookMs)
+  await settle()
+  expect(asked).toEqual(['2'])
+  expect(await newcomer.history.lacking(1)).toEqual([])
+})
+
+test('what a member answers is checked, and an ask of the wrong shape is refused', async () => {
+  const { author, holder } = withPast()
+  const { author: other, holder: forger } = withPast('another')
+  const newcomer = openHistory(new LyingDisk(), [author.note])
+  const { member } = members({ '1': forger, '3': newcomer })
+  expect(other.note.id).toBe(author.note.id)
+  expect(await member('3').fetcher.fetch(noteId)).toBe(false)
+  expect(await newcomer.history.lacking(1)).toEqual([noteId])
+  const honest = members({ '2': holder, '3': newcomer }).member('2').peers
+  for (const body of [null, {}, { id: noteId }, { id: 'x', from: 0 }, { id: noteId, from: -1 }]) {
+    expect(await honest.answer('3', 'history/read', body)).toMatchObject({ ok: false })
+  }
+})

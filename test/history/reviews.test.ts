@@ -1,0 +1,196 @@
+/** What a person is shown of a merge, and what a choice does to the text. */
+import { expect, test } from 'vitest'
+import { withMerges } from '../../src-main/history/remerge.ts'
+import { reviewedElsewhere, reviewsOf, withChoice } from '../../src-main/history/reviews.ts'
+import { pastOf } from '../../src-main/history/storage/note-history.ts'
+import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
+import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
+import { advance } from '../../src-shared/notes/editing/advance.ts'
+import type { ReviewChoice } from '../../src-shared/notes/replicated/command.ts'
+import { receiptLengthMax } from '../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { Log, one, two } from '../shared/notes/commands.ts'
+import { Desk } from '../shared/notes/desk.ts'
+
+const body = 'eggs\nmilk\nbread\nsalt\n'
+
+/** Two devices that were apart edited two lines both, and each one alone. */
+function merged(): { log: Log; mine: Desk; theirs: Desk } {
+  const log = new Log()
+  Desk.create(log, '1009', body).settle()
+  const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  theirs.type('milk', ' x2').type('salt', ', coarse').type('', '# Theirs\n').settle()
+  mine.type('eggs\n', 'oat ').type('salt', ' (sea)').type('bread', ' of rye')
+  const last = mine.pending.commands.at(-1)?.seq ?? 0
+  mine.document = advance(mine.document, log.note, [], last)
+  mine.settle()
+  theirs.catchUp()
+  return { log, mine, theirs }
+}
+
+const pastAt = (note: Note) => withMerges(pastOf(note, []), noOffload)
+
+async function reviewsAt(desk: Desk): Promise<readonly Review[]> {
+  return reviewsOf(await pastAt(desk.log.note), desk.document)
+}
+
+async function choose(desk: Desk, id: string, as: ReviewChoice): Promise<void> {
+  const past = await pastAt(desk.log.note)
+  const chosen = withChoice(past, desk.document, { id, as }, desk.now)
+  if (!chosen.ok) throw new Error(chosen.error.message)
+  desk.document = chosen.value
+}
+
+async function chooseAndSettle(desk: Desk, id: string, as: ReviewChoice): Promise<void> {
+  await choose(desk, id, as)
+  desk.settle()
+}
+
+const text = '# Theirs\neggs\noat milk x2\nbread of rye\nsalt, coarse\nsalt (sea)\n'
+
+test('each place shows what both made of it, what stands there now, and the line around it', async () => {
+  const { log, mine, theirs } = merged()
+  expect(log.note.body).toBe(text)
+  for (const desk of [mine, theirs]) {
+    expect(await reviewsAt(desk)).toMatchObject([
+      {
+        kind: 'text',
+        id: '3',
+        deviceId: one,
+        others: [two],
+        places: [
+          { mine: 'oat milk', theirs: 'milk x2', now: 'oat milk x2', before: '', after: '' },
+          { mine: 'salt (sea)', theirs: 'salt, coarse', now: 'salt, coarse\nsalt (sea)' },
+        ],
+      },
+    ])
+  }
+})
+
+test('a receipt is merged again only once, however often the note is edited and its review asked for', async () => {
+  const { log, mine } = merged()
+  let runs = 0
+  const run: Offload['run'] = (work, ...args) => {
+    runs++
+    return noOffload.run(work, ...args)
+  }
+  const asking = ['x', 'y', 'z'].map((letter) => {
+    mine.type('', letter).settle()
+    return withMerges(pastOf(log.note, []), { ...noOffload, unitsMin: 0, run })
+  })
+  expect((await Promise.all(asking)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
+  expect(runs).toBe(1)
+})
+
+test('mine and theirs take the place of what both made of it, and of nothing else', async () => {
+  const first = merged()
+  await chooseAndSettle(first.mine, '3', 'mine')
+  expect(first.log.note.body).toBe('# Theirs\neggs\noat milk\nbread of rye\nsalt (sea)\n')
+  const second = merged()
+  await chooseAndSettle(second.theirs, '3', 'theirs')
+  expect(second.log.note.body).toBe('# Theirs\neggs\nmilk x2\nbread of rye\nsalt, coarse\n')
+  expect(second.log.note.receipts).toEqual([])
+})
+
+test('what was written since, elsewhere and here, moves the places and stays', async () => {
+  const { log, mine, theirs } = merged()
+  theirs.type('# Theirs', ', indeed').settle()
+  mine.catchUp().type('of rye', ', sliced')
+  expect(await reviewsAt(mine)).toMatchObject([{ places: [{ now: 'oat milk x2' }, {}] }])
+  await chooseAndSettle(mine, '3', 'mine')
+  expect(log.note.body).toBe('# Theirs, indeed\neggs\noat milk\nbread of rye, sliced\nsalt (sea)\n')
+})
+
+test('each place has its own choice, and all of them are one change', async () => {
+  const { log, mine, theirs } = merged()
+  const past = await pastAt(log.note)
+  const chooseEach = (desk: Desk, places: readonly PlaceChoice[]) =>
+    withChoice(past, desk.document, { id: '3', as: 'done', places }, desk.now)
+  expect(chooseEach(mine, ['mine'])).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  const chosen = chooseEach(mine, ['theirs', { text: 'sea salt, coarse' }])
+  if (!chosen.ok) throw new Error(chosen.error.message)
+  mine.document = chosen.value
+  expect(mine.pending.commands).toHaveLength(1)
+  mine.settle()
+  expect(log.note.body).toBe('# Theirs\neggs\nmilk x2\nbread of rye\nsea salt, coarse\n')
+  expect(theirs.catchUp().document.note?.receipts).toEqual([])
+})
+
+test('both and done leave the text as it is', async () => {
+  for (const as of ['both', 'done'] as const) {
+    const { log, theirs } = merged()
+    await chooseAndSettle(theirs, '3', as)
+    expect(log.note.body).toBe(text)
+    expect(log.note.receipts).toEqual([])
+  }
+})
+
+test('a review that is over, or never was, is refused in words', async () => {
+  const { mine, theirs } = merged()
+  await chooseAndSettle(theirs, '3', 'both')
+  mine.catchUp()
+  for (const id of ['3', '9', 'title']) {
+    const past = await pastAt(mine.log.note)
+    expect(withChoice(past, mine.document, { id, as: 'mine' }, mine.now)).toEqual({
+      ok: false,
+      error: reviewedElsewhere,
+    })
+  }
+})
+
+test('what cannot be shown side by side can still be ended', async () => {
+  const log = new Log()
+  Desk.create(log, '1009', body).settle()
+  const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
+  theirs.type('milk', ' x2').settle()
+  mine.type('eggs\n', 'x'.repeat(receiptLengthMax))
+  mine.document = advance(mine.document, log.note, [], 1)
+  mine.settle()
+  expect(await reviewsAt(mine)).toMatchObject([{ kind: 'text', places: null }])
+  const past = await pastAt(log.note)
+  expect(withChoice(past, mine.document, { id: '3', as: 'mine' }, mine.now)).toMatchObject({
+    ok: false,
+    error: { kind: 'not-now' },
+  })
+  await chooseAndSettle(mine, '3', 'done')
+  expect(log.note.receipts).toEqual([])
+})
+
+test('a choice between two edits made apart: the edit behind it is told of, and says where it was', async () => {
+  const { log, mine, theirs } = merged()
+  mine.type('eggs', ' from Ann')
+  await choose(mine, '3', 'mine')
+  mine.type('bread', ' and buns')
+  theirs.type('eggs', ' from Bob').type('bread', ' or cake').settle()
+  mine.document = advance(mine.document, log.note, [], Number.POSITIVE_INFINITY)
+  mine.settle()
+  theirs.catchUp()
+  for (const desk of [mine, theirs]) {
+    expect(await reviewsAt(desk)).toMatchObject([
+      { places: [{ mine: 'eggs from Ann', theirs: 'eggs from Bob' }] },
+      { places: null },
+    ])
+  }
+  await chooseAndSettle(theirs, (await reviewsAt(theirs))[1]?.id ?? '', 'both')
+  expect(log.note.receipts).toHaveLength(1)
+})
+
+test('a receipt that does not fit its text is shown without places', async () => {
+  const { log, mine } = merged()
+  const receipts = log.note.receipts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
+  const past = await pastAt({ ...log.note, receipts } as Note)
+  expect(reviewsOf(past, mine.document)).toMatchObject([{ kind: 'text', places: null }])
+})
+
+test('a title that gave way is shown with the one that took its place', async () => {
+  const { log, mine, theirs } = merged()
+  await chooseAndSettle(mine, '3', 'both')
+  theirs.catchUp().wish({ kind: 'title', title: 'Theirs' })
+  mine.wish({ kind: 'title', title: 'Mine' }).settle()
+  theirs.settle()
+  expect(await reviewsAt(mine)).toMatchObject([
+    { kind: 'title', id: 'title', deviceId: two, lost: 'Mine', title: 'Theirs' },
+  ])
+  await chooseAndSettle(mine.catchUp(), 'title', 'theirs')
+  expect(log.note).toMatchObject({ title: 'Mine', receipts: [] })
+})

@@ -1,0 +1,214 @@
+import { createHash } from 'node:crypto'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { expect, test } from 'vitest'
+import { filesShownIn } from '../../../src-main/export/export-files.ts'
+import { fileKey } from '../../../src-shared/files/file.ts'
+import { type Files, Shelf } from '../../app/support/shelf.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+import { testIf } from '../../support/skipping.ts'
+import { withItems } from '../items.ts'
+
+/** What is in the zip besides the manifest, as hashes of the bytes. */
+async function unpacked(bytes: AsyncIterable<Uint8Array>): Promise<Record<string, string>> {
+  const found: Record<string, string> = {}
+  const zip = {
+    name: 'a.zip',
+    bytes: [await buffer(bytes)] as unknown as AsyncIterable<Uint8Array>,
+  }
+  await withItems(new LyingDisk(), zip, async (members) => {
+    for await (const member of members) {
+      if (!('file' in member) || member.file.path === 'quire.json') continue
+      const { path, bytes: content } = member.file
+      const pieces = content instanceof Uint8Array ? [content] : content
+      const sum = createHash('sha256')
+      for await (const piece of pieces) sum.update(piece)
+      found[path] = sum.digest('hex')
+    }
+  })
+  return found
+}
+
+function hashed(files: Files): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(files).map(([path, bytes]) => [
+      path,
+      createHash('sha256').update(bytes).digest('hex'),
+    ]),
+  )
+}
+
+const vault = {
+  'Soup.md': '![[tomato.png]] and ![](img/onion.png)',
+  'Trips/Rome.md': '![](../img/onion.png) ![](forum.jpg) [map](map.pdf)',
+  'img/onion.png': 'onion',
+  'img/deep/tomato.png': 'tomato',
+  'Trips/forum.jpg': 'forum',
+  'Trips/map.pdf': '',
+  'unused.canvas': 'a drawing',
+}
+
+test('a vault comes in with its pictures and goes out the same, byte for byte; again it is unchanged', async () => {
+  const shelf = await Shelf.open()
+  const report = await shelf.take(vault, 'Vault')
+  expect(report).toMatchObject({ imported: 2, refused: [] })
+  expect([...report.files.attached].sort()).toEqual(Object.keys(vault).slice(2).sort())
+  expect(await unpacked(shelf.zip())).toEqual(hashed(vault))
+  expect(await shelf.take(vault, 'Vault')).toMatchObject({ imported: 0, unchanged: 2, refused: [] })
+  const other = await Shelf.open()
+  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 2, refused: [] })
+  expect([...other.desk.machine.state.files.keys()].sort()).toEqual(
+    [...shelf.desk.machine.state.files.keys()].sort(),
+  )
+  expect(await unpacked(other.zip())).toEqual(hashed(vault))
+})
+
+test('two vaults may call two pictures alike; a changed one under the same name is refused by name', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
+  await shelf.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
+  expect([...shelf.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
+  const changed = await shelf.take({ 'image.png': 'three' }, 'A')
+  expect(changed.refused).toEqual([
+    { path: 'image.png', reason: expect.stringContaining('Another file is here under this name') },
+  ])
+  const cases = await shelf.take({ 'x.png': 'x', 'X.png': 'X' }, 'C')
+  expect(cases.files.attached).toEqual(['x.png'])
+  expect(cases.refused.map(({ path }) => path)).toEqual(['X.png'])
+})
+
+test('a picture that was added to a note goes out beside it, wherever that lies', async () => {
+  const shelf = await Shelf.open()
+  const note = { title: 'Soup', body: '![](photo.png)', tags: [], origin: null }
+  await shelf.desk.writes.create({ ...note, fields: { notebook: 'Food' } }, { ms: 0 })
+  const file = { source: '', path: 'photo.png' }
+  const added = shelf.attachments.put(file, [Buffer.from('x')])
+  await shelf.settleUntil(added)
+  expect(shelf.desk.machine.state.files.has(fileKey(file))).toBe(true)
+  expect(Object.keys(await unpacked(shelf.zip())).sort()).toEqual([
+    'Food/Soup.md',
+    'Food/photo.png',
+  ])
+})
+
+const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
+
+testIf(existsSync(joplin), `there is no ${joplin}`)(
+  'an export of Joplin comes in with all that lies beside its notes, and goes out the same',
+  async () => {
+    const all = readdirSync(joplin, { recursive: true, withFileTypes: true }).filter((each) =>
+      each.isFile(),
+    )
+    const files = Object.fromEntries(
+      all.map((file) => {
+        const path = join(file.parentPath, file.name)
+        return [relative(joplin, path), readFileSync(path)]
+      }),
+    )
+    const shelf = await Shelf.open()
+    const { refused, files: told } = await shelf.take(files, 'md_frontmatter')
+    expect(refused.map(({ path }) => path)).toEqual(['Garden/HTML note.html'])
+    expect(told.attached.length).toBeGreaterThan(0)
+    const { 'Garden/HTML note.html': _page, ...rest } = files
+    expect(await unpacked(shelf.zip())).toEqual(hashed(rest))
+  },
+)
+
+/** The export has these files, changes nothing where it came from, and gives an empty group the same notes and files. */
+async function expectExport(shelf: Shelf, files: Files): Promise<void> {
+  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
+  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, refused: [] })
+  const other = await Shelf.open()
+  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ refused: [] })
+  expect(other.files()).toEqual(shelf.files())
+  expect(await unpacked(other.zip())).toEqual(hashed(files))
+}
+
+test('where two vaults use one path, each exported note shows its own picture', async () => {
+  const shelf = await Shelf.open()
+  const first = { 'a.md': '![](img/a.png)', 'img/a.png': 'one', 'x.png': 'x', 'logo.png': 'logo' }
+  await shelf.take(first, 'A')
+  const text = '![](img/a.png) ![](./img/a.png#top) ![[a.png|30]] ![[x.png]] ![](logo.png)'
+  await shelf.take(
+    { 'b.md': text, 'img/a.png': 'two', 'img/x.png': 'y', 'logo.png': 'logo' },
+    'My B',
+  )
+  await expectExport(shelf, {
+    ...first,
+    'b.md':
+      '![](My%20B/img/a.png) ![](My%20B/img/a.png#top) ![[My B/img/a.png|30]] ![[img/x.png]] ![](logo.png)',
+    'My B/img/a.png': 'two',
+    'My B/logo.png': 'logo',
+    'img/x.png': 'y',
+  })
+})
+
+test('a link that would lead out of the export is led to its picture', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
+  const { origin } = shelf.note('Rome')
+  const moved = { title: null, body: '![](../img/a.png) ![](b.png)', tags: [], origin, fields: {} }
+  await shelf.desk.writes.create(moved, { ms: 0 })
+  await shelf.settle()
+  await expectExport(shelf, {
+    'Trips/Rome.md': '',
+    'Rome.md': '![](img/a.png) ![](b.png)',
+    'img/a.png': 'a',
+    'Trips/b.png': 'b',
+    'b.png': 'b',
+  })
+})
+
+test('names that Windows does not take are changed in the export, with their links', async () => {
+  const shelf = await Shelf.open()
+  const pictures = { 'img/a:b?.png': 'a', 'img/a_b_.png': 'b', 'aux/CON.png': 'c' }
+  await shelf.take({ 'a.md': '![](img/a:b%3F.png) ![[CON.png]]', ...pictures }, 'A')
+  await expectExport(shelf, {
+    'a.md': '![](A/img/a%5Fb%5F.png) ![[aux_/CON_.png]]',
+    'A/img/a_b_.png': 'a',
+    'img/a_b_.png': 'b',
+    'aux_/CON_.png': 'c',
+  })
+})
+
+test('links as other editors write them go out byte for byte, with their files', async () => {
+  const files = {
+    'Garden/Beds.md':
+      '| a |\n|-|\n| ![[cell.png\\|120]] |\n\n<a href="lease.pdf">a</a> <img src="q&amp;a.png">\n![](img/two words.png) ![](img\\back.png) ![](my%20scan.png) ![[image.png]]',
+    ...Object.fromEntries(
+      [
+        'cell.png',
+        'lease.pdf',
+        'q&a.png',
+        'Garden/img/two words.png',
+        'img/back.png',
+        'my%20scan.png',
+        'Garden/attachments/image.png',
+        'Car/attachments/image.png',
+      ].map((path) => [path, path]),
+    ),
+  }
+  const shelf = await Shelf.open()
+  await shelf.take(files, 'Vault')
+  expect(await unpacked(shelf.zip())).toEqual(hashed(files))
+  const shown = filesShownIn(shelf.notes(), shelf.desk.machine.state.files.values())
+  expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
+})
+
+test('an address of a note goes out as a path, and comes back as an address', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
+  const body = `See [the plan](quire-note:${shelf.note('My plan').id}).`
+  await shelf.write(shelf.note('Monday').id, body)
+  expect(await unpacked(shelf.zip())).toMatchObject(
+    hashed({ 'Journal/Monday.md': 'See [the plan](../Work/My%20plan.md).' }),
+  )
+  expect(await shelf.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 0, unchanged: 2 })
+  const other = await Shelf.open()
+  await other.takeZip(shelf.zip(), 'Quire')
+  expect([other.note('Monday').body, other.note('My plan').id]).toEqual([
+    body,
+    shelf.note('My plan').id,
+  ])
+})

@@ -1,0 +1,336 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { Readable } from 'node:stream'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { ZipFile } from 'yazl'
+import { exportPaths } from '../../../src-main/export/export-paths.ts'
+import { readManifest } from '../../../src-main/export/manifest.ts'
+import { refusal, shownPathLengthMax } from '../../../src-main/import/refusal.ts'
+import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { bytesOf, Shelf } from '../../app/support/shelf.ts'
+import { testIf } from '../../support/skipping.ts'
+
+test('two folders with a file of the same name give two notes', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'inbox.md': 'Call the dentist about Monday' }, 'vaultA')
+  const second = await shelf.take({ 'inbox.md': 'Call the dentist about Tuesday' }, 'vaultB')
+  expect(second.files.created).toEqual(['inbox.md'])
+  expect(shelf.notes().map(({ body }) => body)).toHaveLength(2)
+})
+
+test('a folder that comes again leaves what was written since, and brings only what changed in its files', async () => {
+  const shelf = await Shelf.open()
+  const first = 'Shopping for Sunday\n\nmilk\n\nbread\n'
+  await shelf.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
+  const { id } = shelf.note('list')
+  await shelf.write(id, `${first}\nwritten in Quire\n`)
+  expect(
+    await shelf.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault'),
+  ).toMatchObject({ imported: 0, unchanged: 2 })
+  expect(shelf.note('list').body).toContain('written in Quire')
+
+  const changed = first.replace('milk', 'oat milk')
+  expect((await shelf.take({ 'list.md': changed }, 'vault')).files.changed).toEqual(['list.md'])
+  expect(shelf.note('list').body).toBe(`${changed}\nwritten in Quire\n`)
+
+  // What was taken out here does not come back with the next change of the file.
+  await shelf.write(id, shelf.note('list').body.replace('oat milk', 'water'))
+  await shelf.take({ 'list.md': `${changed}\nfrom the file\n` }, 'vault')
+  expect(shelf.note('list').body).toContain('water')
+  expect(shelf.note('list').body).not.toContain('oat milk')
+  expect(shelf.note('list').body).toContain('from the file')
+  expect(shelf.notes()).toHaveLength(2)
+})
+
+test('a file with a name that not every system takes is known again by the one that it goes out under', async () => {
+  const shelf = await Shelf.open()
+  const text = 'Minutes of the meeting about the garden'
+  await shelf.take({ 'Mon 12:30?.md': text }, 'vault')
+  expect(Object.keys(shelf.files())).toEqual(['Mon 12_30_.md'])
+  const edited = { 'Mon 12_30_.md': `${text}, and the fence` }
+  expect((await shelf.take(edited, 'export')).files.changed).toEqual(['Mon 12_30_.md'])
+  expect(shelf.notes()).toMatchObject([
+    { body: `${text}, and the fence`, origin: { path: 'Mon 12:30?.md' } },
+  ])
+})
+
+test('another text under the same name is another note', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'a.md': 'Recipe for plum cake with butter' })
+  await shelf.take({ 'a.md': 'Minutes of the meeting on Thursday' })
+  expect(shelf.notes()).toHaveLength(2)
+  const again = await shelf.take({ 'a.md': 'Minutes of the meeting on Friday' })
+  expect(again.files.changed).toEqual(['a.md'])
+  expect(shelf.notes()).toHaveLength(2)
+})
+
+test('a vault is there once, whether it comes as a folder, as a zip of the folder or of what is in it', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
+  const inFolder = { 'vault/inbox.md': 'one two three', 'vault/sub/b.md': 'four five six' }
+  for (const source of ['backup', '']) {
+    expect(await shelf.take(inFolder, source)).toMatchObject({ imported: 0, unchanged: 2 })
+  }
+  const inside = { 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }
+  expect(await shelf.take(inside)).toMatchObject({ imported: 0, unchanged: 2 })
+  expect((await shelf.take({ 'inbox.md': 'one two three four' })).files.changed).toHaveLength(1)
+  const again = await shelf.take({ 'inbox.md': 'one two three four five' }, 'vault')
+  expect(again.files.changed).toHaveLength(1)
+  expect(shelf.notes()).toHaveLength(2)
+
+  // Of two folders nobody can tell which one is meant.
+  await shelf.take({ 'inbox.md': 'one two six' }, 'other')
+  expect(await shelf.take({ 'inbox.md': 'one two six' })).toMatchObject({ unchanged: 1 })
+  await shelf.take({ 'inbox.md': 'one two seven' })
+  expect(shelf.notes()).toHaveLength(4)
+})
+
+test('a file is the same one whether a system writes the accents in its name composed or apart', async () => {
+  const shelf = await Shelf.open()
+  const [composed, apart] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
+  await shelf.take({ [composed]: 'green tea' }, 'vault')
+  expect(await shelf.take({ [apart]: 'green tea' }, 'vault')).toMatchObject({ unchanged: 1 })
+  expect((await shelf.take({ [apart]: 'green tea, hot' }, 'vault')).files.changed).toEqual([apart])
+  expect(shelf.notes()).toHaveLength(1)
+
+  const both = { 'o\u0308.md': 'one', '\u00f6.md': 'two' }
+  expect((await shelf.take(both, 'both')).files.created).toHaveLength(2)
+  const changed = { '\u00f6.md': 'two three', 'o\u0308.md': 'one four' }
+  expect((await shelf.take(changed, 'both')).files.changed).toHaveLength(2)
+  expect(
+    shelf
+      .notes()
+      .map(({ body }) => body)
+      .toSorted(),
+  ).toEqual(['green tea, hot', 'one four', 'two three'])
+})
+
+test('folders are notebooks, and front matter says tags and dates, key by key', async () => {
+  const shelf = await Shelf.open()
+  const text = [
+    '---',
+    'up: [[A]], [[B]]',
+    'title: 1.50',
+    'tags: [Big Plans, "#food"]',
+    'created: 2019-03-01 08:30:15Z',
+    'updated: 2021-07-04T21:05:06+02:00',
+    '---',
+    'body',
+  ].join('\n')
+  await shelf.take({ 'Garden/ Beds /x.md': text, 'Buy milk.md': '' })
+  expect(shelf.note('1.50')).toMatchObject({
+    title: null,
+    notebook: 'Garden/Beds',
+    tags: ['Big Plans', 'food'],
+    createdAt: '2019-03-01T08:30:15.000Z',
+    updatedAt: '2021-07-04T19:05:06.000Z',
+    body: text,
+  })
+  expect(shelf.note('Buy milk')).toMatchObject({ notebook: null, tags: [] })
+})
+
+test('a note that says no dates is as old as its file; what its front matter says comes first', async () => {
+  const shelf = await Shelf.open()
+  const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
+  const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
+  const take = (path: string, text: string, modifiedAt: string) =>
+    shelf.takeFiles([{ path, bytes: bytesOf(text), modifiedAt }])
+  await take('plain.md', 'x', old)
+  await take('begun.md', begun, old)
+  await take('copied.md', begun, older)
+  await take('no day.md', '---\ncreated: 2018-02-30\n---\n', old)
+  await take('future.md', 'y', '2999-01-01T00:00:00.000Z')
+  await take('no time.md', 'z', '1979-11-30T00:00:00.000Z')
+  const dates = (title: string) => [shelf.note(title).createdAt, shelf.note(title).updatedAt]
+  for (const title of ['plain', 'no day']) expect(dates(title)).toEqual([old, old])
+  expect(dates('begun')).toEqual(['2018-01-01T00:00:00.000Z', old])
+  expect(dates('copied')).toEqual(['2018-01-01T00:00:00.000Z', '2018-01-01T00:00:00.000Z'])
+  const now = shelf.desk.clock.wall().slice(0, 10)
+  for (const title of ['future', 'no time']) expect(dates(title)[0]?.slice(0, 10)).toBe(now)
+  // A zip says it of each file.
+  const other = await Shelf.open()
+  const zip = new ZipFile()
+  zip.addBuffer(Buffer.from('x'), 'zipped.md', { mtime: new Date(old) })
+  zip.end()
+  await other.takeZip(Readable.from(zip.outputStream))
+  expect(other.note('zipped')).toMatchObject({ createdAt: old, updatedAt: old })
+})
+
+test('a note that is moved or trashed goes out from where it lies, and comes again as it should', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')
+  const { id } = shelf.note('x')
+  await shelf.desk.writes.edit(id, { notebook: 'Work/Old' }, { ms: 0 })
+  await shelf.settle()
+  expect(Object.keys(shelf.files())).toEqual(['Work/Old/x.md'])
+  expect(await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+    unchanged: 1,
+  })
+  await shelf.desk.writes.wish(id, { kind: 'trash' }, { ms: 0 })
+  await shelf.settle()
+  expect(await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')).toMatchObject({
+    imported: 1,
+  })
+})
+
+test('an export gives the same notes in an empty group, and nothing new where it was made', async () => {
+  const shelf = await Shelf.open()
+  await shelf.take({ 'a/one.md': '\ufeffone\r\n', 'two.txt': 'two' }, 'vault')
+  const own = { title: 'Given', body: 'words', tags: ['t'], fields: { pinned: true }, origin: null }
+  await shelf.desk.writes.create({ ...own, fields: { notebook: 'Own' } }, { ms: 0 })
+  await shelf.desk.writes.create({ ...own, title: null, body: '# First line' }, { ms: 0 })
+  const odd = { ...own, body: '\ufeffmark', fields: { notebook: '__MACOSX/.git' } }
+  await shelf.desk.writes.create(odd, { ms: 0 })
+  await shelf.settle()
+  const before = shelf.notes()
+  expect(await shelf.takeZip(shelf.zip())).toMatchObject({ imported: 0, unchanged: 5, refused: [] })
+  expect(shelf.notes()).toEqual(before)
+
+  const other = await Shelf.open()
+  expect(await other.takeZip(shelf.zip(), 'Quire')).toMatchObject({ imported: 5, refused: [] })
+  const facts = (notes: readonly object[]) => notes.map((note) => ({ ...note, rev: 1 }))
+  expect(facts(other.notes()).sort(byId)).toEqual(facts(before).sort(byId))
+  expect(other.files()).toEqual(shelf.files())
+  expect(await other.take({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({ unchanged: 1 })
+})
+
+test('a field that another version gives another shape costs only itself', () => {
+  const at = '2026-01-01T00:00:00.000Z'
+  const facts = { title: 'T', tags: ['t'], createdAt: at, updatedAt: at, origin: null }
+  const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 1, text: 'f'.repeat(64), ...facts }
+  const notes = [{ ...entry, notebook: 'N', pinned: 'yes', more: 1 }]
+  const read = readManifest(new TextEncoder().encode(JSON.stringify({ quire: 1, notes })))
+  expect(read?.notes.get('a.md')).toMatchObject({ ...entry, notebook: 'N', pinned: false })
+})
+
+test('an export that was edited outside brings that, and keeps what was written here meanwhile', async () => {
+  const shelf = await Shelf.open()
+  const body = 'first line\n\nsecond line\n\nthird line\n'
+  const own = { title: 'Plan', body, tags: [], fields: {}, origin: null }
+  await shelf.desk.writes.create(own, { ms: 0 })
+  await shelf.settle()
+  const files: Record<string, Uint8Array> = {}
+  const elsewhere = await Shelf.open()
+  await elsewhere.takeZip(shelf.zip())
+  const { id } = shelf.note('Plan')
+  await elsewhere.write(id, body.replace('third', 'last'))
+  await shelf.write(id, body.replace('first', 'very first'))
+  await shelf.takeZip(elsewhere.zip())
+  expect(files).toEqual({})
+  expect(shelf.note('Plan').body).toBe('very first line\n\nsecond line\n\nlast line\n')
+  expect(shelf.notes()).toHaveLength(1)
+})
+
+test('bins and settings of other programs are left out without a word; the rest is refused by name', async () => {
+  const shelf = await Shelf.open()
+  const report = await shelf.take({
+    '.obsidian/app.json': '{}',
+    '.trash/old.md': 'gone',
+    '__MACOSX/._a.md': 'x',
+    'sub/._b.md': 'x',
+    '.hidden.md': 'a note all the same',
+    'picture.png': 'x',
+    'quire.json': '{"quire": "not ours"}',
+  })
+  expect(report.files.created).toEqual(['.hidden.md'])
+  expect(report.files.attached).toEqual(['picture.png'])
+  expect(report.refused).toEqual([
+    { path: 'quire.json', reason: expect.stringMatching(/^It is JSON/) },
+  ])
+})
+
+const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
+
+function folder(root: string): Record<string, Uint8Array> {
+  const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((each) =>
+    each.isFile(),
+  )
+  return Object.fromEntries(
+    files.map((file) => {
+      const path = join(file.parentPath, file.name)
+      return [relative(root, path), readFileSync(path)]
+    }),
+  )
+}
+
+testIf(existsSync(joplin), `there is no ${joplin}`)(
+  'an export of Joplin: names, notebooks, tags and dates as in its files',
+  async () => {
+    const shelf = await Shelf.open()
+    const files = folder(joplin)
+    const report = await shelf.take(files, 'md_frontmatter')
+    expect(report.imported).toBe(43)
+    expect(report.refused.map(({ path }) => path)).toContain('Garden/HTML note.html')
+    expect(shelf.titles).not.toContain('---')
+    expect(shelf.titles).toEqual(
+      expect.arrayContaining(['1.0', 'null', '~', 'CON', 'line feed title']),
+    )
+    expect(shelf.note('Tagged')).toMatchObject({
+      notebook: 'Garden',
+      tags: ['Big Plans', 'food', 'größe'],
+      createdAt: '2019-03-01T08:30:15.000Z',
+      updatedAt: '2021-07-04T21:05:06.000Z',
+    })
+    const before = shelf.notes()
+    expect(await shelf.take(files, 'md_frontmatter')).toMatchObject({ imported: 0, unchanged: 43 })
+    expect(shelf.notes()).toEqual(before)
+    const other = await Shelf.open()
+    await other.takeZip(shelf.zip())
+    expect(other.notes().sort(byId)).toEqual(before.sort(byId))
+    for (const [path, text] of Object.entries(other.files())) {
+      expect(text).toBe(Buffer.from(files[path] ?? []).toString('latin1'))
+    }
+  },
+)
+
+function byId(a: object, b: object): number {
+  return (a as { id: string }).id < (b as { id: string }).id ? -1 : 1
+}
+
+/** Paths of a real folder: no file in the place of a folder, none twice. */
+const anyFolder = fc.uniqueArray(
+  fc.record({
+    path: fc
+      .tuple(
+        fc.array(fc.constantFrom('a', 'A', 'b (2)', '日本', 'con', ' x '), { maxLength: 3 }),
+        fc.constantFrom('one', 'One', 'one (2)', '.', 'ü', 'u\u0308', 'nul'),
+        fc.constantFrom('.md', '.MD', '.markdown', '.txt'),
+      )
+      .map(([folders, name, ending]) => [...folders, name + ending].join('/')),
+    text: fc.string({
+      unit: fc.constantFrom('x', '\n', '\r\n', '\r', '\ufeff', '---\n', '日', '😀'),
+    }),
+  }),
+  { selector: ({ path }) => path, maxLength: 25 },
+)
+
+test('any folder that is taken in goes out the same, byte for byte, and is unchanged when it comes again', async () => {
+  await fc.assert(
+    fc.asyncProperty(anyFolder, async (parts) => {
+      const shelf = await Shelf.open()
+      const own = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
+      await shelf.desk.writes.create(own, { ms: 0 })
+      const files = Object.fromEntries(parts.map(({ path, text }) => [path, text]))
+      expect(await shelf.take(files, 'any')).toMatchObject({ imported: parts.length, refused: [] })
+      const out = shelf.files()
+      // Some have another name, which every system takes.
+      const names = exportPaths(shelf.notes()).map(({ path, note }) => [note.origin?.path, path])
+      const nameOf = new Map(names as [string, string][])
+      for (const { path, text } of parts) {
+        expect(out[nameOf.get(path) ?? '']).toBe(Buffer.from(text).toString('latin1'))
+      }
+      expect(await shelf.take(files, 'any')).toMatchObject({ unchanged: parts.length })
+      const before = shelf.notes()
+      expect(await shelf.takeZip(shelf.zip())).toMatchObject({ unchanged: parts.length + 1 })
+      expect(shelf.notes()).toEqual(before)
+    }),
+    { numRuns: 40 },
+  )
+})
+
+test('a refused path is shown only as far as it can be', () => {
+  const { path } = refusal(`${'😀'.repeat(shownPathLengthMax)}\0`, 'It is too long.')
+  expect(path.length).toBe(shownPathLengthMax + 1)
+  expect(isWellFormed(path)).toBe(true)
+})

@@ -1,0 +1,257 @@
+/** Renames as a window makes them: undo, first lines, crashes, and devices that are apart. */
+import { readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, test } from 'vitest'
+import { handlers } from '../../src-main/app/device/window-handlers.ts'
+import { undosMax } from '../../src-main/links/renames.ts'
+import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
+import { formerNamesMax } from '../../src-shared/links/note-names.ts'
+import { DeskWindow } from '../app/support/desk-window.ts'
+import { applied, Household, refusal, until, value, wait } from '../app/support/devices.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const create = async (device, note) => applied(await device.notes.create(note, wait)).id
+const text = (device, id) => device.links.text(id)
+const reached = async (device, id) =>
+  value(await device.links.of(id)).links.map(({ noteId }) => noteId)
+const isCommitted = async (device) => (await device.status()).outbox.pending === 0
+
+test('one undo restores the name and every link as it was written, and keeps later typing', async () => {
+  const device = await house.start('Laptop')
+  const garden = await create(device, { body: 'Garden\nbeds', notebook: 'Out' })
+  const other = await create(device, { title: 'Yard', notebook: 'Archive/Old' })
+  const body = 'Home\n[[garden]] [[Yard]] [[Out/GARDEN|Garden]] [[Garden]]'
+  const home = await create(device, { body })
+  const { updated, undo } = value(await device.links.rename(garden, 'Yard'))
+  expect(updated).toEqual([home])
+  expect(await text(device, home)).toBe(
+    'Home\n[[Yard]] [[Archive/Old/Yard]] [[Out/Yard|Yard]] [[Yard]]',
+  )
+  const typed = `${await text(device, home)} and [[Out/Yard]]`
+  await device.notes.putText(home, { body: typed, baseRev: null }, wait)
+  value(await device.links.undo(undo))
+  expect(await text(device, home)).toBe(`${body} and [[Out/Garden]]`)
+  expect(await reached(device, home)).toEqual([garden, other, garden, garden, garden])
+  expect(value(await device.notes.read(garden, { linearizable: false })).summary).toMatchObject({
+    title: 'Garden',
+    titleDerived: true,
+  })
+  expect(refusal(await device.links.undo(undo)).kind).toBe('not-now')
+})
+
+test('a move of a whole notebook keeps relative links inside it, and moving back undoes it exactly', async () => {
+  const device = await house.start('Laptop')
+  const plan = await create(device, { title: 'Plan', body: '[l](./Log.md)', notebook: 'Work' })
+  const log = await create(device, { title: 'Log', body: '[h](../Home.md)', notebook: 'Work' })
+  const home = await create(device, { title: 'Home', body: '[p](./Work/Plan.md) [[Log]]' })
+  const texts = () => Promise.all([plan, log, home].map((id) => text(device, id)))
+  const before = await texts()
+  const moves = [plan, log].map((id) => ({ id, notebook: 'Old/Job' }))
+  value(await device.notes.editAll(moves))
+  expect(await texts()).toEqual(['[l](./Log.md)', '[h](Home.md)', '[p](Old/Job/Plan.md) [[Log]]'])
+  value(await device.notes.editAll(moves.map(({ id }) => ({ id, notebook: 'Work' }))))
+  expect(await texts()).toEqual(before)
+})
+
+test('leaving a changed first line is a rename; until then no half-typed name takes a link', async () => {
+  const device = await house.start('Laptop')
+  const note = await create(device, { body: '# Plan\n\ntext' })
+  const plane = await create(device, { title: 'Plane' })
+  const home = await create(device, { title: 'Home', body: '[[Plan]] [[Plane]]' })
+  const window = await DeskWindow.open(device, note)
+  const type = async (words, result) => {
+    window.type(words)
+    await until('the keys', async () => (await text(device, note)).startsWith(result))
+  }
+  window.goBehind('Plan')
+  await type('e', '# Plane')
+  expect(await reached(device, home)).toEqual([note, plane])
+  await type('ts', '# Planets')
+  expect(await text(device, home)).toBe('[[Plan]] [[Plane]]')
+  const { undo } = value(await device.links.titleLeft(note))
+  expect(await text(device, home)).toBe('[[Planets]] [[Plane]]')
+  value(await device.links.undo(undo))
+  expect([await text(device, note), await text(device, home)]).toEqual([
+    '# Plan\n\ntext',
+    '[[Plan]] [[Plane]]',
+  ])
+  // Closing the window leaves the line too. The name is taken: both notes keep it, and their links.
+  await until('the window to follow', () => window.text.startsWith('# Plan\n'))
+  window.goBehind('Plan')
+  await type('e', '# Plane')
+  window.close()
+  await until('the repair', async () => (await text(device, home)) === '[[Plane (2)]] [[Plane]]')
+  expect(await reached(device, home)).toEqual([note, plane])
+})
+
+test('a start finishes a rename that a crash interrupted, and rewrites no link twice', async () => {
+  const dir = await house.newDir()
+  let device = await house.start('Laptop', dir)
+  const draft = await create(device, { title: 'Draft' })
+  const plan = await create(device, { title: 'Plan', notebook: 'Archive' })
+  const waiting = await create(device, { title: 'Waiting', body: '[[Draft]] [[Plan]]' })
+  const done = await create(device, { title: 'Done', body: '[[Plan]] [[Archive/Plan]]' })
+  await device.notes.edit(done, { notebook: 'Elsewhere' }, wait) // makes the folder
+  await until('the move to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  await house.stop(device)
+  const rewrites = [
+    { before: ['wiki', 'Draft', null], after: ['wiki', 'Plan', null], target: draft, around: '' },
+    {
+      before: ['wiki', 'Plan', null],
+      after: ['wiki', 'Archive/Plan', null],
+      target: plan,
+      around: '',
+    },
+  ]
+  const [from, to] = ['Draft', 'Plan'].map((name) => ({ folder: '', name }))
+  const changes = [{ id: draft, from, to, wishes: [{ kind: 'title', title: 'Plan' }], rivals: [] }]
+  const repairs = [waiting, done].map((id) => ({ id, rewrites }))
+  writeFileSync(join(dir, 'renames/1.json'), JSON.stringify({ version: 1, changes, repairs }))
+  writeFileSync(join(dir, 'renames/2.json'), '{"version": 1, "chan')
+  device = await house.start('Laptop', dir)
+  await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  for (const id of [waiting, done]) {
+    expect(await text(device, id)).toBe('[[Plan]] [[Archive/Plan]]')
+    expect(await reached(device, id)).toEqual([draft, plan])
+  }
+})
+
+test('the oldest former names and undos are dropped at their limits', async () => {
+  const device = await house.start('Laptop')
+  const note = await create(device, { title: 'Name 0' })
+  const undos: string[] = []
+  for (let n = 1; n <= formerNamesMax; n++) {
+    undos.push(value(await device.links.rename(note, `Name ${n}`)).undo)
+  }
+  const home = await create(device, { title: 'Home', body: '[[Name 0]] [[Name 1]]' })
+  expect(await reached(device, home)).toEqual([null, note])
+  expect((await device.links.undo(undos.at(-undosMax - 1))).ok).toBe(false)
+  expect((await device.links.undo(undos.at(-undosMax))).ok).toBe(true)
+})
+
+test('renames made apart keep both names, and every link keeps its note', async () => {
+  const dirs = [await house.newDir(), await house.newDir()]
+  let [one, two] = [await house.start('One', dirs[0]), await house.start('Two', dirs[1])]
+  await house.pair(one, two)
+  await house.settled([one, two])
+  const [garden, a, b] = [
+    await create(one, { title: 'Garden' }),
+    await create(one, { title: 'A' }),
+    await create(one, { title: 'B' }),
+  ]
+  const body = 'Dig the [[Garden]] today.\n\n- [[Garden|plot]]\n\nSee [it](Garden.md).\n'
+  const shared = await create(one, { title: 'Shared', body })
+  const home = await create(one, { title: 'Home', body: 'First [[A]].\n\nSecond [[B]].\n' })
+  await until('two to have them', () => text(two, home))
+  const ports = [one, two].map(({ peerAddress }) => Number(peerAddress.split(':').at(-1)))
+  const restart = (at) =>
+    house.start('Again', dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
+  await house.stop(two)
+  value(await one.links.rename(garden, 'Back yard'))
+  value(await one.links.rename(a, 'Same'))
+  await house.stop(one)
+  two = await restart(1)
+  value(await two.links.rename(garden, 'Allotment'))
+  value(await two.links.rename(b, 'Same'))
+  one = await restart(0)
+  for (const dir of dirs) {
+    await until('the renames to end', () => readdirSync(join(dir, 'renames')).length === 0)
+  }
+  await until('all edits', async () => (await isCommitted(one)) && isCommitted(two))
+  const late = await create(one, { title: 'Late', body: '[[Garden]] [[Back yard]] [[Allotment]]' })
+  await until('two to have it', () => text(two, late))
+  for (const device of [one, two]) {
+    expect(await reached(device, late)).toEqual([garden, garden, garden])
+    expect(await reached(device, home), await text(device, home)).toEqual([a, b])
+    expect(await reached(device, shared), await text(device, shared)).toEqual([
+      garden,
+      garden,
+      garden,
+    ])
+  }
+})
+
+test('the window gets backlinks, mentions, names, the graph, tasks and tags, and hears of changes', async () => {
+  const device = await house.start('Laptop')
+  const calls = handlers(device)
+  const call = (name, request) => calls[name](request, 'window')
+  const events = []
+  device.hear(({ event }) => events.push(event), ['links'])
+  const movies = await create(device, { body: '---\naliases: [Films]\n---\n# Movies\n#fun/screen' })
+  const template = await create(device, { title: 'Movie Genre Template', tags: ['Fun'] })
+  const diary = await create(device, {
+    title: 'Diary',
+    body: 'Rain. Saw **two** [[Movies|films]] today. Good.\n\n- [ ] list the films, `movies`, moviestars',
+  })
+  expect(await call('links/backlinks', { id: movies, limit: 9 })).toMatchObject({
+    total: 1,
+    notes: [{ id: diary, contexts: [{ before: 'Saw two ', match: 'films', after: ' today.' }] }],
+  })
+  const names = async (query) => await call('links/names', { query, limit: 5 })
+  expect((await names('movies'))[0]).toMatchObject({ id: movies, isExact: true, link: 'Movies' })
+  expect((await names('movie')).map(({ id }) => id)).toEqual([movies, template])
+  expect(await names('film')).toMatchObject([{ id: movies, alias: 'Films' }])
+  expect(await call('links/tasks', null)).toEqual([diary])
+  expect(await call('links/tags', null)).toEqual([
+    { tag: 'fun', own: 1, count: 2 },
+    { tag: 'fun/screen', own: 1, count: 1 },
+  ])
+  expect(await call('links/graph', { id: movies, depth: 1 })).toMatchObject({
+    nodes: [{ id: movies }, { id: diary }],
+    edges: [1, 0],
+  })
+  expect((await call('links/graph', { id: null, depth: 1 })).nodes).toHaveLength(3)
+  const { notes } = await call('links/mentions', { id: movies, limit: 9 })
+  expect(notes).toMatchObject([{ id: diary, count: 1 }])
+  const { from, to, match } = notes[0].contexts[0]
+  const mention = { id: movies, note: diary, from, to, match }
+  value(await call('links/link-mention', mention))
+  expect(await text(device, diary)).toContain('list the [[Movies|films]], ')
+  expect((await call('links/link-mention', mention)).ok).toBe(false)
+  await until('an event', () => events.some(({ names, notes }) => names && notes.includes(diary)))
+  await device.notes.trash(diary, wait)
+  expect((await call('links/backlinks', { id: movies, limit: 9 })).total).toBe(0)
+})
+
+test('renaming a notebook repairs links into it, and renaming it back restores them', async () => {
+  const device = await house.start('Laptop')
+  const plan = await create(device, { title: 'Plan', notebook: 'Work/2026' })
+  const body = '[[work/2026/Plan]] [p](../Work/2026/Plan.md) [[Plan]]'
+  const home = await create(device, { title: 'Home', body, notebook: 'Diary' })
+  const rename = (from, to) => device.notes.renameAll({ what: 'notebook', from, to }, wait)
+  expect(value(await rename('Work', 'Job'))).toEqual({ notes: [plan], index: expect.any(Number) })
+  expect(await text(device, home)).toBe('[[Job/2026/Plan]] [p](Job/2026/Plan.md) [[Plan]]')
+  const late = await create(device, { title: 'Late', body: '[[Work/2026/Plan]]' })
+  expect(await reached(device, late)).toEqual([plan])
+  value(await rename('Job', 'Work'))
+  expect(await text(device, home)).toBe(body)
+})
+
+test('a move keeps the edit time that it was given', async () => {
+  const device = await house.start('Laptop')
+  const note = await create(device, { title: 'Plan' })
+  const updatedAt = '2020-01-02T03:04:05.000Z'
+  applied(await device.notes.edit(note, { notebook: 'Work', updatedAt }, wait))
+  expect(await device.notes.all()).toMatchObject([{ notebook: 'Work', updatedAt }])
+})
+
+test('renaming a tag rewrites inline and nested ones, and its undo only those', async () => {
+  const device = await house.start('Laptop')
+  const body = '#trips, #Travel/japan #travel #travelling `#travel` [[Note#travel]]'
+  const note = await create(device, { title: 'Notes', body, tags: ['travel'] })
+  const rename = (to) => device.notes.renameAll({ what: 'tag', from: 'travel', to }, wait)
+  expect(refusal(await rename('two words')).message).toContain('would be no tag')
+  expect(await device.notes.all()).toMatchObject([{ tags: ['travel'] }])
+  expect(value(await rename('trips')).notes).toEqual([note])
+  expect(await text(device, note)).toBe(
+    '#trips, #trips/japan #trips #travelling `#travel` [[Note#travel]]',
+  )
+  expect(await device.notes.all()).toMatchObject([{ tags: ['trips'] }])
+  value(await device.links.undo(inlineTagsUndo))
+  expect(await text(device, note)).toBe(body)
+})

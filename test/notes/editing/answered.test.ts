@@ -1,0 +1,116 @@
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import type { HostDisk } from '../../../src-main/data-dir/layout.ts'
+import { diskRetryMs } from '../../../src-main/notes/editing/disk-retry.ts'
+import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { Desk, turns } from '../../app/support/desk.ts'
+import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { type Fault, LyingDisk } from '../../support/lying-disk.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+async function withOpenNote(): Promise<{ disk: LyingDisk; device: Device; id: string }> {
+  const disk: LyingDisk & HostDisk = Object.assign(new LyingDisk(), {
+    close: async () => undefined,
+  })
+  const device = await house.start('Laptop', undefined, { disk })
+  const { id } = applied(await device.notes.create({ body: '' }, wait))
+  return { disk, device, id }
+}
+
+/** Types one letter into the empty note; tells whether there is an answer yet. */
+async function typing(device: Device, id: string) {
+  const { version } = value(await device.windows.open(id, 'w'))
+  const state = { isAnswered: false }
+  const answer = device.windows.push(
+    { id, version, steps: [{ author: 'w', changes: [[0, 'x']] }] },
+    'w',
+  )
+  const done = answer.then((answered) => {
+    state.isAnswered = true
+    return answered
+  })
+  return { state, done }
+}
+
+test('a window is answered when the disk has its steps, and not before', async () => {
+  const { disk, device, id } = await withOpenNote()
+  let free: (fault: Fault | null) => void = () => undefined
+  const held = new Promise<Fault | null>((resolve) => {
+    free = resolve
+  })
+  disk.fault = ({ verb, name }) => (verb === 'sync' && name.startsWith('outbox/') ? held : null)
+  const { state, done } = await typing(device, id)
+  await turns()
+  expect(state.isAnswered).toBe(false)
+  disk.fault = () => null
+  free(null)
+  expect((await done).ok).toBe(true)
+})
+
+test('with a full disk there is no answer until it has space again', async () => {
+  const { disk, device, id } = await withOpenNote()
+  disk.capacity = 0
+  const { state, done } = await typing(device, id)
+  await turns()
+  expect(state.isAnswered).toBe(false)
+  disk.capacity = Number.POSITIVE_INFINITY
+  expect((await done).ok).toBe(true)
+})
+
+test('a window whose steps the disk will never have is refused, and keeps them', async () => {
+  const { disk, device, id } = await withOpenNote()
+  disk.fault = ({ verb, name }) =>
+    verb === 'sync' && name.startsWith('outbox/') ? { kind: 'fail', failure: 'broken' } : null
+  const { done } = await typing(device, id)
+  expect(await done).toMatchObject({ ok: false, error: { kind: 'stopped' } })
+})
+
+test('a courier that goes home while the disk is full answers nobody with a yes', async () => {
+  const desk = await Desk.open('1')
+  const note = { title: null, body: '', tags: [], fields: {}, origin: null }
+  const { id } = value(await desk.writes.create(note, { ms: 0 }))
+  desk.disk.capacity = 0
+  const version = desk.documents.openFor(id, 'w')?.version ?? 0
+  const steps = [{ author: 'w', changes: [[0, 'x']] as never }]
+  value(desk.documents.push({ id, version, steps }, 'w'))
+  const kept = desk.documents.kept(id).then(
+    () => 'yes',
+    ({ name }: Error) => name,
+  )
+  desk.clock.advance(diskRetryMs)
+  desk.courier.tick()
+  await turns()
+  desk.courier.stop()
+  expect(await kept).toBe('Stopped')
+})
+
+test('each step of a burst is durable before the burst is over, and leaves with it', async () => {
+  const desk = await Desk.open('1')
+  const note = { title: null, body: '', tags: [], fields: {}, origin: null }
+  const { id } = value(await desk.writes.create(note, { ms: 0 }))
+  let version = desk.documents.openFor(id, 'w')?.version ?? 0
+  for (const [at, letter] of [...'abc'].entries()) {
+    const steps = [{ author: 'w', changes: replacing(at, at, at, letter) }]
+    version = value(desk.documents.push({ id, version, steps }, 'w')).version
+    await desk.documents.kept(id)
+    const again = await Desk.open(
+      '1',
+      desk.disk.crash(() => false),
+    )
+    expect(again.documents.get(id)?.text).toBe(desk.documents.get(id)?.text)
+  }
+})
+
+test('a write that is repeated while it still waits for the group is saved, not applied', async () => {
+  const [laptop, desktop] = (await house.group('Laptop', 'Desktop')) as [Device, Device]
+  const { id } = applied(await laptop.notes.create({ body: 'old' }, wait))
+  await house.stop(desktop)
+  const put = async () =>
+    value(await laptop.notes.putText(id, { body: 'new', baseRev: null }, { ms: 0 }))
+  expect([(await put()).state, (await put()).state]).toEqual(['saved', 'saved'])
+})

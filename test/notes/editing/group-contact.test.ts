@@ -1,0 +1,140 @@
+/** Which merges get a receipt: those of edits that were made apart, and no others. */
+import { expect, test } from 'vitest'
+import { catchingUpMs, liveMs, sleptMs } from '../../../src-main/notes/editing/group-contact.ts'
+import type { Receipt } from '../../../src-shared/notes/replicated/note.ts'
+import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { value } from '../../app/support/devices.ts'
+
+const now = { ms: 0 }
+
+/** Two devices of one log, both in touch for long, with a note of one line. */
+async function two(): Promise<{ mine: Desk; theirs: Desk; log: PaperLog; id: string }> {
+  const [mine, theirs, log] = [await Desk.open('1'), await Desk.open('2'), new PaperLog()]
+  const note = { title: null, body: 'milk', tags: [], fields: {}, origin: null }
+  const { id } = value(await mine.writes.create(note, now))
+  await turns()
+  await mine.commit(log)
+  await theirs.learn(log)
+  for (const desk of [mine, theirs]) desk.clock.advance(2 * catchingUpMs)
+  return { mine, theirs, log, id }
+}
+
+async function type(desk: Desk, id: string, body: string): Promise<void> {
+  value(await desk.writes.putText(id, { body, baseRev: null }, now))
+  await turns()
+}
+
+/** Everything of both reaches the log. */
+async function settle(desks: readonly Desk[], log: PaperLog): Promise<void> {
+  for (let round = 0; round < 6; round++) {
+    for (const desk of desks) {
+      await desk.commit(log)
+      desk.clock.advance(100)
+    }
+  }
+}
+
+function receiptsOf(desk: Desk, id: string): readonly Receipt[] {
+  return desk.machine.state.notes.get(id)?.receipts ?? []
+}
+
+test('typing side by side on one line makes none', async () => {
+  const { mine, theirs, log, id } = await two()
+  await type(theirs, id, 'milk x2')
+  await type(mine, id, 'oat milk')
+  await theirs.commit(log)
+  await mine.learn(log)
+  await settle([mine, theirs], log)
+  expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
+  expect(receiptsOf(mine, id)).toEqual([])
+})
+
+test('an edit that waited over five seconds, and met another one, is told of; at five seconds it is live', async () => {
+  for (const [waited, receipts] of [
+    [liveMs, 0],
+    [liveMs + 100, 1],
+  ] as const) {
+    const { mine, theirs, log, id } = await two()
+    mine.isLed = false
+    await type(mine, id, 'oat milk')
+    await type(theirs, id, 'milk x2')
+    await theirs.commit(log)
+    mine.clock.advance(waited)
+    mine.isLed = true
+    await mine.learn(log)
+    mine.courier.led(true)
+    await settle([mine, theirs], log)
+    expect(receiptsOf(theirs, id), `${waited} ms`).toHaveLength(receipts)
+    expect(receiptsOf(mine, id)).toEqual(receiptsOf(theirs, id))
+  }
+})
+
+test('an edit made while nobody led, or before a break was noticed, is told of however short that was', async () => {
+  const { mine, theirs, log, id } = await two()
+  await type(mine, id, 'oat milk')
+  mine.sent.length = 0
+  mine.contact.led(false)
+  await type(theirs, id, 'milk x2')
+  await theirs.commit(log)
+  mine.contact.led(true)
+  await mine.learn(log)
+  await settle([mine, theirs], log)
+  expect(receiptsOf(mine, id)).toMatchObject([{ kind: 'text', client: '1', over: [2, 2] }])
+})
+
+test('a process that was stopped was apart, though nobody told it', async () => {
+  const { mine, theirs, log, id } = await two()
+  const ticks = mine.contact.tick
+  mine.contact.tick = () => undefined // stopped: no timer rings
+  await type(theirs, id, 'milk x2')
+  await theirs.commit(log)
+  mine.clock.advance(sleptMs + 1)
+  mine.contact.tick = ticks
+  await type(mine, id, 'oat milk')
+  await mine.learn(log)
+  await settle([mine, theirs], log)
+  expect(receiptsOf(mine, id)).toHaveLength(1)
+})
+
+test('a script that edits what it read before others went on is told of, unless that was just now', async () => {
+  for (const [later, receipts] of [
+    [100, 0],
+    [liveMs + 100, 1],
+  ] as const) {
+    const { mine, theirs, log, id } = await two()
+    await type(theirs, id, 'milk x2')
+    await theirs.commit(log)
+    await mine.learn(log)
+    mine.clock.advance(later)
+    const ask = { baseRev: 1, changes: [[0, 'oat '], 4] as const }
+    value(await mine.writes.changeText(id, ask, now))
+    await turns()
+    await settle([mine, theirs], log)
+    expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
+    expect(receiptsOf(mine, id), `${later} ms`).toHaveLength(receipts)
+  }
+})
+
+test('a script that overtakes its own device is told of nothing', async () => {
+  const { mine, log, id } = await two()
+  await type(mine, id, 'milk x2')
+  await mine.commit(log)
+  mine.clock.advance(2 * liveMs)
+  value(await mine.writes.putText(id, { body: 'oat milk', baseRev: 1 }, now))
+  await turns()
+  await settle([mine], log)
+  expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')
+  expect(receiptsOf(mine, id)).toEqual([])
+})
+
+test('what was in the outbox when the device started was made apart', async () => {
+  const { mine, theirs, log, id } = await two()
+  await type(mine, id, 'oat milk')
+  await type(theirs, id, 'milk x2')
+  await theirs.commit(log)
+  const again = await Desk.open('1', mine.disk)
+  await again.learn(log)
+  await settle([again, theirs], log)
+  expect(again.machine.state.notes.get(id)?.body).toBe('oat milk x2')
+  expect(receiptsOf(again, id)).toHaveLength(1)
+})

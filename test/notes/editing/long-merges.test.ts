@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest'
+import { systemClock } from '../../../src-main/host/system-clock.ts'
+import { longMerges, type Merging } from '../../../src-main/notes/editing/long-merges.ts'
+import { threads } from '../../../src-main/threads/threads.ts'
+import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { value } from '../../app/support/devices.ts'
+
+const now = { ms: 0 }
+const page = 'One more line of a long note.\n'.repeat(1_000)
+
+/** Two devices with one long note; `desk` merges when it is told to. */
+async function apart() {
+  const [desk, other, log] = [await Desk.open('1'), await Desk.open('2'), new PaperLog()]
+  const made = {
+    title: null,
+    body: `Call Ann\n${page}milk\n`,
+    tags: [],
+    fields: {},
+    origin: null,
+  }
+  const { id } = value(await desk.writes.create(made, now))
+  await turns()
+  await desk.commit(log)
+  await other.learn(log)
+  const asked: { readonly merging: Merging; readonly finish: () => Promise<void> }[] = []
+  desk.longMerges = (merging) =>
+    new Promise((resolve) => {
+      const { document, note, heard, apartUpTo } = merging
+      const finish = () => {
+        resolve(advance(document, note, heard, apartUpTo))
+        return turns()
+      }
+      asked.push({ merging, finish })
+    })
+  const write = async (who: Desk, from: string, to: string) => {
+    const body = (who.documents.get(id)?.text ?? who.machine.state.notes.get(id)?.body) as string
+    value(await who.writes.putText(id, { body: body.replace(from, to), baseRev: null }, now))
+    await turns()
+  }
+  return { desk, other, log, id, asked, write }
+}
+
+test('while a long merge is under way the note is written into, here and elsewhere: each word is there once', async () => {
+  const { desk, other, log, id, asked, write } = await apart()
+  await write(desk, 'Ann', 'Ann today')
+  desk.sent.length = 0
+  await write(other, 'milk', 'fresh milk')
+  await other.commit(log)
+  await desk.learn(log)
+  expect(asked).toHaveLength(1)
+  expect(desk.documents.get(id)?.text).toBe(`Call Ann today\n${page}milk\n`)
+
+  await write(desk, 'today', 'today, please')
+  await write(other, 'fresh', 'fresh, cold')
+  await other.commit(log)
+  await desk.learn(log)
+  expect(asked).toHaveLength(1)
+  await asked[0]?.finish()
+  expect(asked).toHaveLength(2)
+  await asked[1]?.finish()
+  const merged = `Call Ann today, please\n${page}fresh, cold milk\n`
+  expect(desk.documents.get(id)?.text).toBe(merged)
+
+  for (let round = 0; round < 4; round++) await desk.commit(log)
+  expect(desk.machine.state.notes.get(id)?.body).toBe(merged)
+  expect(desk.documents.get(id)?.pending.commands ?? []).toEqual([])
+})
+
+test('a note that is deleted for ever while its merge is under way: its words become a note of their own', async () => {
+  const { desk, other, log, id, asked, write } = await apart()
+  await write(desk, 'Ann', 'Ann today')
+  await write(other, 'milk', 'fresh milk')
+  await other.commit(log)
+  await desk.learn(log)
+  value(await other.writes.wish(id, { kind: 'purge' }, now))
+  await turns()
+  await other.commit(log)
+  await desk.learn(log)
+  await asked[0]?.finish()
+  const left = [...desk.documents.withPending()].map(({ text }) => text)
+  expect(left).toEqual([`Call Ann today\n${page}milk\n`])
+  expect(desk.gaveUp).toHaveLength(1)
+})
+
+test('where there can be no thread the merge is made all the same', async () => {
+  const { desk, other, log, asked, write } = await apart()
+  await write(desk, 'Ann', 'Ann today')
+  await write(other, 'milk', 'fresh milk')
+  await other.commit(log)
+  await desk.learn(log)
+  const { merging } = asked[0] ?? {}
+  if (merging === undefined) throw new Error('nothing is merged')
+  const warned: string[] = []
+  const said = { debug: () => undefined, warn: (line: string) => warned.push(line) }
+  const merged = await longMerges(threads(systemClock, said))(merging)
+  expect(merged.text).toBe(`Call Ann today\n${page}fresh milk\n`)
+  expect(warned).toHaveLength(1) // this runner gives a thread no TypeScript
+})

@@ -1,0 +1,220 @@
+import { afterEach, expect, test } from 'vitest'
+import { Peers } from '../../../src-main/net/peer-requests.ts'
+import {
+  cursorsMax,
+  PresenceExchange,
+  presenceAsk,
+  presenceExpireMs,
+  presenceGapMs,
+  presenceMovedMs,
+  presenceRenewMs,
+  presentNotesMax,
+} from '../../../src-main/notes/editing/presence.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
+import { turns } from '../../app/support/desk.ts'
+import { DeskWindow } from '../../app/support/desk-window.ts'
+import { applied, Household, textOf, until, wait } from '../../app/support/devices.ts'
+import { HandClock } from '../../net/hand-clock.ts'
+import { create, Log, noteId } from '../../shared/notes/commands.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+const caret = (at: number) => ({ anchor: at, head: at })
+
+/** One device's presence, with a note that is open, one other member, and the clock in the test's hand. */
+function scene() {
+  const clock = new HandClock()
+  const log = new Log()
+  log.apply(create({ body: 'one two three' }))
+  const document = openDocument({ noteId, client: '1', note: log.note, pending: null, version: 7 })
+  const asked: { to: string; body: unknown; answer: () => void }[] = []
+  const state = { isOn: true, online: ['2'], changes: 0 }
+  const peers = new Peers({
+    online: () => state.online,
+    ask: (to, name, body) => {
+      expect(name).toBe(presenceAsk)
+      return new Promise((settle) => {
+        asked.push({ to, body, answer: () => settle(ok(null)) })
+      })
+    },
+  })
+  const presence = new PresenceExchange({
+    clock,
+    peers,
+    isOn: () => state.isOn,
+    document: (id) => (id === noteId ? document : undefined),
+    changed: () => {
+      state.changes += 1
+    },
+  })
+  const hear = (body: unknown) => peers.answer('2', presenceAsk, body)
+  const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
+  const answerAll = async () => {
+    for (const { answer } of asked) answer()
+    await turns()
+  }
+  return { clock, presence, hear, asked, state, here, answerAll }
+}
+
+const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
+
+test('[E13] a cursor that moves is told at once, then at most ten times a second, and only the newest', async () => {
+  const { clock, presence, asked, here, answerAll } = scene()
+  for (let at = 0; at < 5; at++) presence.tell('w', here(at))
+  clock.advance(0)
+  expect(asked.map(({ body }) => body)).toEqual([said(4)])
+  await answerAll()
+  for (let at = 5; at < 9; at++) presence.tell('w', here(at))
+  clock.advance(presenceGapMs - 1)
+  expect(asked).toHaveLength(1)
+  clock.advance(1)
+  expect(asked.map(({ body }) => body)).toEqual([said(4), said(8)])
+})
+
+test('a member that does not answer is told nothing more, and the newest once it does', async () => {
+  const { clock, presence, asked, here, answerAll } = scene()
+  presence.tell('w', here(1))
+  clock.advance(0)
+  for (let at = 2; at < 9; at++) {
+    presence.tell('w', here(at))
+    clock.advance(presenceGapMs)
+  }
+  expect(asked).toHaveLength(1)
+  await answerAll()
+  clock.advance(presenceGapMs)
+  expect(asked.map(({ body }) => body)).toEqual([said(1), said(8)])
+  await answerAll()
+  clock.advance(presenceGapMs * 3)
+  expect(asked).toHaveLength(2)
+})
+
+test('two members that answer in turn are not told for ever', async () => {
+  const { clock, presence, asked, state, here } = scene()
+  state.online = ['2', '3']
+  presence.tell('w', here(1))
+  clock.advance(0)
+  presence.tell('w', here(2))
+  for (let n = 0; n < 20; n++) {
+    asked[n]?.answer()
+    await turns()
+    clock.advance(presenceGapMs)
+  }
+  expect(asked.map(({ to }) => to)).toEqual(['2', '3', '2', '3'])
+})
+
+test('what is still so is said again, and what is not said again ends', async () => {
+  const { clock, presence, hear, asked, state, here, answerAll } = scene()
+  presence.tell('w', here(1))
+  clock.advance(0)
+  await answerAll()
+  clock.advance(presenceRenewMs + 1_000)
+  expect(asked).toHaveLength(2)
+  await hear(said(5))
+  expect(presence.present()).toEqual([{ id: '2', note: noteId, cursors: [caret(5)], version: 7 }])
+  const before = state.changes
+  clock.advance(presenceExpireMs - 1_000)
+  expect(presence.present()).toHaveLength(1)
+  clock.advance(2_000)
+  expect(presence.present()).toEqual([])
+  expect(state.changes).toBe(before + 1)
+})
+
+test('a text that moves under the cursors of others is told of once in a while, and never where there are none', async () => {
+  const { clock, presence, hear, state } = scene()
+  await hear({ places: [{ note: noteId, rev: 1, cursors: [] }] })
+  const before = state.changes
+  presence.moved(noteId)
+  clock.advance(presenceMovedMs)
+  expect(state.changes).toBe(before)
+  await hear(said(5))
+  for (let key = 0; key < 4; key++) {
+    presence.moved(noteId)
+    clock.advance(presenceMovedMs / 5)
+  }
+  expect(state.changes).toBe(before + 2)
+  clock.advance(presenceMovedMs * 4)
+  expect(state.changes).toBe(before + 3)
+})
+
+test('a window that leaves says so, and a member that goes takes its places with it', async () => {
+  const { clock, presence, hear, asked, here } = scene()
+  presence.tell('w', null)
+  clock.advance(0)
+  expect(asked).toEqual([])
+  presence.tell('w', here(1))
+  presence.tell('w', null)
+  clock.advance(0)
+  expect(asked.map(({ body }) => body)).toEqual([{ places: [] }])
+  await hear(said(5))
+  presence.met('2', false)
+  expect(presence.present()).toEqual([])
+})
+
+test('switched off it says goodbye, then nothing, and shows nobody', async () => {
+  const { clock, presence, hear, asked, state, here, answerAll } = scene()
+  presence.tell('w', here(1))
+  await hear(said(5))
+  clock.advance(0)
+  await answerAll()
+  state.isOn = false
+  presence.turned()
+  clock.advance(presenceGapMs)
+  expect(asked.at(-1)?.body).toEqual({ places: [] })
+  expect(await hear(said(5))).toEqual(ok(null))
+  expect(presence.present()).toEqual([])
+  await answerAll()
+  clock.advance(presenceRenewMs * 3)
+  expect(asked).toHaveLength(2)
+})
+
+test('what a member says is bounded: more notes or cursors than there may be are refused', async () => {
+  const { hear } = scene()
+  const place = said(1).places[0]
+  const many = (count: number) => ({ places: Array.from({ length: count }, () => place) })
+  expect((await hear(many(presentNotesMax))).ok).toBe(true)
+  expect((await hear(many(presentNotesMax + 1))).ok).toBe(false)
+  const cursors = (count: number) => ({
+    places: [{ ...place, cursors: Array.from({ length: count }, () => [0, 0]) }],
+  })
+  expect((await hear(cursors(cursorsMax))).ok).toBe(true)
+  expect((await hear(cursors(cursorsMax + 1))).ok).toBe(false)
+  for (const nonsense of [null, {}, { places: [{ note: 'x', rev: 0, cursors: [] }] }, said(-1)]) {
+    expect((await hear(nonsense)).ok, JSON.stringify(nonsense)).toBe(false)
+  }
+})
+
+test('what one device has open shows on the other with its name and cursor, leaves no trace in the log, and ends with the window', async () => {
+  const [a, b] = await house.group('Laptop', 'Desktop')
+  if (a === undefined || b === undefined) throw new Error('two')
+  const { id } = applied(await a.notes.create({ body: 'one two' }, wait))
+  await until('the other has it', async () => (await textOf(b, id)) === 'one two')
+  const there = await DeskWindow.open(b, id)
+  const here = await DeskWindow.open(a, id)
+  const before = (await a.status()).cluster.commitIndex
+  a.windows.tellPresence(
+    { id, version: here.session.version, cursors: [{ anchor: 3, head: 7 }] },
+    'w',
+  )
+  const shown = await until('the other shows it', () => b.windows.presence().present[0])
+  expect(shown).toEqual({
+    id: a.id,
+    name: 'Laptop',
+    note: id,
+    cursors: [{ anchor: 3, head: 7 }],
+    version: there.session.version,
+  })
+  expect((await a.status()).cluster.commitIndex).toBe(before)
+  a.windowGone('w')
+  await until('it is over', () => b.windows.presence().present.length === 0)
+  b.windows.turnPresence(false)
+  a.windows.tellPresence({ id, version: here.session.version, cursors: [] }, 'w')
+  await until(
+    'off shows nobody',
+    () => !b.windows.presence().on && b.windows.presence().present.length === 0,
+  )
+})

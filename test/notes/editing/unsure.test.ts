@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest'
+import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
+import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
+import { value } from '../../app/support/devices.ts'
+import { LyingDisk } from '../../support/lying-disk.ts'
+
+test('what waits here may be made on a later text than this device is sure of: the note keeps its title, and takes edits of both', async () => {
+  const now = { ms: 0 }
+  const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
+  const made = { title: 'Title', body: 'one', tags: ['tag'], fields: {}, origin: null }
+  const { id } = value(await desk.writes.create(made, now))
+  await turns()
+  await desk.commit(log)
+  const sure = new PaperLog()
+  sure.entries.push(...log.entries)
+  await other.learn(log)
+  value(await other.writes.putText(id, { body: 'one two', baseRev: null }, now))
+  await turns()
+  await other.commit(log)
+  await desk.learn(log)
+  value(await desk.writes.putText(id, { body: 'one two three', baseRev: null }, now))
+
+  const again = await Desk.open(
+    '1',
+    desk.disk.crash(() => false),
+  )
+  await again.learn(sure)
+  expect([...again.documents.uncreated()]).toEqual([])
+  expect(draftOfDocument(again.documents.get(id) as Document)).toMatchObject({
+    title: 'Title',
+    tags: ['tag'],
+    text: 'one two three',
+  })
+  const changes: Changes = [[0, 'zero '], 3]
+  value(await again.writes.changeText(id, { baseRev: 1, changes }, now))
+  expect(again.documents.get(id)?.text).toBe('zero one two three')
+  value(await again.writes.edit(id, { tags: [] }, now))
+  await again.learn(log)
+  await turns()
+  for (let round = 0; round < 4; round++) await again.commit(log)
+  const note = again.machine.state.notes.get(id)
+  expect(note).toMatchObject({ title: 'Title', tags: [], body: 'zero one two three' })
+})
+
+test('at a start the outbox may have what was for a note that is deleted for ever: words become a note of their own, the deletion itself is done', async () => {
+  const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
+  const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
+  const { id: ours } = value(await desk.writes.create(made, { ms: 0 }))
+  const { id: theirs } = value(await desk.writes.create(made, { ms: 0 }))
+  await turns()
+  await desk.commit(log)
+  await other.learn(log)
+  value(await desk.writes.wish(ours, { kind: 'purge' }, { ms: 0 }))
+  value(await desk.writes.putText(theirs, { body: 'one two', baseRev: null }, { ms: 0 }))
+  await turns()
+  const [purge = new Uint8Array()] = desk.sent
+  log.add(purge)
+  value(await other.writes.wish(theirs, { kind: 'purge' }, { ms: 0 }))
+  await turns()
+  await other.commit(log)
+  const image = desk.disk.crash(() => false)
+  const again = await Desk.open('1', image, log)
+  again.isLed = false
+  const pending = [...again.documents.uncreated()]
+  expect(pending.map(({ text }) => text)).toEqual(['one two'])
+  expect(again.courier.sizes.commands).toBe(1)
+})
+
+test('a write whose number an earlier life of this device had used is answered when it is applied itself', async () => {
+  const [earlier, log] = [await Desk.open('1'), new PaperLog()]
+  const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
+  const { id } = value(await earlier.writes.create(made, { ms: 0 }))
+  await turns()
+  await earlier.commit(log)
+  const sure = new PaperLog()
+  sure.entries.push(...log.entries)
+  value(await earlier.writes.putText(id, { body: 'one two', baseRev: null }, { ms: 0 }))
+  await turns()
+  await earlier.commit(log)
+
+  // Neither its outbox nor what it is sure of tells this life of the second edit.
+  const desk = await Desk.open('1', new LyingDisk(), sure)
+  desk.clock.advance(1_000)
+  desk.isLed = false
+  let told: unknown = null
+  const writing = desk.writes.putText(id, { body: 'zero one', baseRev: null }, { ms: 60_000 })
+  void writing.then((written) => {
+    told = written
+  })
+  await turns()
+  await desk.learn(log)
+  expect(told).toBe(null)
+  desk.isLed = true
+  desk.courier.led(true)
+  await turns()
+  await desk.commit(log)
+  expect(told).toMatchObject({ ok: true, value: { state: 'applied', rev: 3 } })
+  expect(desk.machine.state.notes.get(id)?.body).toBe('zero one two')
+})

@@ -1,0 +1,234 @@
+/** What the window says of safety, in every state a group can be in: the badge of a note, the one sentence, the line of a device. */
+import { expect, test } from 'vitest'
+import { diskTroubles, outdated } from '../../../src-main/cluster/failure.ts'
+import { durabilityOf, Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
+import {
+  leavingWords,
+  type MemberView,
+  sentence,
+} from '../../../src-main/cluster/status-sentence.ts'
+import { durabilitySentence, durabilityWords } from '../../../src-renderer/notes/badge.tsx'
+import { memberWords } from '../../../src-renderer/status/member-words.ts'
+import type { MemberStatus } from '../../../src-shared/ipc/contract.ts'
+
+interface Held {
+  readonly name: string
+  /** What it has acknowledged; null: it sleeps, and had acknowledged up to `slept`. */
+  readonly match: number | null
+  readonly slept?: number
+}
+
+interface State {
+  readonly others: readonly Held[]
+  /** Nobody leads. */
+  readonly isLeaderless?: boolean
+  readonly pending?: number
+  readonly trouble?: string
+  readonly removedBy?: string
+}
+
+const noteAt = 10
+const committed = 10
+
+/** The badge of a note whose last change stands at 10, and the sentence, as the device 1 works them out. */
+function said(state: State): { readonly badge: string; readonly sentence: string } {
+  const { others, isLeaderless = false, pending = 0, trouble = null, removedBy } = state
+  const holdings = new Holdings('1')
+  const rows = others.map(({ match, slept = 0 }, at) => {
+    return { id: String(at + 2), match: match ?? slept, online: match !== null, boot: null }
+  })
+  holdings.hear({
+    term: 1,
+    commit: committed,
+    rows: [{ id: '1', match: 10, online: true, boot: 1 }, ...rows],
+  })
+  if (isLeaderless) holdings.forget()
+  const ids = ['1', ...rows.map(({ id }) => id)]
+  const durability = durabilityOf(
+    holdings,
+    { index: noteAt, pending },
+    { members: ids, applied: 10 },
+  )
+  const self: MemberView = {
+    id: '1',
+    name: 'Laptop',
+    role: 'voter',
+    isSelf: true,
+    online: true,
+    holdsAll: true,
+  }
+  const members = others.map(({ name, match }, at): MemberView => {
+    const id = String(at + 2)
+    const holdsAll = isLeaderless ? null : holdings.holds(id, noteAt, 10)
+    return { ...self, id, name, isSelf: false, online: match !== null, holdsAll }
+  })
+  return {
+    badge: durabilityWords(durability),
+    sentence: sentence({
+      members: [self, ...members],
+      leaderId: isLeaderless ? null : '1',
+      pending,
+      trouble,
+      removed: removedBy === undefined ? null : { by: removedBy },
+    }),
+  }
+}
+
+const both = (one: number | null, other: number | null): readonly Held[] => [
+  { name: 'Desktop', match: one },
+  { name: 'ThinkPad', match: other },
+]
+
+test.each<[string, State, string, string]>([
+  ['one device', { others: [] }, 'Saved here', 'All notes are saved on this device.'],
+  ['all here', { others: both(10, 12) }, 'On all 3 devices', 'All notes are on all 3 devices.'],
+  [
+    'one asleep',
+    { others: both(10, null) },
+    'Safe (2 of 3)',
+    'All notes are safe (2 of 3). ThinkPad is asleep and will catch up later.',
+  ],
+  [
+    'one asleep that had it before it slept',
+    {
+      others: [
+        { name: 'Desktop', match: 10 },
+        { name: 'ThinkPad', match: null, slept: 10 },
+      ],
+    },
+    'On all 3 devices',
+    'All notes are on all 3 devices. ThinkPad is asleep and will catch up later.',
+  ],
+  [
+    'an edit on its way',
+    { others: both(10, 10), pending: 1 },
+    'Saved here',
+    '1 edit on the way to the others; saved on this device.',
+  ],
+  [
+    'nobody else has caught up',
+    { others: both(9, 3) },
+    'Saved here',
+    'All notes are saved here; Desktop and ThinkPad are catching up.',
+  ],
+  [
+    'a minority, with edits',
+    { others: both(null, null), isLeaderless: true, pending: 3 },
+    'Saved here',
+    'Desktop and ThinkPad are asleep. Your edits are kept here (3 so far) and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+  ],
+  [
+    'a minority, of what all had before',
+    {
+      others: [
+        { name: 'Desktop', match: null, slept: 10 },
+        { name: 'ThinkPad', match: null, slept: 10 },
+      ],
+      isLeaderless: true,
+    },
+    'On all 3 devices',
+    'Desktop and ThinkPad are asleep. Your edits are kept here and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+  ],
+  [
+    'no leader, and a majority here',
+    { others: both(10, null), isLeaderless: true },
+    'Safe',
+    'ThinkPad is asleep. Your edits are kept here for a moment, until another device leads.',
+  ],
+  [
+    'no leader, and all here',
+    { others: both(10, 10), isLeaderless: true },
+    'On all 3 devices',
+    'Your edits are kept here while the devices agree on who leads.',
+  ],
+  [
+    'two devices, and the other sleeps',
+    { others: [{ name: 'Desktop', match: null }], isLeaderless: true, pending: 1 },
+    'Saved here',
+    'Desktop is asleep. Your edits are kept here (1 so far) and will be shared when it wakes. If it never will, use Recover with this copy.',
+  ],
+  [
+    'removed',
+    { others: both(10, 10), removedBy: 'Desktop', pending: 2 },
+    'Saved here',
+    'Desktop removed this device. Its notes stay readable here. 2 edits never reached the others.',
+  ],
+  [
+    'the disk is full',
+    { others: both(10, 10), trouble: diskTroubles.full.message },
+    'On all 3 devices',
+    'The disk of this device is full. Nothing is saved until it has space again; what is on the screen is kept in memory.',
+  ],
+  [
+    'the disk cannot be written',
+    { others: both(10, 10), trouble: diskTroubles['read-only'].message },
+    'On all 3 devices',
+    'The disk of this device cannot be written to. Nothing is saved until it can; what is on the screen is kept in memory.',
+  ],
+  [
+    'a newer version elsewhere',
+    { others: both(10, 10), trouble: outdated.message },
+    'On all 3 devices',
+    'Another device runs a newer version of Quire. Update Quire on this device to see what is new; your edits are kept here meanwhile.',
+  ],
+])('%s', (_, state, badge, words) => {
+  expect(said(state)).toEqual({ badge, sentence: words })
+})
+
+test('no state says a word that only engineers know', () => {
+  const worst: readonly State[] = [
+    { others: both(null, null), isLeaderless: true, pending: 3 },
+    { others: both(10, null), isLeaderless: true },
+    { others: both(9, 3) },
+  ]
+  for (const state of worst) {
+    expect(said(state).sentence).not.toMatch(/quorum|term|learner|voter|commit|replica|sync/i)
+  }
+})
+
+test('a badge explained: who has it, and who will', () => {
+  expect(durabilitySentence({ state: 'saved', holders: 1, members: 1 })).toContain('second device')
+  expect(durabilitySentence({ state: 'saved', holders: 1, members: 3 })).toContain('this device’s')
+  expect(durabilitySentence({ state: 'safe', holders: 2, members: 3 })).toContain('2 of your 3')
+  expect(durabilitySentence({ state: 'safe', holders: null, members: 3 })).toContain('At least two')
+  expect(durabilitySentence({ state: 'all', holders: 3, members: 3 })).toContain('Every device')
+})
+
+const now = Date.parse('2026-11-20T12:00:00.000Z')
+const desktop: MemberStatus = {
+  id: '2',
+  name: 'Desktop',
+  role: 'voter',
+  online: true,
+  matchIndex: 10,
+  holds: 1_204,
+  isLeader: false,
+  isSelf: false,
+  removed: false,
+  addresses: [],
+  lastSeen: '2026-11-20T11:00:00.000Z',
+}
+
+test.each<[string, Partial<MemberStatus>, string]>([
+  ['awake and leading', { isLeader: true }, 'holds 1,204 of 1,204 · leads'],
+  ['awake and behind', { holds: 1_180 }, 'holds 1,180 of 1,204'],
+  ['awake, and nobody knows what it holds', { holds: null }, 'awake'],
+  ['asleep', { online: false }, 'asleep, last heard 1 h ago'],
+  ['asleep since before we started', { online: false, lastSeen: null }, 'asleep'],
+  ['nobody who would know is heard', { online: null, holds: null }, 'not known right now'],
+  ['a newcomer', { role: 'learner', holds: 812 }, 'catching up: 812 of 1,204'],
+  [
+    'a newcomer that went to sleep',
+    { role: 'learner', online: false },
+    'asleep, last heard 1 h ago',
+  ],
+])('the line of a device that is %s', (_, part, words) => {
+  expect(memberWords({ ...desktop, ...part }, 1_204, now)).toBe(words)
+})
+
+test('quitting says what is only here, and only where others are waited for', () => {
+  expect(leavingWords(0, 3)).toBe(null)
+  expect(leavingWords(5, 1)).toBe(null)
+  expect(leavingWords(1, 2)).toBe('1 edit is only on this device.')
+  expect(leavingWords(3, 3)).toBe('3 edits are only on this device.')
+})

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+import { NotesByIndex } from '../../../src-main/cluster/replication/notes-by-index.ts'
+import type { OpenNote } from '../../../src-main/notes/editing/open-note.ts'
+import { Steady, steadyMs } from '../../../src-main/notes/reading/debounced-status.ts'
+
+const note = 'a'.repeat(32)
+
+/** A clock and an index in the test's hands. */
+function scene() {
+  const byIndex = new NotesByIndex()
+  const told: string[] = []
+  const now = { at: 5_000, index: 0, pending: [] as OpenNote[] }
+  const steady = new Steady({
+    clock: { now: () => now.at } as never,
+    byIndex,
+    applied: () => now.index,
+    pending: () => now.pending,
+    notes: (ids) => told.push(...ids),
+    status: () => undefined,
+  })
+  const pass = (ms: number): void => {
+    for (let left = ms; left > 0; left -= 100) {
+      now.at += 100
+      steady.tick()
+    }
+  }
+  return { steady, byIndex, told, now, pass }
+}
+
+const pending = (since: number) =>
+  ({
+    document: { noteId: note, pending: { commands: [{}] } },
+    made: [{ seq: 1, at: since }],
+  }) as unknown as OpenNote
+
+test('until a second has passed everything counts; then only what is older', () => {
+  const { steady, byIndex, told, now, pass } = scene()
+  now.index = 7
+  steady.tick()
+  expect(steady.index).toBe(Number.POSITIVE_INFINITY)
+  pass(steadyMs)
+  expect(steady.index).toBe(7)
+  now.index = 8
+  byIndex.touch(note, 8)
+  pass(steadyMs - 100)
+  expect(steady.index).toBe(7)
+  expect(told).toEqual([])
+  pass(200)
+  expect(steady.index).toBe(8)
+  expect(told).toEqual([note])
+})
+
+test('while one types the index follows a second behind, and never stands still', () => {
+  const { steady, now, pass } = scene()
+  steady.tick()
+  for (let key = 1; key <= 100; key++) {
+    now.index = key
+    pass(100)
+  }
+  expect(steady.index).toBeGreaterThanOrEqual(100 - steadyMs / 100 - 1)
+  expect(steady.index).toBeLessThan(100)
+})
+
+test('what has waited for a second is said to wait, and told once', () => {
+  const { steady, told, now, pass } = scene()
+  steady.tick()
+  now.pending = [pending(now.at)]
+  pass(steadyMs - 100)
+  expect(steady.waiting).toBe(0)
+  pass(2 * steadyMs)
+  expect(steady.waiting).toBe(1)
+  expect(told).toEqual([note])
+})

@@ -1,0 +1,229 @@
+import { cp, rm } from 'node:fs/promises'
+import { afterEach, expect, test } from 'vitest'
+import type { Device } from '../../src-main/app/device/open-device.ts'
+import { systemClock } from '../../src-main/host/system-clock.ts'
+import { windowMs } from '../../src-main/identity/pairing.ts'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+/** Shows a code. After a start or a Recover even a device that is alone needs a moment to elect itself. */
+async function hosted(device: Device) {
+  await until('it has a leader', async () => (await device.status()).cluster.leaderId !== null)
+  return value(await device.pairing.host())
+}
+
+/** A shows a code, and N types it. */
+async function asked(a: Device, n: Device, bring = false) {
+  const { code, address } = await hosted(a)
+  const adding = n.pairing.add({ ref: null, address, code: code ?? '', bring })
+  return { adding, code, address }
+}
+
+const isAsked = (a: Device) => async () => (await a.pairing.state()).state === 'asking'
+
+test('a newcomer that cannot be reached types the code of a member, and is let in by a person there', async () => {
+  const [a, b] = (await house.group('A', 'B')) as [Device, Device]
+  const n = await house.start('N')
+  const { id } = applied(await n.notes.create({ body: 'of N' }, wait))
+  const { adding } = await asked(a, n, true)
+  await until('somebody is asked', isAsked(a))
+  expect(await a.pairing.state()).toMatchObject({ isHost: true, detail: 'Let N in?' })
+  // Nothing of the group has left it yet.
+  expect((await a.status()).members).toHaveLength(2)
+  expect((await n.pairing.state()).detail).toBe('A is asked to let this device in.')
+  await a.pairing.answer(true)
+  const { deviceId } = value(await adding)
+  expect(n.id).toBe(deviceId)
+  await house.settled([a, b, n])
+  await until('its notes came along', async () => (await textOf(b, id)) === 'of N')
+  expect(await a.pairing.state()).toMatchObject({
+    state: 'joined',
+    detail: 'N is in the group now.',
+  })
+})
+
+test('who is turned away stays as it was, and the code is spent', async () => {
+  const [a] = (await house.group('A', 'B')) as [Device, Device]
+  const n = await house.start('N')
+  const before = n.id
+  const { adding, code, address } = await asked(a, n)
+  await until('somebody is asked', isAsked(a))
+  await a.pairing.answer(false)
+  expect(refusal(await adding)).toMatchObject({ message: 'A did not let this device in.' })
+  expect(n.id).toBe(before)
+  expect((await a.status()).members).toHaveLength(2)
+  const again = await n.pairing.add({ ref: null, address, code: code ?? '', bring: false })
+  expect(again.ok).toBe(false)
+})
+
+test('a newcomer with notes is asked first whether they come along, and the code stays good', async () => {
+  const [a] = (await house.group('A', 'B')) as [Device, Device]
+  const n = await house.start('N')
+  applied(await n.notes.create({ body: 'of N' }, wait))
+  const { adding } = await asked(a, n)
+  expect(refusal(await adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  expect((await a.pairing.state()).state).toBe('waiting')
+})
+
+async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
+  const before = n.id
+  const { adding } = await asked(a, n, true)
+  await Promise.race([until('somebody is asked', isAsked(a)), adding.then(value)])
+  await a.pairing.answer(true)
+  expect(value(await adding).deviceId).not.toBe(before)
+  await house.settled([a, n, ...others])
+}
+
+test('a device that is alone lets one in too, and listens only while it shows the code', async () => {
+  const [a, n] = [await house.start('A'), await house.start('N')]
+  await hosted(a)
+  expect(a.pairing.port).not.toBe(null)
+  await a.pairing.close()
+  await until('the port is closed', () => a.pairing.port === null)
+  await letIn(a, n)
+})
+
+test('nor does it listen for ever after a stranger has used its code up', async () => {
+  const timers: (() => void)[] = []
+  const after: Clock['after'] = (ms, call) => {
+    if (ms === windowMs) timers.push(call)
+    return systemClock.after(ms, call)
+  }
+  const a = await house.start('A', undefined, { clock: { ...systemClock, after } })
+  const n = await house.start('N')
+  const { code, address } = await hosted(a)
+  const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
+  for (let tries = 0; tries < 3; tries++) await n.pairing.add(wrong)
+  await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
+  timers.at(-1)?.()
+  await until('the port is closed', () => a.pairing.port === null)
+  expect((await a.pairing.state()).state).toBe('burnt')
+})
+
+test('a device without a leader lets nobody in', async () => {
+  const [a, b] = (await house.group('A', 'B')) as [Device, Device]
+  await house.stop(b)
+  await until('A has no leader', async () => (await a.status()).cluster.leaderId === null)
+  expect(refusal(await a.pairing.host())).toMatchObject({ kind: 'not-now' })
+})
+
+test('a removed device that cannot be reached comes back by the code of a member, and adds nobody', async () => {
+  const [a, b] = (await house.group('A', 'B')) as [Device, Device]
+  value(await a.group.remove(b.id, null))
+  await until('B knows', async () => (await b.status()).device.role === 'removed')
+  const n = await house.start('N')
+  const { code, address } = value(await n.pairing.open())
+  const adding = await b.pairing.add({ ref: null, address, code: code ?? '', bring: true })
+  expect(refusal(adding)).toMatchObject({ kind: 'removed' })
+  expect((await n.pairing.state()).state).toBe('waiting')
+  await letIn(a, b)
+})
+
+async function pairWithBackup() {
+  const [dir, backup] = [await house.newDir(), await house.newDir()]
+  const a = await house.start('A')
+  const b = await house.start('B', dir)
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  await cp(dir, backup, { recursive: true })
+  return { a, b: await house.start('B', dir), dir, backup }
+}
+
+test('so does one that was restored from a backup, after the other has recovered', async () => {
+  const { a, b: original, dir, backup } = await pairWithBackup()
+  const { id } = applied(await a.notes.create({ body: 'after the backup' }, wait))
+  await house.settled([a, original])
+  await house.stop(original)
+  await rm(dir, { recursive: true })
+  await cp(backup, dir, { recursive: true })
+  const b = await house.start('B', dir)
+  await until('B stands still', async () => (await b.status()).trouble?.includes('older copy'))
+  await until('A may', async () => (await a.group.recovering()).allowed)
+  value(await a.group.recover('A'))
+  await letIn(a, b)
+  expect(await textOf(b, id)).toBe('after the backup')
+})
+
+test('so does one that a Recover left behind, and its notes are asked about', async () => {
+  const dir = await house.newDir()
+  const a = await house.start('A')
+  let b = await house.start('B', dir)
+  await house.pair(a, b)
+  await house.settled([a, b])
+  await house.stop(b)
+  await until('A may', async () => (await a.group.recovering()).allowed)
+  value(await a.group.recover('A'))
+  await house.settled([a])
+  b = await house.start('B', dir)
+  const { id } = value(await b.notes.create({ body: 'of B' }, { ms: 0 }))
+  expect(refusal(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  await letIn(a, b)
+  await until('its note came along', async () => (await textOf(a, id)) === 'of B')
+})
+
+test('a copy that types the code of a member comes in as a new device, and its original stays', async () => {
+  const { a, b, backup } = await pairWithBackup()
+  applied(await a.notes.create({ body: 'after the copy' }, wait))
+  await house.settled([a, b])
+  const copy = await house.start('B', backup, { listen: { host: '127.0.0.2', port: 0 } })
+  await until('the copy knows', async () => (await copy.status()).trouble?.includes('copy'))
+  await letIn(a, copy, b)
+  const { id } = applied(await b.notes.create({ body: 'of the original' }, wait))
+  await until('it is on the copy', async () => (await textOf(copy, id)) === 'of the original')
+})
+
+test('a code of its own is void once a device has typed that of a member', async () => {
+  const [a, n] = [await house.start('A'), await house.start('N')]
+  const { code, address } = value(await n.pairing.open())
+  const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }
+  for (let tries = 0; tries < 3; tries++) await a.pairing.add(wrong)
+  await until('it is void', async () => (await n.pairing.state()).state === 'burnt')
+  await letIn(a, n)
+  expect(refusal(await a.pairing.add(wrong)).message).not.toContain('Wrong codes were tried')
+})
+
+test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {
+  const [a, b] = [await house.start('A'), await house.start('B')]
+  const [ofA, ofB] = [await hosted(a), await hosted(b)]
+  const type = (on: Device, { code, address }: typeof ofA) =>
+    on.pairing.add({ ref: null, address, code: code ?? '', bring: true })
+  let isOver = false
+  const both = Promise.all([type(a, ofB), type(b, ofA)]).finally(() => {
+    isOver = true
+  })
+  await until('both have an answer', async () => {
+    await Promise.all([a.pairing.answer(true), b.pairing.answer(true)])
+    return isOver
+  })
+  const joined = (await both).filter(({ ok }) => ok).length
+  expect(joined).toBeLessThan(2)
+  for (const device of [a, b]) {
+    applied(await device.notes.create({ body: 'it goes on' }, wait))
+    expect((await device.status()).members).toHaveLength(1 + joined)
+  }
+})
+
+test('a code of a member that wrong tries have used up says so, and the next one is long, also after a restart', async () => {
+  const dir = await house.newDir()
+  const a = await house.start('A', dir)
+  const [b, n] = [await house.start('B'), await house.start('N')]
+  await house.pair(a, b)
+  await house.settled([a, b])
+  const { code, address } = await hosted(a)
+  const type = (typed: string) => n.pairing.add({ ref: null, address, code: typed, bring: false })
+  for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
+  await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
+  expect((await a.pairing.state()).detail).toContain('from 127.0.0.1. If that was not you')
+  expect(refusal(await type(code ?? '')).message).toContain('Wrong codes were tried')
+  await house.stop(a)
+  const again = await house.start('A', dir)
+  await house.settled([again, b])
+  expect((await hosted(again)).code).toHaveLength(10)
+})

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest'
+import { arrival, arrivalLookMs } from '../../src-main/pairing/join-progress.ts'
+import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
+import { joiningWords } from '../../src-shared/ipc/joining-words.ts'
+import { HandClock } from '../net/hand-clock.ts'
+
+const idleMs = 60_000
+const total = 100
+
+function scene() {
+  const clock = new HandClock()
+  const told: JoiningProgress[] = []
+  let now: JoiningProgress | null = null
+  let end: boolean | null = null
+  let join: () => void = () => undefined
+  const joined = new Promise<void>((resolve) => {
+    join = resolve
+  })
+  const tell = (progress: JoiningProgress) => told.push(progress)
+  void arrival({ clock, over: joined, idleMs, look: () => now, tell }).then((isHere) => {
+    end = isHere
+  })
+  return {
+    clock,
+    told,
+    join,
+    comes: (done: number) => {
+      now = { unit: 'bytes', done, total }
+    },
+    ended: async () => {
+      for (let turn = 0; turn < 10; turn++) await Promise.resolve()
+      return end
+    },
+  }
+}
+
+test('a slow line may take as long as it needs, and every step is told once', async () => {
+  const { clock, told, comes, ended, join } = scene()
+  for (let done = 1; done <= 5; done++) {
+    comes(done)
+    clock.advance(idleMs - arrivalLookMs)
+  }
+  expect(told.map(({ done }) => done)).toEqual([1, 2, 3, 4, 5])
+  expect(await ended()).toBe(null)
+  join()
+  expect(await ended()).toBe(true)
+  expect(clock.alarms).toBe(0)
+})
+
+test('it is given up when nothing has come in for a minute, at the beginning or in the middle', async () => {
+  for (const before of [0, 3]) {
+    const { clock, comes, ended } = scene()
+    if (before > 0) comes(before)
+    clock.advance(arrivalLookMs)
+    clock.advance(idleMs - arrivalLookMs * 2)
+    expect(await ended()).toBe(null)
+    clock.advance(arrivalLookMs * 2)
+    expect(await ended()).toBe(false)
+    expect(clock.alarms).toBe(0)
+  }
+})
+
+test('the figures are in words that a person reads', () => {
+  const words = (unit: JoiningProgress['unit'], done: number, all: number) =>
+    joiningWords({ unit, done, total: all })
+  expect(words('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')
+  expect(words('bytes', 12_345_678, 23_000_000)).toBe('12.3 of 23.0 MB')
+  expect(words('bytes', 0, 999_999)).toBe('0 of 1000 KB')
+  expect(words('bytes', 250_000, 1_000_000)).toBe('0.3 of 1.0 MB')
+})

@@ -1,0 +1,45 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { afterEach, expect, test } from 'vitest'
+import { NodeDisk } from '../../src-main/host/node-disk.ts'
+import { arrivalLookMs } from '../../src-main/pairing/join-progress.ts'
+import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import { Household, until } from '../app/support/devices.ts'
+import { fillDirectory } from '../support/filled-directory.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+/** More than a log keeps without a snapshot. */
+const filling = { notes: 1_000, entries: 6_000, unitsPerNote: 2_000 }
+
+/** What comes in as a snapshot takes its time, however quick the machine is. */
+class SlowDisk extends NodeDisk {
+  override async write(name: string, at: number, bytes: Uint8Array): Promise<number> {
+    if (name.includes('snap/')) await wait(arrivalLookMs / 2)
+    return super.write(name, at, bytes)
+  }
+}
+
+test('a device that is being added says how much of the notes is here, and then that it is in', async () => {
+  const dir = await house.newDir()
+  await fillDirectory(dir, filling)
+  const full = await house.start('Full', dir)
+  const own = await house.newDir()
+  const newcomer = await house.start('New', own, { disk: new SlowDisk(own) })
+  const seen: PairingState[] = []
+  newcomer.hear((event) => {
+    if (event.name === 'pairing') seen.push(event.event)
+  })
+  await house.pair(full, newcomer)
+  const figures = seen.flatMap(({ state, progress }) => (state === 'joining' && progress) || [])
+  expect(figures.length).toBeGreaterThan(0)
+  for (const { done, total } of figures) expect(done).toBeLessThanOrEqual(total)
+  expect(figures[0]?.total).toBeGreaterThan(filling.notes)
+  await until('it says so', async () => (await newcomer.pairing.state()).state === 'joined')
+  expect((await newcomer.pairing.state()).progress).toBe(null)
+  expect((await newcomer.pairing.close()).state).toBe('closed')
+  expect(await newcomer.notes.all()).toHaveLength(filling.notes)
+})

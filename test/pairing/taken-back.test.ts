@@ -1,0 +1,90 @@
+import { afterEach, expect, test } from 'vitest'
+import { DiskFailed } from '../../src-main/disk/disk.ts'
+import { NodeDisk } from '../../src-main/host/node-disk.ts'
+import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { HastyClock } from '../app/support/hasty-clock.ts'
+
+let house = new Household()
+afterEach(async () => {
+  await house.close()
+  house = new Household()
+})
+
+/** Its joining gets no further than this disk lets it. */
+class HoldingDisk extends NodeDisk {
+  letGo: () => void = () => undefined
+  error: Error | null = null
+  readonly #free = new Promise<void>((resolve) => {
+    this.letGo = resolve
+  })
+
+  override async makeDir(dir: string): Promise<void> {
+    if (dir === 'joining' && this.error !== null) throw this.error
+    if (dir === 'joining') await this.#free
+    return super.makeDir(dir)
+  }
+}
+
+async function scene() {
+  const clock = new HastyClock()
+  const host = await house.start('Laptop', undefined, { clock })
+  const dir = await house.newDir()
+  const disk = new HoldingDisk(dir)
+  const newcomer = await house.start('NAS', dir, { disk })
+  const { code, address } = value(await newcomer.pairing.open())
+  const add = () => host.pairing.add({ ref: null, address, code: code ?? '', bring: true })
+  return { clock, host, disk, newcomer, add }
+}
+
+const present = async (device: Awaited<ReturnType<typeof scene>>['host']) =>
+  (await device.status()).members.filter(({ removed }) => !removed).map(({ name }) => name)
+
+test('a device that was added and says nothing for two minutes is taken out again, and keeps its own group when it learns of that', async () => {
+  const { clock, host, disk, newcomer, add } = await scene()
+  const adding = add()
+  await until('it is added', async () => (await present(host)).length === 2)
+  clock.hurry(50)
+  expect(refusal(await adding)).toMatchObject({
+    kind: 'not-now',
+    message: expect.stringMatching('taken back'),
+  })
+  clock.hurry(1)
+  expect(await present(host)).toEqual(['Laptop'])
+  disk.letGo()
+  const { id } = applied(await newcomer.notes.create({ body: 'written since' }, wait))
+  // Alone again the first device listens nowhere; with a third one it does.
+  await house.pair(host, await house.start('Desktop'))
+  await until('it learns of it', async () =>
+    /took that back/.test((await newcomer.pairing.state()).detail ?? ''),
+  )
+  expect(await present(newcomer)).toEqual(['NAS'])
+  expect(await textOf(newcomer, id)).toBe('written since')
+  expect((await newcomer.status()).device.role).toBe('leader')
+})
+
+test('a device that cannot join says so, and is taken out at once', async () => {
+  const { host, disk, newcomer, add } = await scene()
+  disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
+  expect(refusal(await add())).toMatchObject({
+    kind: 'not-now',
+    message: expect.stringMatching('taken back'),
+  })
+  expect(await present(host)).toEqual(['Laptop'])
+  await until('it has given up', async () => (await newcomer.pairing.state()).state !== 'joining')
+  expect(await newcomer.pairing.state()).toMatchObject({
+    state: 'failed',
+    detail: expect.stringMatching('cannot join'),
+  })
+  applied(await newcomer.notes.create({ body: 'it goes on' }, wait))
+})
+
+test('a device that is being added adds none', async () => {
+  const { disk, newcomer, add } = await scene()
+  const third = value(await (await house.start('Desktop')).pairing.open())
+  const adding = add()
+  await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
+  const ask = { ref: null, address: third.address, code: third.code ?? '', bring: true }
+  expect(refusal(await newcomer.pairing.add(ask)).message).toContain('adds none')
+  disk.letGo()
+  value(await adding)
+})

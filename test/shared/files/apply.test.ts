@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest'
+import type { FileCommand } from '../../../src-shared/files/command.ts'
+import { addressOf, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import { applyEntry, applyMembers } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import {
+  encodeState,
+  finishReading,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import {
+  freeze,
+  type NotesState,
+  newState,
+  recount,
+} from '../../../src-shared/notes/replicated/state.ts'
+
+const at = '2026-05-01T10:00:00.000Z'
+const later = '2026-05-01T10:00:01.000Z'
+const [one, other] = ['a'.repeat(64), 'b'.repeat(64)]
+
+function named(path: string, hash = one, source = ''): NamedFile {
+  return { source, path, hash, size: 3, type: 'image/png' }
+}
+
+function add(...files: NamedFile[]): FileCommand {
+  return { kind: 'files.add', client: '1', at, files }
+}
+
+function world() {
+  const state = newState()
+  let index = 0
+  const give = (command: FileCommand) => {
+    const entries = encodeCommand(command)
+    if (!entries.ok) throw new Error('too long')
+    const applied = applyEntry(state, entries.value[0], { index: ++index, term: 1 })
+    return applied.kind === 'files' ? applied.result : applied
+  }
+  return { state, give, shown: () => shown(state) }
+}
+
+function shown(state: NotesState): string[] {
+  return [...state.files.values()].map(
+    (file) => `${addressOf(file)} ${file.hash[0]} ${file.state} ${file.changedAt}`,
+  )
+}
+
+test('[F1] a name belongs to one content, whatever its case', () => {
+  const { give, shown } = world()
+  expect(give(add(named('Über/Photo.PNG')))).toMatchObject({ kind: 'applied', index: 1 })
+  give({ ...add(named('über/photo.png', other), named('new.png', other)), at: later })
+  expect(shown()).toEqual(['Über/Photo.PNG a kept 1', 'new.png b kept 2'])
+})
+
+test('two folders that were brought in may use one path for two pictures', () => {
+  const { give, shown } = world()
+  give(add(named('image.png', one, 'Vault'), named('image.png', other, 'Work')))
+  expect(shown()).toEqual(['Vault/image.png a kept 1', 'Work/image.png b kept 1'])
+})
+
+test('[F2] a file is deleted and brought back only by whoever saw it as it is', () => {
+  const { state, give, shown } = world()
+  give(add(named('photo.png')))
+  const mark = { kind: 'files.mark', client: '2', at, source: '', path: 'photo.png' } as const
+  expect(give({ ...mark, base: 0, as: 'trashed' })).toEqual({ kind: 'stale' })
+  give({ ...mark, base: 1, as: 'trashed' })
+  expect(shown()).toEqual(['photo.png a trashed 3'])
+  give({ ...add(named('photo.png')), client: '3' })
+  expect(shown(), 'an addition brings nothing back').toEqual(['photo.png a trashed 3'])
+  give({ ...mark, base: 3, as: 'kept' })
+  expect(give({ ...mark, base: 3, as: 'trashed' })).toEqual({ kind: 'stale' })
+  expect(state.files.get(fileKey(named('PHOTO.png')))?.state).toBe('kept')
+  expect(give({ ...mark, path: 'other.png', base: 3, as: 'trashed' })).toEqual({ kind: 'no-file' })
+})
+
+test('[F3] a late copy of an addition does not bring back what was purged since; a new one does', () => {
+  const { give, shown } = world()
+  const first = add(named('photo.png'))
+  give(first)
+  give({ ...first, kind: 'files.mark', source: '', path: 'photo.png', base: 1, as: 'purged' })
+  give(first)
+  expect(shown()).toEqual(['photo.png a purged 2'])
+  give({ ...add(named('photo.png', other)), at: later })
+  expect(shown()).toEqual(['photo.png b kept 4'])
+})
+
+test('names that no file system takes are refused for all, and the whole command with them', () => {
+  const { give, shown } = world()
+  const long = `${'ä'.repeat(128)}.png`
+  const odd = ['', '/a.png', 'a//b.png', '../a.png', 'a/.', 'a\\b.png', 'a\nb.png', '\ud800', long]
+  for (const path of odd) {
+    expect(give(add(named('fine.png'), named(path))), path).toMatchObject({ kind: 'invalid' })
+  }
+  expect(give(add(named('a.png', 'none')))).toMatchObject({ kind: 'invalid' })
+  expect(give(add(named('a.png', one, 'a/b')))).toMatchObject({ kind: 'invalid' })
+  expect(give(add({ ...named('a.png'), size: 2 ** 32 + 1 }))).toMatchObject({ kind: 'invalid' })
+  expect(shown()).toEqual([])
+  expect(give(add({ ...named('ä'.repeat(127)), size: 2 ** 32 }))).toMatchObject({ kind: 'applied' })
+})
+
+test('a device that was removed names nothing any more', () => {
+  const { state, give, shown } = world()
+  const context = { id: '1', name: null, addresses: null, pin: null, by: '2' }
+  applyMembers(state, { added: [], removed: ['1'], kept: [] }, context, 1)
+  expect(give(add(named('photo.png')))).toEqual({ kind: 'removed' })
+  expect(shown()).toEqual([])
+})
+
+test('[S2] the names come back from a snapshot, and the digest covers them', () => {
+  const { state, give } = world()
+  const before = digestHex(state.digest)
+  give(add(named('photo.png'), named('b.png', other, 'Vault')))
+  expect(digestHex(state.digest)).not.toBe(before)
+  const reading = snapshotReader()
+  for (const { bytes } of encodeState(freeze(state)))
+    expect(readRecord(reading, bytes).ok).toBe(true)
+  const read = finishReading(reading)
+  expect(read.ok && [...read.value.files]).toEqual([...state.files])
+  const counting = recount(freeze(state))
+  let step = counting.next()
+  while (!step.done) step = counting.next()
+  expect(step.value).toBe(true)
+})

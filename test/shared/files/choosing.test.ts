@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { marked, numbered, portableFileName } from '../../../src-shared/files/choosing.ts'
+import { fileFault } from '../../../src-shared/files/file.ts'
+
+test.each([
+  ['photo.png', 'photo.png'],
+  ['Urlaub 2026 (1).JPG', 'Urlaub 2026 (1).JPG'],
+  ['../../etc/passwd', 'etc passwd'],
+  ['C:\\temp\\a.png', 'C temp a.png'],
+  ['a\nb\0c.png', 'a b c.png'],
+  ['con.png', 'con_.png'],
+  ['con.tar.gz', 'con_.tar.gz'],
+  ['LPT1', 'LPT1_'],
+  ['.png', 'png'],
+  ['. .', 'file'],
+  ['', 'file'],
+  ['\ud800.png', 'png'],
+])('%j becomes %j', (given, name) => {
+  expect(portableFileName(given)).toBe(name)
+})
+
+test('the longest name keeps its ending, and fits with a number too', () => {
+  const name = portableFileName(`${'語'.repeat(300)}.jpeg`)
+  const path = marked(
+    numbered(name, () => false),
+    'f'.repeat(64),
+  )
+  const file = { source: '', path, hash: 'f'.repeat(64), size: 1, type: 'image/jpeg' }
+  expect([name.endsWith('.jpeg'), fileFault(file)]).toEqual([true, null])
+})
+
+test('a name that is taken gets the first number that is free', () => {
+  const taken = ['photo.png', 'photo-2.png']
+  expect(numbered('photo.png', (name) => taken.includes(name))).toBe('photo-3.png')
+  expect(numbered('notes', () => false)).toBe('notes')
+})

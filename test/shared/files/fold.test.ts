@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { folded } from '../../../src-shared/files/fold.ts'
+
+test('a letter and its other case are one, as this runtime knows them', () => {
+  const odd: string[] = []
+  // No letter behind these has a case.
+  for (let code = 0; code < 0x1f000; code++) {
+    if (code >= 0xd800 && code < 0xe000) continue
+    const letter = String.fromCodePoint(code)
+    const [upper, lower] = [letter.toUpperCase(), letter.toLowerCase()]
+    if ([...upper].length > 1 || [...lower].length > 1) continue
+    const isOne = folded(upper) === folded(letter) && folded(lower) === folded(letter)
+    if (!isOne) odd.push(code.toString(16))
+  }
+  expect(odd).toEqual([])
+})
+
+test('what has no case stays, and folding twice is folding once', () => {
+  expect(folded('Straße 東京 📷 №5.PNG')).toBe('straße 東京 📷 №5.png')
+  for (const name of ['ΣΑΣ', 'ǅ', 'İstanbul', 'K']) expect(folded(folded(name))).toBe(folded(name))
+})

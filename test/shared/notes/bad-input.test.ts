@@ -1,0 +1,149 @@
+/** What no well-behaved device sends: refused, and alike on every device, whichever way it came by its state. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { type Applied, applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import {
+  sectionsMax,
+  tagsMax,
+  titleLengthMax,
+} from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  deepDigest,
+  encodeState,
+  finishReading,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { freeze, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { at, change, create, noteId, one, two } from './commands.ts'
+
+const body = 'one 👍 two\r\nthree\u0000'
+
+/** One device that was there from the first entry on, and one that got a snapshot. */
+function devices(): readonly [NotesState, NotesState] {
+  const witness = newState()
+  const made = encodeCommand(create({ body }))
+  if (!made.ok) throw new Error('it fits')
+  applyEntry(witness, made.value[0], { index: 1, term: 1 })
+  const reading = snapshotReader()
+  for (const { bytes } of encodeState(freeze(witness))) readRecord(reading, bytes)
+  const late = finishReading(reading)
+  if (!late.ok) throw new Error('the snapshot is whole')
+  return [witness, late.value]
+}
+
+function tuple(...fields: readonly unknown[]): Uint8Array {
+  const json = toUtf8(JSON.stringify(fields))
+  const entry = new Uint8Array(1 + json.length)
+  entry[0] = 1
+  entry.set(json, 1)
+  return entry
+}
+
+const changing = (changes: unknown, base: unknown = 1, seq: unknown = 2) =>
+  tuple('change', noteId, one, seq, at, base, changes)
+
+/** What came of it, without what says on which device. */
+function outcome(applied: Applied): unknown {
+  return applied.kind === 'note' ? [applied.kind, applied.result] : applied
+}
+
+function sameOnAll(entry: Uint8Array): unknown {
+  const [witness, late] = devices()
+  const place = { index: 2, term: 1 }
+  const results = [witness, late].map((state) => outcome(applyEntry(state, entry, place)))
+  expect(results[1]).toEqual(results[0])
+  expect(digestHex(late.digest)).toBe(digestHex(witness.digest))
+  expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(witness)))
+  return results[0]
+}
+
+const text = body.length
+
+test.each([
+  ['too short for the text', [text - 1, [0, 'x']]],
+  ['past the end', [text + 1, [0, 'x']]],
+  ['a deletion past the end', [[text + 1]]],
+  ['the largest numbers there are', [Number.MAX_SAFE_INTEGER, [1], Number.MAX_SAFE_INTEGER]],
+  ['into a surrogate pair', [5, [0, 'x'], text - 5]],
+  ['half of a pair taken out', [4, [1], text - 5]],
+])('a change that does not fit (%s) is refused everywhere and counts for nothing', (_, changes) => {
+  expect(sameOnAll(changing(changes))).toMatchObject(['note', { kind: 'invalid' }])
+})
+
+test.each([
+  ['a fraction', [1.5, [0, 'x']]],
+  ['a negative length', [-1, [0, 'x']]],
+  ['a length that is a text', ['4', [0, 'x']]],
+  ['a length that no number is', [Number.NaN]],
+  ['half of a pair put in', [text, [0, '\ud83d']]],
+  ['a line feed within a line', [text, [0, 'a\nb']]],
+  ['sections in sections', [[0, ['x']]]],
+  ['an object', { 0: 4, length: 1 }],
+  ['nothing', null],
+  ['more sections than there may be', Array.from({ length: sectionsMax + 1 }, () => [0, 'x'])],
+])('what is no change set (%s) is skipped by everyone alike', (_, changes) => {
+  expect(sameOnAll(changing(changes))).toMatchObject({ kind: 'malformed' })
+})
+
+test.each([
+  ['a base that is still to come', changing([text, [0, 'x']], 2 ** 40), 'stale'],
+  ['a number that is still to come', changing([text, [0, 'x']], 1, 2 ** 40), 'gap'],
+  ['a number that was used', changing([text, [0, 'x']], 1, 1), 'duplicate'],
+  ['a note of nobody', tuple('trash', 'f'.repeat(32), two, 1, at), 'no-note'],
+  ['a second creation', tuple('create', noteId, two, 1, at, null, '', [], {}, null), 'invalid'],
+  [
+    'too long a title',
+    tuple('title', noteId, one, 2, at, 'x'.repeat(titleLengthMax + 1), null),
+    'invalid',
+  ],
+  ['a title with a line break', tuple('title', noteId, one, 2, at, 'a\u2028b', null), 'invalid'],
+  [
+    'too many tags',
+    tuple(
+      'tags',
+      noteId,
+      one,
+      2,
+      at,
+      Array.from({ length: tagsMax + 1 }, (_, n) => `t${n}`),
+      [],
+    ),
+    'invalid',
+  ],
+])('%s is answered alike everywhere, and changes nothing', (_, entry, kind) => {
+  expect(sameOnAll(entry)).toMatchObject(['note', { kind }])
+})
+
+test('a time of any kind is data: from the far future it is applied like any other', () => {
+  const entry = tuple('change', noteId, one, 2, '9999-12-31T23:59:59.999Z', 1, [text, [0, '!']])
+  expect(sameOnAll(entry)).toMatchObject(['note', { kind: 'applied', rev: 2 }])
+})
+
+test('whatever the fields of a command are made into, all devices answer alike and none falls over', () => {
+  const sound = JSON.parse(
+    JSON.stringify([
+      'change',
+      noteId,
+      one,
+      2,
+      at,
+      1,
+      change({ changes: [text, [0, 'x']] }).changes,
+    ]),
+  ) as unknown[]
+  const odd = fc.oneof(
+    fc.jsonValue({ maxDepth: 3 }),
+    fc.constantFrom(null, -1, 1.5, 2 ** 53, '', '\u0000', '\ud800', [], {}, [[]], '__proto__'),
+  )
+  fc.assert(
+    fc.property(fc.nat(sound.length - 1), odd, fc.boolean(), (place, value, isCut) => {
+      const fields = isCut ? sound.slice(0, place) : sound.with(place, value)
+      sameOnAll(tuple(...fields))
+    }),
+    { numRuns: 500 },
+  )
+})

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { toAgreed, toScreen } from '../../../src-shared/notes/editing/cursors.ts'
+import { create, Log, one, two } from './commands.ts'
+import { Desk } from './desk.ts'
+
+function shared(body: string): [Desk, Desk] {
+  const log = new Log()
+  log.apply(create({ client: '1', body }))
+  return [Desk.open(log, one), Desk.open(log, two)]
+}
+
+const caret = (at: number) => ({ anchor: at, head: at })
+
+/** Where a caret behind the words stands on the other's screen, as the text there with a bar in it. */
+function shownOn(desk: Desk, from: Desk, words: string): string | null {
+  const at = from.text.indexOf(words) + words.length
+  const agreed = toAgreed(from.document, from.document.version, [caret(at)])
+  const shown = agreed === null ? null : toScreen(desk.document, from.client, agreed)
+  const head = shown?.[0]?.head
+  return head === undefined ? null : `${desk.text.slice(0, head)}|${desk.text.slice(head)}`
+}
+
+test('a cursor stands behind the same words on the other screen, whatever is pending on either', () => {
+  const [here, there] = shared('one two three')
+  expect(shownOn(there, here, 'two')).toBe('one two| three')
+  here.type('one', ' HERE')
+  there.type('two', ' THERE')
+  expect(shownOn(there, here, 'two')).toBe('one two| THERE three')
+  expect(shownOn(here, there, 'two')).toBe('one HERE two| three')
+})
+
+test('so it does when several commands wait, one on top of the other', () => {
+  const [here, there] = shared('one two three')
+  here.type('one', ' and a half').send()
+  here.type('', '', 9)
+  expect(here.text).toBe(' half two three')
+  expect(shownOn(there, here, 'half two')).toBe('one two| three')
+})
+
+test('inside of words that only its own device has, it stands where they will come', () => {
+  const [here, there] = shared('one two')
+  here.type('one', ' more')
+  expect(shownOn(there, here, 'one mo')).toBe('one| two')
+})
+
+test('once the words are agreed, whoever typed them stands behind them', () => {
+  const [here, there] = shared('one two')
+  const agreed = toAgreed(here.document, here.document.version, [caret(3)])
+  here.type('one', ' more').settle()
+  there.catchUp()
+  const shown = agreed === null ? null : toScreen(there.document, here.client, agreed)
+  expect(shown).toEqual([caret('one more'.length)])
+  const asAnother = agreed === null ? null : toScreen(there.document, '9', agreed)
+  expect(asAnother).toEqual([caret('one'.length)])
+})
+
+test('both ends of a selection are carried, and its direction with them', () => {
+  const [here, there] = shared('one two three')
+  there.type('', '> ')
+  const selection = { anchor: 7, head: 4 }
+  const agreed = toAgreed(here.document, here.document.version, [selection])
+  if (agreed === null) throw new Error('a known version')
+  expect(toScreen(there.document, here.client, agreed)).toEqual([{ anchor: 9, head: 6 }])
+})
+
+test('a revision that is ahead of this device, or forgotten here, has no place yet', () => {
+  const [here, there] = shared('one')
+  here.type('one', ' two').settle()
+  const ahead = toAgreed(here.document, here.document.version, [caret(2)])
+  if (ahead === null) throw new Error('a known version')
+  expect(toScreen(there.document, here.client, ahead)).toBe(null)
+  there.catchUp()
+  expect(toScreen(there.document, here.client, ahead)).toEqual([caret(2)])
+  for (let n = 0; n < 70; n++) there.type('one', '.').settle()
+  expect(toScreen(there.document, here.client, ahead)).toBe(null)
+})
+
+test('a version that the device does not know is not guessed at, and a position past the end is the end', () => {
+  const [here] = shared('one')
+  expect(toAgreed(here.document, here.document.version + 1, [caret(1)])).toBe(null)
+  const past = toAgreed(here.document, here.document.version, [caret(99)])
+  if (past === null) throw new Error('a known version')
+  expect(toScreen(here.document, '9', { ...past, cursors: [caret(99)] })).toEqual([caret(3)])
+})

@@ -1,0 +1,75 @@
+/** What devices compare: nothing may differ in one state and not in its digest. */
+import { expect, test } from 'vitest'
+import {
+  noteImprint,
+  purgedImprint,
+  seriesImprint,
+} from '../../../src-shared/notes/replicated/digest.ts'
+import type { Note, Purged, Series } from '../../../src-shared/notes/replicated/note.ts'
+import { encodeNote } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { at, change, create, Log, noteId, one, originAt, two } from './commands.ts'
+
+/** How many imprints there are of the record and of it with each of the changes. */
+function kinds<T>(imprint: (record: T) => string, record: T, changes: Partial<T>[]): number {
+  const all = [record, ...changes.map((each) => ({ ...record, ...each }))]
+  return new Set(all.map((each) => Buffer.from(imprint(each)).toString())).size
+}
+
+test('a note', () => {
+  const log = new Log()
+  log.apply(create())
+  log.apply(change())
+  const { note } = log
+  const last = note.seqs[one]
+  if (last === undefined) throw new Error('it is counted')
+  const later = '2027-01-01T00:00:00.000Z'
+  const changes: Partial<Note>[] = [
+    { rev: 9 },
+    { index: 9 },
+    { title: 'T' },
+    { tags: ['x'] },
+    { fields: { pinned: true } },
+    { fields: { icon: 'x' } },
+    { fields: { icon: 'y' } },
+    { fields: { icon: 'y', pinned: true } },
+    { fields: { pinned: 'yes' } },
+    { trashed: true },
+    { createdAt: later },
+    { updatedAt: later },
+    { origin: originAt('a.md') },
+    { body: 'another length' },
+    { recent: [] },
+    { chain: 'f'.repeat(64) },
+    { fields: { notebook: 'N' } },
+    { kept: { rev: 2, text: 'f'.repeat(64) } },
+    ...[{ seq: 9 }, { at: later }, { rev: 9 }, { index: 9 }].map((each) => {
+      return { seqs: { [one]: { ...last, ...each } } }
+    }),
+    { seqs: { [two]: last } },
+  ]
+  expect(kinds(noteImprint, note, changes)).toBe(1 + changes.length)
+})
+
+test('the order in which devices wrote is in neither the digest nor the record', () => {
+  const log = new Log()
+  log.apply(create())
+  const last = log.note.seqs[one]
+  if (last === undefined) throw new Error('it is counted')
+  const [a, b] = ['9007199254740990', '9007199254740991'] // too large for JavaScript to sort them itself
+  const [first, second] = [
+    { ...log.note, seqs: { [a]: last, [b]: last } },
+    { ...log.note, seqs: { [b]: last, [a]: last } },
+  ]
+  expect(noteImprint(first)).toEqual(noteImprint(second))
+  expect(encodeNote(first)).toEqual(encodeNote(second))
+})
+
+test('a purge, and a long command of which a part has come', () => {
+  const purged: Purged = { id: noteId, index: 1, client: one, seq: 2 }
+  const others: Partial<Purged>[] = [{ index: 9 }, { client: two }, { seq: 9 }]
+  expect(kinds(purgedImprint, purged, others)).toBe(1 + others.length)
+  const part = new Uint8Array(1)
+  const series: Series = { client: one, noteId, seq: 1, series: at, of: 3, parts: [part] }
+  const parts: Partial<Series>[] = [{ seq: 9 }, { series: 'x' }, { of: 9 }, { parts: [part, part] }]
+  expect(kinds(seriesImprint, series, parts)).toBe(1 + parts.length)
+})

@@ -1,0 +1,197 @@
+/** Fields of a note: members keep and merge all of them, and each shows those that it knows. */
+import { expect, test } from 'vitest'
+import { toUtf8 } from '../../../src-shared/base/utf8.ts'
+import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
+import {
+  fieldFault,
+  iconLengthMax,
+  keptFields,
+  shownFields,
+} from '../../../src-shared/notes/fields.ts'
+import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import {
+  commandVersion,
+  decodeEntry,
+  encodeCommand,
+} from '../../../src-shared/notes/replicated/command-codec.ts'
+import type { Command } from '../../../src-shared/notes/replicated/command-tuple.ts'
+import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import type { FieldValue } from '../../../src-shared/notes/replicated/field-map.ts'
+import { fieldLengthMax, notebookLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  deepDigest,
+  encodeState,
+  finishReading,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { freeze, type NotesState, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { create, Log, noteId, one, setting, two } from './commands.ts'
+import { Desk } from './desk.ts'
+
+/** No app of today has it. */
+const unknown = 'colour'
+
+function set(field: string, value: FieldValue | null): Wish {
+  return { kind: 'set', field, value }
+}
+
+function shared(): readonly [Log, Desk, Desk] {
+  const log = new Log()
+  log.apply(create({ client: '1', body: 'x' }))
+  return [log, Desk.open(log, one), Desk.open(log, two)]
+}
+
+function entryOf(command: Command): Uint8Array {
+  const encoded = encodeCommand(command)
+  if (!encoded.ok) throw new Error('it fits')
+  return encoded.value[0]
+}
+
+function throughSnapshot(state: NotesState): NotesState {
+  const reading = snapshotReader()
+  for (const { bytes } of encodeState(freeze(state))) readRecord(reading, bytes)
+  const read = finishReading(reading)
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
+  return read.value
+}
+
+test.each(['notebook', unknown])(
+  'of two devices that set one field at once the one later in the log stays, and no text is touched: %s',
+  (field) => {
+    const [log, left, right] = shared()
+    left.type('x', ' and more')
+    left.wish(set(field, 'Kitchen')).settle()
+    right.wish(set(field, 'Garden')).settle()
+    left.catchUp()
+    for (const { document } of [left, right.catchUp()]) {
+      expect(document.note?.fields).toEqual({ [field]: 'Garden' })
+    }
+    expect(log.note).toMatchObject({ body: 'x and more', rev: 2 })
+    right.wish(set(field, null)).settle()
+    expect(log.note.fields).toEqual({})
+  },
+)
+
+test('what is set at once in two fields is all there, in one order', () => {
+  const [log, left, right] = shared()
+  left.wish(set('pinned', true)).settle()
+  right.wish(set(unknown, 'red')).wish(set('notebook', 'Garden')).settle()
+  expect(Object.entries(log.note.fields)).toEqual([
+    [unknown, 'red'],
+    ['notebook', 'Garden'],
+    ['pinned', true],
+  ])
+})
+
+test('setting what is set makes no command; one that comes all the same is counted and changes nothing', () => {
+  const [log, left, right] = shared()
+  left.wish(set('notebook', 'Kitchen')).settle()
+  right.catchUp().wish(set('notebook', 'Kitchen'))
+  expect(right.pending.commands).toEqual([])
+  const { chain, index } = log.note
+  log.apply(setting('notebook', 'Kitchen', { client: two, seq: 1 }))
+  log.apply(setting('valueOf', null, { client: two, seq: 2 }))
+  expect(log.note).toMatchObject({ chain, index, seqs: { [two]: { seq: 2 } } })
+})
+
+test('apply asks how long a value is, exactly, and nothing else', () => {
+  const [log] = shared()
+  let seq = 0
+  const kind = (value: FieldValue) => {
+    const { result } = log.apply(setting('notebook', value, { seq: seq + 1 }))
+    if (result.kind === 'applied') seq++
+    return result.kind
+  }
+  for (const value of ['', 'a\nb', 7, true, 'n'.repeat(fieldLengthMax)]) {
+    expect(kind(value)).toBe('applied')
+  }
+  expect(kind('n'.repeat(fieldLengthMax + 1))).toBe('invalid')
+  const long = create({
+    noteId: 'b'.repeat(32),
+    fields: { [unknown]: 'n'.repeat(fieldLengthMax + 1) },
+  })
+  expect(log.apply(long).result.kind).toBe('invalid')
+})
+
+test('the shape is asked where a value is proposed, exactly', () => {
+  const [, { document }] = shared()
+  const isTaken = (field: string, value: FieldValue) => wish(document, set(field, value), '').ok
+  expect(isTaken('notebook', 'n'.repeat(notebookLengthMax))).toBe(true)
+  const names = ['', ' x', 'x ', 'a\nb', 'a//b', '/a', '\ud800', 'n'.repeat(notebookLengthMax + 1)]
+  for (const name of [...names, 7]) expect(isTaken('notebook', name), String(name)).toBe(false)
+  expect(isTaken('pinned', 'yes')).toBe(false)
+  expect(() => Desk.create(new Log(), one, 'x', { fields: { notebook: ' x' } })).toThrow('notebook')
+})
+
+test('an icon is one character as a person counts them, and no more of a pile than the limit', () => {
+  const piled = (units: number) => `e${'\u0301'.repeat(units - 1)}`
+  for (const icon of [
+    null,
+    'A',
+    'ß',
+    '7',
+    '→',
+    '❤️',
+    '🇪🇪',
+    '1️⃣',
+    '👩🏽‍👩🏿‍👧🏻‍👦🏾',
+    'நி',
+    piled(iconLengthMax),
+  ]) {
+    expect(fieldFault('icon', icon), String(icon)).toBe(null)
+  }
+  const none = [
+    '',
+    ' ',
+    '\n',
+    '\u200b',
+    '\ud800',
+    'ab',
+    'a ',
+    '🌱🌱',
+    '🇪🇪🇪🇪',
+    piled(iconLengthMax + 1),
+    7,
+  ]
+  for (const icon of none) {
+    expect(fieldFault('icon', icon), String(icon)).toBe('an icon is one character')
+  }
+})
+
+test('what is unknown or has another shape is kept and not shown', () => {
+  const [log] = shared()
+  log.apply(setting('notebook', ' x', { seq: 1 }))
+  log.apply(setting(unknown, 'red', { seq: 2 }))
+  log.apply(setting('pinned', 'yes', { seq: 3 }))
+  expect(shownFields(log.note.fields)).toEqual(shownFields({}))
+  expect(log.note.fields).toEqual({ [unknown]: 'red', notebook: ' x', pinned: 'yes' })
+  const said = { pinned: true, notebook: 'Letters/Old' }
+  expect(shownFields(keptFields(said))).toMatchObject(said)
+  expect(keptFields({ pinned: false, notebook: null })).toEqual({})
+})
+
+test('a member passes on in its snapshot what it does not know, and all have one digest', () => {
+  const log = new Log()
+  const fields = { [unknown]: 'red', pinned: true }
+  const commands = [create({ fields }), setting('size', 7, { seq: 2 })]
+  const states = [newState(), newState()]
+  for (const [at, command] of commands.entries()) {
+    log.apply(command)
+    for (const state of states) applyEntry(state, entryOf(command), { index: at + 1, term: 1 })
+  }
+  const late = throughSnapshot(states[0] as NotesState)
+  applyEntry(late, entryOf(setting(unknown, 'blue', { seq: 3 })), { index: 3, term: 1 })
+  log.apply(setting(unknown, 'blue', { seq: 3 }))
+  expect(late.notes.get(noteId)).toEqual(log.note)
+  expect(log.note.fields).toEqual({ [unknown]: 'blue', pinned: true, size: 7 })
+  expect(digestHex(late.digest)).toBe(digestHex(log.state.digest))
+  expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(log.state)))
+})
+
+test('a rule that this version does not know is none in it: all skip it alike', () => {
+  const entry = entryOf(setting(unknown, 'red', { seq: 1 }))
+  const other = toUtf8(new TextDecoder().decode(entry.subarray(1)).replace('"last"', '"union"'))
+  const decoded = decodeEntry(Uint8Array.of(commandVersion, ...other))
+  expect(decoded).toMatchObject({ ok: false, error: { kind: 'malformed' } })
+})

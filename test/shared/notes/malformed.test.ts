@@ -1,0 +1,136 @@
+/** What is read from a log or a snapshot is right in every field, or it is none. */
+import { expect, test } from 'vitest'
+import { fromUtf8, toUtf8 } from '../../../src-shared/base/utf8.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { decodeEntry, encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import type { Command } from '../../../src-shared/notes/replicated/command-tuple.ts'
+import { entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import {
+  encodeNote,
+  encodeState,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { freeze, putMembers, putSeries } from '../../../src-shared/notes/replicated/state.ts'
+import {
+  at,
+  change,
+  command,
+  create,
+  Log,
+  noteId,
+  one,
+  originAt,
+  setting,
+  two,
+} from './commands.ts'
+
+/** The same value again and again, each time with one thing in it that is of the wrong kind. */
+function* spoiled(value: unknown): Iterable<unknown> {
+  yield typeof value === 'object' && value !== null ? 7 : {}
+  if (typeof value === 'number') yield* [-1, 0.5, `${value}`]
+  // A number that reads like a device's id is none; neither is any other word where an id or a time stands.
+  if (typeof value === 'string' && /^(\d+|[0-9a-f]{32}|\d{4}-.*Z)$/.test(value)) yield* [1001, 'x']
+  if (Array.isArray(value)) {
+    for (const [place, item] of value.entries()) {
+      for (const wrong of spoiled(item)) yield value.with(place, wrong)
+    }
+  } else if (typeof value === 'object' && value !== null) {
+    for (const [key, item] of Object.entries(value)) {
+      for (const wrong of spoiled(item)) yield { ...value, [key]: wrong }
+    }
+  }
+}
+
+const receipt = { base: 0, changes: [5, [0, '!']], over: [1, 1] } as const
+const from = originAt('a.md', true)
+const said = { noteId, client: one, seq: 2, at }
+
+const commands: readonly Command[] = [
+  create({ title: 'T', tags: ['x'], origin: from }),
+  change({ receipt }),
+  change({ resolves: { receipt: 3, as: 'both' } }),
+  { kind: 'note.title', ...said, title: 'T', before: 'S' },
+  { kind: 'note.tags', ...said, add: ['x'], remove: ['y'] },
+  ...[setting('pinned', true, said), setting('notebook', 'N', said), setting('icon', 'N', said)],
+  { kind: 'note.dates', ...said, createdAt: at, updatedAt: at },
+  { kind: 'note.resolve', ...said, receipt: 3, as: 'mine' },
+  { kind: 'note.forget', ...said, before: 2, text: 'f'.repeat(64) },
+  { kind: 'note.purge', ...said },
+  { kind: 'device.rename', id: two, name: 'Desk', base: 1, client: one, at },
+  { kind: 'device.voters', most: 5, base: 1, client: one, at },
+]
+
+function entryOf(command: Command): Uint8Array {
+  const encoded = encodeCommand(command)
+  if (!encoded.ok) throw new Error(encoded.error.kind)
+  return encoded.value[0]
+}
+
+test.each(commands.map((each) => [each.kind, each] as const))(
+  'a command with any field of the wrong kind, or one field more: %s',
+  (_, sound) => {
+    const entry = entryOf(sound)
+    const fields = JSON.parse(fromUtf8(entry.subarray(1)) ?? '') as unknown[]
+    const reads = (value: unknown) =>
+      decodeEntry(Uint8Array.of(entry[0] ?? 0, ...toUtf8(JSON.stringify(value)))).ok
+    expect(reads(fields)).toBe(true)
+    for (const wrong of [...spoiled(fields), [...fields, 0]]) {
+      expect(reads(wrong), JSON.stringify(wrong)).toBe(false)
+    }
+  },
+)
+
+test('a part of a long command with any field of the wrong kind, empty, or longer than a part may be', () => {
+  const entry = entryOf(create({ body: 'x'.repeat(entryBytesMax) }))
+  const end = entry.indexOf(0x0a)
+  const fields = JSON.parse(fromUtf8(entry.subarray(2, end)) ?? '') as unknown[]
+  const reads = (header: unknown, bytes = entry.subarray(end + 1)) =>
+    decodeEntry(Buffer.concat([Buffer.from(`\x01P${JSON.stringify(header)}\n`), bytes])).ok
+  expect(reads(fields)).toBe(true)
+  for (const wrong of [...spoiled(fields), fields.with(2, 0), fields.with(5, 10_000)]) {
+    expect(reads(wrong), JSON.stringify(wrong)).toBe(false)
+  }
+  expect([reads(fields, new Uint8Array(0)), reads(fields, entry)]).toEqual([false, false])
+})
+
+test('a record of a snapshot with any field of the wrong kind', () => {
+  const log = new Log()
+  for (const each of [create({ tags: ['x'], origin: from }), change()] as NoteCommand[])
+    log.apply(each)
+  log.apply(create({ noteId: 'b'.repeat(32) }))
+  log.apply({ ...command('note.purge', { seq: 2 }), noteId: 'b'.repeat(32) })
+  const series = { client: one, noteId, seq: 3, series: 'one of a kind', of: 3 }
+  putSeries(log.state, one, { ...series, parts: [Uint8Array.of(1), Uint8Array.of(2, 3)] })
+  const member = { id: one, name: 'Desk', addresses: ['h:1'], pin: 'f'.repeat(64), addedAt: 1 }
+  const gone = { changedAt: 4, removedAt: 4, removedBy: two, reads: 3 }
+  putMembers(log.state, new Map([[one, { ...member, ...gone }]]))
+  const made = { rev: 2, index: 2, client: one, at }
+  const full = encodeNote({
+    ...log.note,
+    title: 'T',
+    fields: { notebook: 'N' },
+    kept: { rev: 2, text: 'f'.repeat(64) },
+    receipts: [
+      { kind: 'text', ...made, ...receipt },
+      { kind: 'title', ...made, lost: 'S' },
+    ],
+  })
+  const records = [...encodeState(freeze(log.state)), full]
+  for (const { key, bytes } of records) {
+    const end = 6 + new DataView(bytes.buffer, bytes.byteOffset).getUint32(2)
+    const header: unknown = JSON.parse(fromUtf8(bytes.subarray(6, end)) ?? '')
+    const reads = (value: unknown): boolean => {
+      const json = toUtf8(JSON.stringify(value))
+      const record = Buffer.concat([bytes.subarray(0, 6), json, bytes.subarray(end)])
+      record.writeUInt32BE(json.length, 2)
+      return readRecord(snapshotReader(), record).ok
+    }
+    expect(reads(header)).toBe(true)
+    for (const wrong of spoiled(header)) {
+      expect(reads(wrong), `${key}: ${JSON.stringify(wrong)}`).toBe(false)
+    }
+  }
+  const noText = Buffer.concat([full.bytes, Uint8Array.of(0xff)])
+  expect(readRecord(snapshotReader(), noText).ok).toBe(false)
+})

@@ -1,0 +1,112 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { isWellFormed } from '../../../../src-shared/base/utf8.ts'
+import { movedPairsMax } from '../../../../src-shared/notes/editing/merging/blocks.ts'
+import { merge } from '../../../../src-shared/notes/editing/merging/merge.ts'
+import { tokensOf } from '../../../../src-shared/notes/editing/merging/tokens.ts'
+import { entries } from './entries.ts'
+import { everyday } from './everyday.ts'
+import { lists } from './lists.ts'
+import { markup } from './markup.ts'
+import { splits } from './splits.ts'
+import { tables } from './tables.ts'
+import { editedApart } from './texts.ts'
+
+test.each([...everyday, ...entries, ...markup, ...lists, ...splits, ...tables])(
+  '$name',
+  ({ base, one, other, is }) => {
+    expect(is).toContain(merge(base, one, other).text)
+    expect(is).toContain(merge(base, other, one).text)
+  },
+)
+
+test('a heading that both renamed: the committed name comes first, whatever the levels are', () => {
+  const [base, one, other] = ['# Plan\ntext\n', '# Trip\ntext\n', '## Journey\ntext\n']
+  expect(merge(base, one, other).text).toBe('# Trip\n## Journey\ntext\n')
+  expect(merge(base, other, one).text).toBe('## Journey\n# Trip\ntext\n')
+})
+
+test('any three texts give one that is well-formed, with no word that neither has', () => {
+  const text = fc.string({
+    unit: fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom(...' \n|-#[x].*`')),
+  })
+  fc.assert(
+    fc.property(text, text, text, (base, committed, own) => {
+      const merged = merge(base, committed, own).text
+      expect(isWellFormed(merged)).toBe(true)
+      const known = new Set([...wordsOf(committed), ...wordsOf(own)])
+      expect(wordsOf(merged).filter((word) => !known.has(word))).toEqual([])
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('what was written apart is all there, and what was written alike is there once', () => {
+  fc.assert(
+    fc.property(editedApart, ({ base, one, other }) => {
+      const merged = merge(base, one, other).text
+      const before = wordsOf(base)
+      const [words, otherWords] = [new Set(wordsOf(one)), new Set(wordsOf(other))]
+      const all = new Set(wordsOf(merged))
+      for (const word of all) expect(words.has(word) || otherWords.has(word), word).toBe(true)
+      for (const word of [...words, ...otherWords]) {
+        // Of a word that was there twice each may have taken out another one.
+        const isKept = words.has(word) && otherWords.has(word)
+        const count = before.filter((each) => each === word).length
+        if (count === 0 || (count === 1 && isKept)) expect(all.has(word), word).toBe(true)
+      }
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('it makes no difference to the words who came first', () => {
+  fc.assert(
+    fc.property(editedApart, ({ base, one, other }) => {
+      const [there, here] = [merge(base, one, other), merge(base, other, one)]
+      expect(new Set(wordsOf(there.text))).toEqual(new Set(wordsOf(here.text)))
+    }),
+    { numRuns: 500 },
+  )
+})
+
+test('what both changed alike is changed once', () => {
+  fc.assert(
+    fc.property(editedApart, ({ base, one }) => {
+      expect(merge(base, one, one)).toEqual({ text: one, places: [] })
+      expect(merge(base, one, base)).toEqual({ text: one, places: [] })
+      expect(merge(base, base, one)).toEqual({ text: one, places: [] })
+    }),
+  )
+})
+
+test('places name what both sides made of it, in order', () => {
+  fc.assert(
+    fc.property(editedApart, ({ base, one, other }) => {
+      const { text, places } = merge(base, one, other)
+      let at = 0
+      for (const { merged } of places) {
+        expect(merged.from).toBeGreaterThanOrEqual(at)
+        expect(merged.to).toBeLessThanOrEqual(text.length)
+        at = merged.to
+      }
+    }),
+    { numRuns: 500 },
+  )
+})
+
+function wordsOf(text: string): readonly string[] {
+  return tokensOf(text).flatMap(({ kind, text }) => (kind === 'word' ? [text] : []))
+}
+
+test('a line that was moved and written into is looked for among so many new ones, and else kept twice', () => {
+  const timesAmong = (length: number) => {
+    const news = Array.from({ length: length - 1 }, (_, n) => `- new${n}\n`).join('')
+    const stays = '- water all the plants\n'
+    const moved = `${stays}${news}- call the bank today\n`
+    return merge(`- call the bank\n${stays}`, moved, `- Call the bank\n${stays}`).text.match(
+      /bank/g,
+    )?.length
+  }
+  expect([timesAmong(movedPairsMax), timesAmong(movedPairsMax + 1)]).toEqual([1, 2])
+})

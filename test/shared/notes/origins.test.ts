@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import { decodeEntry, encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { notebookLengthMax, takenLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { Taken } from '../../../src-shared/notes/replicated/note.ts'
+import {
+  deepDigest,
+  encodeState,
+  finishReading,
+  readRecord,
+  snapshotReader,
+} from '../../../src-shared/notes/replicated/snapshot-codec.ts'
+import { freeze } from '../../../src-shared/notes/replicated/state.ts'
+import { command, create, Log } from './commands.ts'
+
+const taken: Taken = { source: 'vault', text: textHash('hello'), rev: 1 }
+const origin = { path: 'a/b.md', bom: true, taken }
+const placed = create({
+  origin,
+  fields: { notebook: 'a'.repeat(notebookLengthMax) },
+  createdAt: '2019-01-01T00:00:00.000Z',
+  updatedAt: '2020-01-01T00:00:00.000Z',
+})
+
+function through(state: Log['state']): Log['state'] {
+  const reading = snapshotReader()
+  for (const { bytes } of encodeState(freeze(state))) readRecord(reading, bytes)
+  const read = finishReading(reading)
+  if (!read.ok) throw new Error(JSON.stringify(read.error))
+  return read.value
+}
+
+test('a note says where it was before, through the log and through a snapshot', () => {
+  const encoded = encodeCommand(placed)
+  if (!encoded.ok) throw new Error('it fits')
+  expect(decodeEntry(encoded.value[0])).toMatchObject({ ok: true, value: { command: placed } })
+  const log = new Log()
+  expect(log.apply(placed).result.kind).toBe('applied')
+  const { fields, createdAt, updatedAt } = placed
+  expect(log.note).toMatchObject({ origin, fields, createdAt, updatedAt })
+  const again = { ...origin, taken: { ...taken, rev: 1, changes: [5, [0, '!']] as const } }
+  log.apply(command('note.origin', { seq: 2, origin: again }))
+  expect(log.note.origin).toEqual(again)
+  const late = through(log.state)
+  expect(late.notes.get(log.note.id)).toEqual(log.note)
+  expect(digestHex(late.digest)).toBe(digestHex(log.state.digest))
+  expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(log.state)))
+})
+
+test('what is said of a file is bounded, exactly', () => {
+  const said = (other: Partial<Taken>) => {
+    const log = new Log()
+    return log.apply(create({ origin: { ...origin, taken: { ...taken, ...other } } })).result.kind
+  }
+  expect(said({ changes: [[0, 'x'.repeat(takenLengthMax - 1)]] })).toBe('applied')
+  expect(said({ changes: [[0, 'x'.repeat(takenLengthMax)]] })).toBe('invalid')
+  for (const other of [{ rev: 0 }, { text: 'x' }, { source: '\ud800' }]) {
+    expect(said(other), JSON.stringify(other)).toBe('invalid')
+  }
+  const encoded = encodeCommand(
+    command('note.origin', {
+      seq: 2,
+      origin: {
+        ...origin,
+        taken: { ...taken, changes: [[0, '\u0001'.repeat(takenLengthMax - 1)]] },
+      },
+    }),
+  )
+  expect(encoded.ok && encoded.value).toHaveLength(1)
+})

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { placeAfter } from '../../../src-shared/notes/editing/places.ts'
+import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
+
+const length = 'one\ntwo\nthree\nfour'.length
+const on = (from: number, to: number, insert = ''): Changes => replacing(length, from, to, insert)
+
+test('what is put in at the edges of a place belongs to it, what replaced a neighbour does not', () => {
+  const place = { from: 4, to: 7 }
+  expect(placeAfter(place, on(4, 4, 'xx'))).toEqual({ from: 4, to: 9 })
+  expect(placeAfter(place, on(7, 7, 'xx'))).toEqual({ from: 4, to: 9 })
+  expect(placeAfter({ from: 10, to: 12 }, on(0, 2, 'x'))).toEqual({ from: 9, to: 11 })
+  expect(placeAfter(place, on(0, 4, 'xx'))).toEqual({ from: 2, to: 5 })
+  expect(placeAfter(place, on(7, 8, 'xx'))).toEqual({ from: 4, to: 7 })
+  expect(placeAfter(place, on(5, 6, ''))).toEqual({ from: 4, to: 6 })
+  expect(placeAfter(place, on(2, 9, 'xx'))).toEqual({ from: 4, to: 4 })
+})

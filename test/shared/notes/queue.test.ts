@@ -1,0 +1,175 @@
+/** The commands that wait on a device: what joins, what does not, and what a purge may take away. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
+import { mapBoth } from '../../../src-shared/notes/editing/mapping.ts'
+import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import {
+  addChanges,
+  composedWeightMax,
+  mapOver,
+  splitSectionsMax,
+  textAfter,
+} from '../../../src-shared/notes/editing/queue.ts'
+import { compose } from '../../../src-shared/notes/editing/text.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
+import {
+  type Changes,
+  lengthAfter,
+  misfit,
+  normalise,
+  type Section,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
+import { at, create, Log, noteId, one } from './commands.ts'
+import { Desk } from './desk.ts'
+
+const said = { noteId, client: one, seq: 1, at }
+
+function waiting(length: number): PendingNote {
+  return { noteId, base: 1, baseText: 'x'.repeat(length), commands: [], sentCount: 0 }
+}
+
+/** Puts something in behind each of so many units, and keeps one more. */
+function scattered(places: number): Changes {
+  const sections = Array.from({ length: places }, (): Section[] => [1, [0, 'a']])
+  return [...sections.flat(), 1]
+}
+
+test('tags that are wished for one after the other are all kept', () => {
+  const log = new Log()
+  log.apply(create({ client: '1' }))
+  const desk = Desk.open(log, one)
+  desk.wish({ kind: 'tags', add: ['x'], remove: [] }).wish({ kind: 'tags', add: ['y'], remove: [] })
+  expect(draftOfDocument(desk.document)?.tags).toEqual(['x', 'y'])
+  desk.settle()
+  expect(log.note.tags).toEqual(['x', 'y'])
+})
+
+test('a new note takes in what else is wished for it before it leaves', () => {
+  const desk = Desk.create(new Log(), one, 'x')
+  expect(draftOfDocument(desk.document)).toEqual({
+    ...{ title: null, text: 'x', tags: [], fields: {} },
+    ...{ origin: null, trashed: false, purged: false, createdAt: at, updatedAt: at },
+  })
+  desk.wish({ kind: 'title', title: 'T' })
+  expect(desk.pending.commands.map(({ kind }) => kind)).toEqual(['note.create', 'note.title'])
+  expect(draftOfDocument(desk.document)).toMatchObject({ title: 'T', text: 'x' })
+})
+
+test('what is set anew before it leaves takes the place of what was set before, in the same field', () => {
+  const log = new Log()
+  log.apply(create({ client: '1' }))
+  const desk = Desk.open(log, one).wish({ kind: 'set', field: 'notebook', value: 'A' })
+  desk.wish({ kind: 'set', field: 'notebook', value: 'B' })
+  desk.wish({ kind: 'set', field: 'pinned', value: true })
+  expect(desk.pending.commands).toMatchObject([{ value: 'B' }, { value: true }])
+})
+
+test('a burst has the time of its last keystroke', () => {
+  const log = new Log()
+  log.apply(create({ client: '1' }))
+  const desk = Desk.open(log, one).type('hello', ' w')
+  const [first] = desk.pending.commands
+  const [joined] = desk.type('hello w', 'orld').pending.commands
+  expect((joined?.at ?? '') > (first?.at ?? '')).toBe(true)
+})
+
+test('a note whose creation has left is purged for everyone, not only here', () => {
+  const log = new Log()
+  const desk = Desk.create(log, one, 'x')
+  const creation = desk.send()
+  desk.wish({ kind: 'purge' }).apply(creation)
+  for (const each of desk.send()) log.apply(each)
+  expect([log.state.notes.size, log.state.purged.size]).toEqual([0, 1])
+})
+
+test('typing joins the last command until that weighs so much, then begins the next', () => {
+  const text = 'x'.repeat(composedWeightMax - 3)
+  const begun = addChanges(waiting(1), said, [[0, text], 1])
+  const joined = addChanges(begun, said, [[0, 'y'], text.length + 1])
+  expect(joined.commands).toMatchObject([{ changes: [[0, `y${text}`], 1] }])
+  expect(addChanges(joined, said, [[0, 'z'], text.length + 2]).commands.length).toBe(2)
+})
+
+test('a long paste that is taken back before it left leaves nothing behind', () => {
+  const text = 'x'.repeat(2 * composedWeightMax)
+  const pasted = addChanges(waiting(1), said, [[0, text], 1])
+  const typed = addChanges(pasted, said, [text.length, [0, 'y'], 1])
+  expect(typed.commands.length).toBe(2)
+  const back = addChanges(typed, said, [text.length, [1], 1])
+  expect(addChanges(back, said, [[text.length], 1]).commands).toEqual([])
+})
+
+test('an edit of too many sections leaves in pieces, and what is said of its merge with the last', () => {
+  const merged: MergedFrom = { base: 0, changes: null, over: [1, 1] }
+  const places = splitSectionsMax / 2
+  const { commands } = addChanges(waiting(places + 1), said, scattered(places), merged)
+  const receipts = commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
+  expect(receipts).toEqual([undefined, merged])
+})
+
+/** The text after both changes, reached in both orders. */
+function bothWays(text: string, own: Changes, foreign: Changes): readonly string[] {
+  const command = { kind: 'note.change', ...said, base: 1, changes: own } as const
+  const mapped = mapOver([command], foreign, text)
+  return [
+    textAfter(splice(text, foreign), mapped.commands),
+    splice(splice(text, own), mapped.foreign),
+  ]
+}
+
+test.each<[string, Changes, string]>([
+  ['at the start of the second (seed 804150226)', [8, [0, 'new', ''], 4], 'top\nnew\nboth\n'],
+  ['by Enter at the end of the first', [7, [0, '', 'new'], 5], 'top\nboth\nnew\n'],
+])('a line added between two that another device replaces stays a line: %s', (_, added, text) => {
+  const replaced: Changes = [4, [7, 'both'], 1]
+  expect(bothWays('top\none\ntwo\n', replaced, added)).toEqual([text, text])
+  expect(bothWays('top\none\ntwo\n', added, replaced)).toEqual([text, text])
+})
+
+test('mapped changes fit their text, split no letter, and lead to one text', () => {
+  const letters = fc.array(fc.constantFrom('a', '\n', '\n', '😀'), { maxLength: 8 })
+  const fates = fc.array(fc.constantFrom(null, null, '', 'y', 'new\n'), { maxLength: 17 })
+  // Even places are the gaps between letters.
+  const changesOf = (text: readonly string[], fate: readonly (string | null)[]): Changes => {
+    const lengths = [0, ...text.flatMap(({ length }) => [length, 0])]
+    const sections = lengths.map((length, at): Section => {
+      const put = fate[at] ?? null
+      return put === null ? length : [length, put]
+    })
+    const changes = normalise(sections)
+    return compose(changes, [lengthAfter(changes)]) // joins neighbouring replacements
+  }
+  const property = fc.property(letters, fates, fates, (parts, one, other) => {
+    const [text, own, foreign] = [parts.join(''), changesOf(parts, one), changesOf(parts, other)]
+    const mapped = mapBoth(text, own, foreign)
+    expect(misfit(mapped.own, splice(text, foreign))).toBeNull()
+    expect(misfit(mapped.foreign, splice(text, own))).toBeNull()
+    expect(new Set(bothWays(text, own, foreign)).size).toBe(1)
+  })
+  fc.assert(property, { numRuns: 2_000 })
+})
+
+test.each([
+  ['deleted', '', 'a\nnew\nd\n'],
+  ['replaced', 'other\n', 'a\nother\nnew\nd\n'],
+])('a rewritten line stays a line if the lines around it are %s meanwhile', (_, put, expected) => {
+  const text = 'a\nb\nold\nc\nd\n'
+  const rewritten = normalise([4, [3, 'new'], 5])
+  const removed = normalise([2, [8, put], 2])
+  expect(bothWays(text, rewritten, removed)).toEqual([expected, expected])
+  expect(bothWays(text, removed, rewritten)).toEqual([expected, expected])
+})
+
+test('a rewritten line gets no second line end if the other side only joins it to the next', () => {
+  const [text, rewritten] = ['old\nb\n', normalise([[3, 'new'], 3])]
+  expect(bothWays(text, rewritten, [3, [1], 2])).toEqual(['newb\n', 'newb\n'])
+})
+
+test.each<[string, string, Changes, Changes, string]>([
+  ['with CR LF', 'a\r\nb\r\nc', [3, [1, 'new'], 3], [3, [3], 1], 'a\r\nnew\r\nc'],
+  ['for two lines, the second deleted', 'a\nb\nc', [[3, 'new'], 2], [2, [2], 1], 'new\nc'],
+])('a rewritten line keeps a line end %s', (_, text, own, foreign, expected) => {
+  expect(bothWays(text, own, foreign)).toEqual([expected, expected])
+})

@@ -1,0 +1,73 @@
+/** A merge receipt travels with a command of the queue, whatever becomes of the others. */
+import { expect, test } from 'vitest'
+import { advance } from '../../../src-shared/notes/editing/advance.ts'
+import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
+import { recentLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { create, Log, one, two } from './commands.ts'
+import { Desk } from './desk.ts'
+
+function begun(): { log: Log; mine: Desk; theirs: Desk } {
+  const log = new Log()
+  log.apply(create({ client: '1', body: 'eggs\nmilk\nbread\n' }))
+  return { log, mine: Desk.open(log, one), theirs: Desk.open(log, two) }
+}
+
+/** Takes in what the others did; commands up to `seq` were made apart from it. */
+function meet(desk: Desk, seq = desk.pending.commands.at(-1)?.seq ?? 0): Desk {
+  desk.document = advance(desk.document, desk.log.note, [], seq)
+  return desk
+}
+
+function receiptsIn({ pending }: Desk): readonly unknown[] {
+  return pending.commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
+}
+
+test('what is typed into the same command afterwards leaves it there', () => {
+  const { log, mine, theirs } = begun()
+  theirs.type('milk', ' x2').settle()
+  meet(mine.type('eggs\n', 'oat ')).type('bread', ' and butter').settle()
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\nbread and butter\n', receipts: [{}] })
+})
+
+test('it is on what was made apart, not on what was typed since', () => {
+  const { mine, theirs } = begun()
+  theirs.type('milk', ' x2').settle()
+  mine.type('eggs\n', 'oat ').send()
+  mine.type('bread', '!')
+  expect(receiptsIn(meet(mine, 1))).toEqual([expect.anything(), undefined])
+})
+
+test('where the last edit came to nothing an earlier one carries it', () => {
+  const { log, mine, theirs } = begun()
+  theirs.type('milk', ' x2').type('x2\n', '', 6).settle()
+  mine.type('eggs\n', 'oat ').send()
+  meet(mine.type('milk\n', '', 6)).settle()
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\n', receipts: [{}] })
+})
+
+test('where the way is not known it does not pretend to know the edit', () => {
+  const { log, mine, theirs } = begun()
+  for (const each of mine.type('milk', ' FIRST').send()) log.apply(each)
+  mine.type(' FIRST', ' SECOND')
+  theirs.catchUp().type('milk', 'x'.repeat(recentLengthMax)).settle()
+  expect(receiptsIn(meet(mine))).toMatchObject([{ changes: null }])
+})
+
+test('a choice whose text somebody else has made already ends the review all the same', () => {
+  const { log, mine, theirs } = begun()
+  theirs.type('milk', ' x2').settle()
+  meet(mine.type('eggs\n', 'oat ')).settle()
+  const [receipt] = log.note.receipts
+  const changes = replacing(mine.text.length, 13, 16, '')
+  const chosen = resolve(
+    mine.document,
+    { receipt: receipt?.index ?? 0, as: 'mine', changes },
+    mine.now,
+  )
+  if (!chosen.ok) throw new Error(chosen.error.reason)
+  mine.document = chosen.value
+  theirs.catchUp().type('milk', '', 3).settle()
+  mine.settle()
+  expect(log.note).toMatchObject({ body: 'eggs\noat milk\nbread\n', receipts: [] })
+})

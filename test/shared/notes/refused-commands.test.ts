@@ -1,0 +1,42 @@
+/** Words that the old note cannot take become a note of their own. */
+import { expect, test } from 'vitest'
+import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { create, Log, one } from './commands.ts'
+import { Desk } from './desk.ts'
+
+test('a creation that is refused stays as it is: it is all there is of its words', () => {
+  const desk = Desk.create(new Log(), one, 'words')
+  const [sent] = desk.send()
+  if (sent === undefined) throw new Error('it leaves')
+  const answer = answered(desk.document, sent, { kind: 'invalid', reason: 'r' })
+  expect(answer).toEqual({ document: desk.document, rescued: null, refused: 'r' })
+})
+
+test('an answer to other words under the same number and time gives nothing up', () => {
+  const log = new Log()
+  log.apply(create({ client: '1' }))
+  const desk = Desk.open(log, one).type('hello', '!')
+  const [sent] = desk.send()
+  if (sent?.kind !== 'note.change') throw new Error('it leaves')
+  const other = { ...sent, changes: [5, [0, '?']] as const }
+  const answer = answered(desk.document, other, { kind: 'invalid', reason: 'r' })
+  expect(answer.document).toBe(desk.document)
+})
+
+test('each time they become another one, which has the tags and the title of the old', () => {
+  const log = new Log()
+  log.apply(create({ client: '1', tags: ['x'], title: 'T' }))
+  const desk = Desk.open(log, one)
+  const ids = ['first', 'second'].map((words) => {
+    const [sent] = desk.type('', words).send()
+    if (sent === undefined) throw new Error('it leaves')
+    const { document, rescued } = answered(desk.document, sent, { kind: 'invalid', reason: 'r' })
+    expect(rescued?.commands).toMatchObject([
+      { kind: 'note.create', body: `${words}hello`, tags: ['x'], title: 'T' },
+    ])
+    desk.document = document
+    desk.settle()
+    return rescued?.noteId
+  })
+  expect(new Set(ids).size).toBe(2)
+})

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { applyEntry } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import { encodeCommand } from '../../../src-shared/notes/replicated/command-codec.ts'
+import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
+import { exchangeNote, freeze, recount } from '../../../src-shared/notes/replicated/state.ts'
+import { awake, rested, wokenFrom } from '../../../src-shared/notes/resting.ts'
+import { change, create, Log, noteId } from './commands.ts'
+
+function resting(): Log {
+  const log = new Log()
+  log.apply(create({ body: '# Title\nand words' }))
+  exchangeNote(log.state, rested(log.note))
+  return log
+}
+
+/** Applies a command as it comes by the log, and answers what became of its last entry. */
+function taken(log: Log, command: NoteCommand) {
+  const entries = encodeCommand(command)
+  if (!entries.ok) throw new Error(entries.error.kind)
+  return entries.value
+    .map((data) => applyEntry(log.state, data, { index: ++log.index, term: 1 }))
+    .at(-1)
+}
+
+test('[W1] an entry that meets a text that rests changes nothing until the text is awake', () => {
+  const long = 'x'.repeat(200_000)
+  for (const inserted of ['short', long]) {
+    const log = resting()
+    const { body } = log.state.notes.get(noteId) ?? {}
+    const command = change({ changes: [17, [0, inserted]] })
+    expect(taken(log, command)).toEqual({ kind: 'resting', noteId })
+    expect(log.state.notes.get(noteId)?.body).toBe(body)
+    const held = log.state.notes.get(noteId)
+    if (held !== undefined)
+      exchangeNote(log.state, { ...held, body: '# Title\nand words', recent: [] })
+    expect(taken(log, command)).toMatchObject({ kind: 'note', result: { kind: 'applied' } })
+    expect(log.note.body).toBe(`# Title\nand words${inserted}`)
+  }
+})
+
+test('[W1] a text that rests cannot be read by mistake', () => {
+  const log = resting()
+  expect(() => log.note).toThrow('woken before it is read')
+  expect(() => Array.from(log.state.notes.values(), awake)).toThrow('woken before it is read')
+})
+
+test('[W2] the digest is the same while a text rests, and counted anew it is too', () => {
+  const log = resting()
+  const before = digestHex(log.state.digest)
+  const counting = recount(freeze(log.state))
+  let step = counting.next()
+  while (!step.done) step = counting.next()
+  expect(step.value).toBe(true)
+  const held = log.state.notes.get(noteId)
+  if (held === undefined) throw new Error('no note')
+  expect(() => exchangeNote(log.state, { ...held, body: 'another', recent: [] })).toThrow(
+    'as it was',
+  )
+  exchangeNote(log.state, { ...held, body: '# Title\nand words', recent: [] })
+  log.apply(change({ changes: [17, [0, '!']] }))
+  const other = new Log()
+  other.apply(create({ body: '# Title\nand words' }))
+  expect(digestHex(other.state.digest)).toBe(before)
+  other.apply(change({ changes: [17, [0, '!']] }))
+  expect(digestHex(log.state.digest)).toBe(digestHex(other.state.digest))
+})
+
+test('recent changes leave memory with the text, and come back only from a copy of that version', () => {
+  const log = new Log()
+  log.apply(create({ body: 'a' }))
+  const older = log.note
+  log.apply(change({ changes: [1, [0, 'b']] }))
+  const { note } = log
+  const asleep = rested(note)
+  expect(asleep.recent).toEqual({ length: 1 })
+  expect(wokenFrom(asleep, note)).toEqual(note)
+  expect(wokenFrom(asleep, { ...older, recent: note.recent })).toBeNull()
+  expect(wokenFrom(asleep, { ...note, recent: [] })).toBeNull()
+})

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { derivedTitle, preview, previewLengthMax } from '../../../src-shared/notes/title.ts'
+
+test('a title is the one in front matter, else the name of the file, else the first line with words', () => {
+  const both = '---\nup: [[A]], [[B]]\ntitle: "Written\\tthere"\n---\n# First'
+  expect(derivedTitle(both, 'folder/File.md')).toBe('Written there')
+  expect(derivedTitle('---\ntags: [a]\n---\n# First', 'folder/Buy milk.md')).toBe('Buy milk')
+  expect(derivedTitle('', 'v1.2.markdown')).toBe('v1.2')
+  expect(derivedTitle('---\ntags: [a]\n---\n\n---\n- [ ] **Call** [[Jo Doe|Jo]]\nmore')).toBe(
+    'Call Jo',
+  )
+  expect(derivedTitle('first', '.md')).toBe('first')
+  expect(derivedTitle('---\ntitle:\n---\nfirst')).toBe('first')
+})
+
+test('a preview begins behind front matter, and behind a heading that says the title again', () => {
+  const text = '---\ntitle: Plan\n---\n\n# Plan\n\nGo.'
+  expect(preview(text, null, 'x.md')).toBe('Go.')
+  expect(preview('# Other\nGo.', null, 'Plan.md')).toBe('Other Go.')
+  expect(preview('---\na: b\n---\nFirst\nGo.', null)).toBe('Go.')
+})
+
+test('the title is the first line that is not empty, without its leading #', () => {
+  expect(derivedTitle('')).toBe('')
+  expect(derivedTitle('\n \t\n## The plan \r\nbody')).toBe('The plan')
+  expect(derivedTitle('#tag')).toBe('tag')
+  expect(derivedTitle('#\n##\nwords')).toBe('words')
+  expect(derivedTitle('a\u0000b\tc')).toBe('a b c')
+})
+
+test('a title is cut at its limit and never inside a pair', () => {
+  expect(derivedTitle('x'.repeat(titleLengthMax)).length).toBe(titleLengthMax)
+  expect(derivedTitle('x'.repeat(titleLengthMax + 1)).length).toBe(titleLengthMax)
+  expect(derivedTitle('😀'.repeat(titleLengthMax))).toBe('😀'.repeat(titleLengthMax / 2))
+  expect(derivedTitle(`x${'😀'.repeat(titleLengthMax)}`).length).toBe(titleLengthMax - 1)
+})
+
+test('the preview is what follows the title, on one line', () => {
+  expect(preview('# Title\n\n- one\r\n- two', null)).toBe('one two')
+  expect(preview('# Title', null)).toBe('')
+  expect(preview('first\nsecond', 'Given')).toBe('first second')
+  expect(preview(`t\n${'word '.repeat(100)}`, null).length).toBeLessThanOrEqual(previewLengthMax)
+})
+
+test.each([
+  ['## Head\n> quoted\n1. first\n- [x] done', 'Head quoted first done'],
+  [
+    'a **bold** and *slanted* `word`, ~~gone~~ and __strong__',
+    'a bold and slanted word, gone and strong',
+  ],
+  ['[a link](https://example.org/x) and ![a picture](p.png)', 'a link and a picture'],
+  ['| a | b |\n|---|---|\n| 1 | 2 |', 'a b 1 2'],
+  ['```js\ncode(1)\n```\n---\nend', 'code(1) end'],
+  ['snake_case_name, 2 * 3 and 2*3, [ ] open', 'snake_case_name, 2 * 3 and 2*3, [ ] open'],
+])('a preview shows the words and not the marks: %j', (text, shown) => {
+  expect(preview(text, 'Given')).toBe(shown)
+})
+
+test('marks all the way down cost nothing to speak of', () => {
+  for (const mark of ['[', '*', '_', '`', '> ', '![', '|', '](', '- ']) {
+    expect(preview(mark.repeat(100_000), 'Given').length).toBeLessThanOrEqual(previewLengthMax)
+  }
+})
+
+test('a megabyte on one line, or a million empty ones, costs nothing to speak of', () => {
+  expect(derivedTitle('y'.repeat(1_000_000)).length).toBe(titleLengthMax)
+  expect(derivedTitle('\n'.repeat(1_000_000))).toBe('')
+  expect(preview('\n'.repeat(1_000_000), null)).toBe('')
+})
+
+test('of a picture only its words are read, neither its width nor its file', () => {
+  expect(
+    derivedTitle('![|300](soup.png)\n![[door.png|120]]\nSunday ![Red door|80x40](d.png)'),
+  ).toBe('Sunday Red door')
+})
+
+test('a star in a list of the front matter is a letter, though YAML takes it for an alias', () => {
+  expect(derivedTitle('---\ntitle: [*draft]\n---\nfirst')).toBe('first')
+})

@@ -1,0 +1,157 @@
+import { expect, test } from 'vitest'
+import { Peers } from '../../src-main/net/peer-requests.ts'
+import {
+  aheadMs,
+  arrivalMs,
+  mendAgainTicks,
+  StateRepair,
+  sendAsk,
+} from '../../src-main/state/state-repair.ts'
+import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import { ok } from '../../src-shared/base/outcome.ts'
+import { turns } from '../app/support/desk.ts'
+import { HandClock } from '../net/hand-clock.ts'
+
+/** Device 1 and what it does about its state; the others are whatever the test says. */
+function scene() {
+  const clock = new HandClock()
+  const conditions = new ConditionWaiter(clock)
+  const did: string[] = []
+  const now = {
+    leader: null as string | null,
+    isNeeded: true,
+    last: 9,
+    canSend: false,
+    isReceiving: false,
+  }
+  const peers = new Peers({
+    online: () => [],
+    ask: async (to, name, body) => {
+      did.push(`${name} ${JSON.stringify(body)} to ${to}`)
+      return ok(null)
+    },
+  })
+  const mending = new StateRepair({
+    selfId: '1',
+    isNeeded: () => now.isNeeded,
+    leaderId: () => now.leader,
+    handOver: async () => {
+      did.push('hand over')
+    },
+    lastIndex: () => now.last,
+    setAside: async () => {
+      did.push('set aside')
+    },
+    hold: (isHeld) => did.push(isHeld ? 'hold' : 'let in'),
+    isReceiving: () => now.isReceiving,
+    peers,
+    mended: () => did.push('mended'),
+    reach: async () => true,
+    canSend: () => now.canSend,
+    send: async (to) => {
+      did.push(`send to ${to}`)
+    },
+    conditions,
+    log: { debug() {}, info() {}, warn() {}, error() {} },
+  })
+  const tick = async (times = 1): Promise<void> => {
+    for (let n = 0; n < times; n++) mending.tick()
+    await turns()
+  }
+  const took = (): string[] => did.splice(0)
+  return { clock, conditions, now, peers, mending, tick, took }
+}
+
+const asks = ['set aside', 'hold', `${sendAsk} {"above":9} to 2`]
+
+test('who is outvoted and elected afterwards hands over until another leads, and then takes the state of that one', async () => {
+  const { now, mending, tick, took } = scene()
+  await tick()
+  expect(took()).toEqual([])
+  now.leader = '1'
+  await tick()
+  await tick()
+  expect(took()).toEqual(['hand over', 'hand over'])
+  now.leader = '2'
+  await tick()
+  expect(took()).toEqual(asks)
+  mending.restored(10)
+  await turns()
+  expect(took()).toEqual(['let in', 'mended'])
+})
+
+test('who is not in doubt leads on', async () => {
+  const { now, tick, took } = scene()
+  now.leader = '1'
+  now.isNeeded = false
+  await tick()
+  expect(took()).toEqual([])
+})
+
+test.each<[string, (now: { leader: string | null; last: number }) => void]>([
+  ['another leads', (now) => Object.assign(now, { leader: '3' })],
+  ['nobody leads', (now) => Object.assign(now, { leader: null })],
+  ['an append that was under way got into the log', (now) => Object.assign(now, { last: 10 })],
+])(
+  '%s: the snapshot that was asked for is not waited for, and it is tried again',
+  async (_what, happens) => {
+    const { conditions, now, tick, took } = scene()
+    now.leader = '2'
+    await tick()
+    expect(took()).toEqual(asks)
+    happens(now)
+    conditions.check()
+    await turns()
+    expect(took()).toEqual(['let in'])
+    now.leader = '3'
+    await tick(mendAgainTicks - 1)
+    expect(took()).toEqual([])
+    await tick()
+    expect(took()).toEqual(['hold', `${sendAsk} {"above":${now.last}} to 3`])
+  },
+)
+
+test('a snapshot that does not come is waited for so long', async () => {
+  const { clock, now, tick, took } = scene()
+  now.leader = '2'
+  await tick()
+  took()
+  clock.advance(arrivalMs - 1)
+  await turns()
+  expect(took()).toEqual([])
+  clock.advance(1)
+  await turns()
+  expect(took()).toEqual(['let in'])
+})
+
+test('a snapshot is waited for while it is on its way, and once more after that', async () => {
+  const { clock, now, tick, took } = scene()
+  now.leader = '2'
+  await tick()
+  took()
+  for (const isReceiving of [true, true, false]) {
+    now.isReceiving = isReceiving
+    clock.advance(arrivalMs)
+    await turns()
+  }
+  expect(took()).toEqual([])
+  clock.advance(arrivalMs)
+  await turns()
+  expect(took()).toEqual(['let in'])
+})
+
+test('a leader whose own doubt ends in time sends its state, and refuses when it does not', async () => {
+  const { clock, conditions, now, peers, took } = scene()
+  const sent = peers.answer('2', sendAsk, { above: 9 })
+  await turns()
+  expect(took()).toEqual([])
+  now.canSend = true
+  conditions.check()
+  expect(await sent).toEqual(ok(null))
+  expect(took()).toEqual(['send to 2'])
+  now.canSend = false
+  const refused = peers.answer('2', sendAsk, { above: 9 })
+  clock.advance(aheadMs)
+  expect(await refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  expect(took()).toEqual([])
+})
