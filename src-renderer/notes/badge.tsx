@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Durability, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { classes } from '../ui/button.tsx'
 import { useSelected } from '../ui/store.ts'
@@ -12,18 +13,19 @@ export const longWaitMs = 10 * 60_000
 
 export function durabilityWords(durability: Durability): string {
   const { filesOn, members } = durability
-  if (filesOn !== undefined) return `Files on their way: ${filesOn} of ${members}`
+  if (filesOn !== undefined)
+    return t('Syncing attachments ({synced} of {total})', { synced: filesOn, total: members })
   switch (durability.state) {
     case 'unsaved':
-      return 'Not saved yet'
+      return t('Not saved yet')
     case 'saved':
-      return 'Saved here'
+      return t('Saved here')
     case 'safe':
       return durability.holders === null
-        ? 'Safe'
-        : `Safe (${durability.holders} of ${durability.members})`
+        ? t('Safe')
+        : t('Safe ({synced} of {total})', { synced: durability.holders, total: members })
     case 'all':
-      return `On all ${durability.members} devices`
+      return t('On all {total} devices', { total: members })
   }
 }
 
@@ -31,20 +33,36 @@ export function durabilityWords(durability: Durability): string {
 export function durabilitySentence(durability: Durability): string {
   const { state, holders, members, filesOn } = durability
   if (state === 'unsaved') {
-    return 'The last change is in memory only: the disk of this device takes nothing. It is saved as soon as there is space.'
+    return t(
+      'The latest change couldn’t be saved to this device’s disk. It will be saved as soon as there is space.',
+    )
   }
   if (filesOn !== undefined) {
-    return `The text is on more devices than its pictures and other files: all of it is on ${filesOn} of your ${members} devices so far.`
+    return t(
+      'Attachments are still syncing. So far, the complete note is on {synced} of your {total} devices.',
+      { synced: filesOn, total: members },
+    )
   }
-  if (state === 'all') return 'Every device of yours has the last change on its disk.'
+  if (state === 'all') return t('The latest change is saved on all your devices.')
   if (state === 'safe') {
-    const some = holders === null ? 'At least two' : `${holders}`
-    return `${some} of your ${members} devices have the last change on disk. The rest will have it when they wake.`
+    return holders === null
+      ? t(
+          'The latest change is saved on at least two of your {total} devices. The others will sync when they’re online.',
+          { total: members },
+        )
+      : t(
+          'The latest change is saved on {synced} of your {total} devices. The others will sync when they’re online.',
+          { synced: holders, total: members },
+        )
   }
   if (members === 1) {
-    return 'The last change is on this device’s disk. Add a second device, and it will be kept there too.'
+    return t(
+      'The latest change is saved on this device. Add a second device to keep a copy there too.',
+    )
   }
-  return 'The last change is on this device’s disk. The others will have it as soon as enough of them are awake.'
+  return t(
+    'The latest change is saved on this device. It will sync when enough of your devices are online.',
+  )
 }
 
 export function isWaitingLong(note: NoteSummary, now: number): boolean {
@@ -102,10 +120,7 @@ export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: bo
   return (
     <span className="badge unsaved" title={notSaved.why}>
       <Shape durability={{ state: 'unsaved', holders: 0, members: 1 }} waits={false} />
-      <span>
-        {durabilityWords({ state: 'unsaved', holders: 0, members: 1 })}
-        {full ? `: ${notSaved.cause}` : ''}
-      </span>
+      <span>{full ? notSaved.label : t('Not saved yet')}</span>
     </span>
   )
 }

@@ -1,8 +1,9 @@
 import { useEffect, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../src-shared/ipc/contract.ts'
 import { Confirm } from '../ui/confirm.tsx'
-import { count, plainly } from '../ui/number-format.ts'
+import { listed, plainly } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
 import { TemplateDialogs } from './daily/template-picker.tsx'
 import { destination, safeLink } from './editor/links.ts'
@@ -46,12 +47,15 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
   const note = byId.get(ids[0] ?? '')
   if (note === undefined) return null
   const close = () => notes.asked.set(null)
-  const what = ids.length === 1 ? 'this note' : count(ids.length, 'note')
-  const title = note.title === '' ? 'Empty note' : plainly(note.title)
+  const count = ids.length
+  const title = note.title === '' ? t('Empty note') : plainly(note.title)
   return (
     <Confirm
-      title={`Delete ${what} for ever?`}
-      act="Delete for ever"
+      title={t(
+        '{count, plural, one {Permanently delete this note?} other {Permanently delete # notes?}}',
+        { count },
+      )}
+      act={t('Delete permanently')}
       destroys
       onClose={close}
       onConfirm={() => {
@@ -60,8 +64,9 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
       }}
     >
       <p>
-        {ids.length === 1 ? `“${title}”` : 'All that is picked'} will be gone from all of your
-        devices. This cannot be taken back.
+        {count === 1
+          ? t('“{title}” will be deleted from all your devices. This can’t be undone.', { title })
+          : t('The selected notes will be deleted from all your devices. This can’t be undone.')}
       </p>
       {left.offer}
     </Confirm>
@@ -84,13 +89,16 @@ function useLeftFiles(notes: Notes, ids: readonly NoteId[]) {
   }, [notes, going])
   const named = files.slice(0, filesNamedMax).map((file) => `“${nameOf(file)}”`)
   const more = files.length - named.length
+  const names = listed(more === 0 ? named : [...named, t('{count, number} more', { count: more })])
   const offer =
     files.length === 0 ? null : (
       <label className="also">
         <input type="checkbox" checked={isChosen} onChange={() => choose(!isChosen)} />
         <span>
-          Also delete {count(files.length, 'file')} that no other note shows: {named.join(', ')}
-          {more === 0 ? '' : ` and ${more} more`}
+          {t(
+            'Also delete {count, plural, one {# attachment} other {# attachments}} that no other note uses: {names}',
+            { count: files.length, names },
+          )}
         </span>
       </label>
     )
@@ -109,8 +117,10 @@ function TrashShownDialog({ notes }: { readonly notes: Notes }) {
   const close = () => notes.asked.set(null)
   return (
     <Confirm
-      title={`Move ${count(ids.length, 'note')} to the trash?`}
-      act="Move to the trash"
+      title={t('Move {count, plural, one {# note} other {# notes}} to Trash?', {
+        count: ids.length,
+      })}
+      act={t('Move to Trash')}
       destroys
       onClose={close}
       onConfirm={() => {
@@ -119,8 +129,14 @@ function TrashShownDialog({ notes }: { readonly notes: Notes }) {
       }}
     >
       <p>
-        {picked.size > 0 ? 'All that is picked' : `All that “${titleOf(filter)}” shows`} goes to the
-        trash on all of your devices. It can be taken back as one, and note by note from the trash.
+        {picked.size > 0
+          ? t(
+              'The selected notes will be moved to Trash on all your devices. You can restore them later.',
+            )
+          : t(
+              'All notes in “{list}” will be moved to Trash on all your devices. You can restore them later.',
+              { list: titleOf(filter) },
+            )}
       </p>
     </Confirm>
   )
@@ -133,10 +149,12 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
   const close = () => notes.asked.set(null)
   return (
     <Confirm
-      title="Empty the trash?"
-      act={`Delete ${count(ids.length, 'note')} for ever`}
+      title={t('Empty Trash?')}
+      act={t('Delete {count, plural, one {# note} other {# notes}} permanently', {
+        count: ids.length,
+      })}
       destroys
-      blocked={ids.length === 0 ? 'The trash is empty.' : null}
+      blocked={ids.length === 0 ? t('Trash is empty.') : null}
       onClose={close}
       onConfirm={() => {
         close()
@@ -144,8 +162,10 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
       }}
     >
       <p>
-        {count(ids.length, 'note')} will be gone from all of your devices. This cannot be taken
-        back.
+        {t(
+          '{count, plural, one {# note} other {# notes}} will be deleted from all your devices. This can’t be undone.',
+          { count: ids.length },
+        )}
       </p>
       {left.offer}
     </Confirm>
@@ -158,24 +178,23 @@ function LinkDialog({ notes, address }: { readonly notes: Notes; readonly addres
   if (url === null) {
     return (
       <Confirm
-        title="This address is not opened"
-        act="Open"
-        blocked="Only web and mail addresses are opened."
+        title={t('Can’t open this link')}
+        act={t('Open')}
+        blocked={t('Only web and email links can be opened.')}
         onClose={close}
         onConfirm={close}
       >
-        <p>
-          From a note, Quire opens web addresses and mail addresses, and nothing else. This one
-          says:
-        </p>
+        <p>{t('Quire opens only web and email links. This link points to:')}</p>
         <p className="link-address">{plainly(address)}</p>
       </Confirm>
     )
   }
   return (
     <Confirm
-      title={url.protocol === 'mailto:' ? 'Write to this address?' : 'Open this page?'}
-      act="Open"
+      title={
+        url.protocol === 'mailto:' ? t('Send an email to this address?') : t('Open this link?')
+      }
+      act={t('Open')}
       onClose={close}
       onConfirm={() => {
         close()

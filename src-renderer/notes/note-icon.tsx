@@ -1,5 +1,6 @@
 import { SmilePlus } from 'lucide-react'
 import { useState } from 'react'
+import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { iconFault } from '../../src-shared/notes/fields.ts'
 import { classes } from '../ui/button.tsx'
@@ -8,22 +9,22 @@ import { useNotes } from './notes.ts'
 
 /** Suggestions; the user can type any other character. */
 const common: readonly (readonly [icon: string, words: string])[] = [
-  ['⭐', 'Star'],
-  ['❤️', 'Heart'],
-  ['💡', 'Idea'],
-  ['✅', 'Done'],
-  ['📅', 'Calendar'],
-  ['📖', 'Book'],
-  ['🏠', 'Home'],
-  ['💼', 'Work'],
-  ['🛒', 'Shopping'],
-  ['🍲', 'Cooking'],
-  ['🌱', 'Garden'],
-  ['✈️', 'Travel'],
-  ['🎵', 'Music'],
-  ['💶', 'Money'],
+  ['⭐', t('Star')],
+  ['❤️', t('Heart')],
+  ['💡', t('Idea')],
+  ['✅', t('Done')],
+  ['📅', t('Calendar')],
+  ['📖', t('Book')],
+  ['🏠', tIn('house', 'Home')],
+  ['💼', t('Work')],
+  ['🛒', t('Shopping')],
+  ['🍲', t('Cooking')],
+  ['🌱', t('Garden')],
+  ['✈️', t('Travel')],
+  ['🎵', t('Music')],
+  ['💶', t('Money')],
 ]
-const none: PickerItem = { key: '', label: 'No icon' }
+const none: PickerItem = { key: '', label: t('No icon') }
 
 interface NoteIconProps {
   readonly note: NoteSummary
@@ -40,7 +41,7 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
     const isOne = wanted !== '' && iconFault(wanted) === null
     const named = common.filter(([, words]) => words.toLowerCase().includes(wanted.toLowerCase()))
     return [
-      ...(isOne ? [{ key: wanted, label: wanted, aside: 'Use this character' }] : []),
+      ...(isOne ? [{ key: wanted, label: wanted, aside: t('Use this character') }] : []),
       ...(icon === null || wanted !== '' ? [] : [none]),
       ...named.map(([key, words]) => ({ key, label: `${key} ${words}` })),
     ]
@@ -51,18 +52,18 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
         type="button"
         className={classes('note-icon', icon === null && 'is-unset')}
         disabled={!isWritable}
-        aria-label={icon === null ? 'Add an icon' : `Icon ${icon}: choose another`}
-        title={icon === null ? 'Add an icon' : 'Choose another icon'}
+        aria-label={icon === null ? t('Add an icon') : t('Change icon {icon}', { icon })}
+        title={icon === null ? t('Add an icon') : t('Change icon')}
         onClick={() => setChoosing(true)}
       >
         {icon ?? <SmilePlus size={16} aria-hidden />}
       </button>
       {isChoosing ? (
         <Picker
-          title="Icon of this note"
-          placeholder="A name, or any one character…"
+          title={t('Note icon')}
+          placeholder={t('Search, or type an emoji…')}
           choices={choices}
-          nothing={() => 'An icon is one character.'}
+          nothing={() => t('No matches. Type a single emoji or character to use it as the icon.')}
           onChoose={(key) => void notes.organise.setIcon(id, key === none.key ? null : key)}
           onClose={() => setChoosing(false)}
         />

@@ -1,5 +1,6 @@
 import { Book, FilePen, History, Pin, RotateCcw, Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { Button, IconButton } from '../ui/button.tsx'
@@ -36,7 +37,9 @@ export function NotePane(props: NotePaneProps) {
   const notes = useNotes()
   const session = useStore(notes.session)
   if (session === null) {
-    return <NoNote words="No note is open." before={props.before} keys={props.keysOf('note.new')} />
+    return (
+      <NoNote words={t('No note selected')} before={props.before} keys={props.keysOf('note.new')} />
+    )
   }
   return <OpenNote {...props} session={session} />
 }
@@ -49,7 +52,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   if (phase === 'missing') {
-    const words = 'This note was deleted on another device.'
+    const words = t('This note was deleted on another device.')
     return <NoNote words={words} before={before} keys={keysOf('note.new')} />
   }
   const isWritable = closed === null && note?.trashed !== true && phase !== 'gone' && !isEarly
@@ -61,7 +64,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
         <div className="note-head">
           <TitleField key={current} session={session} note={note} isWritable={isWritable} />
           <div className="note-under">
-            {isEarly ? <span className="note-edited">Reading your notes…</span> : null}
+            {isEarly ? <span className="note-edited">{t('Loading your notes…')}</span> : null}
             {note === undefined ? null : (
               <>
                 <Edited note={note} session={session} nameOf={nameOf} />
@@ -70,7 +73,9 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
                     type="button"
                     className="note-notebook"
                     disabled={!isWritable}
-                    title={`${plainly(note.notebook)}: move to a notebook`}
+                    title={t('In {notebook}. Click to move to another notebook.', {
+                      notebook: plainly(note.notebook),
+                    })}
                     onClick={() => notes.asked.set('notebook')}
                   >
                     <Book size={13} aria-hidden /> <span>{plainly(note.notebook)}</span>
@@ -121,20 +126,25 @@ function Edited({ note, session, nameOf }: EditedProps) {
     return (
       <span className="note-foreign">
         <FilePen size={13} aria-hidden />
-        {name === null ? 'Being edited elsewhere' : `Being edited on ${name}`}
+        {name === null
+          ? t('Being edited elsewhere')
+          : t('Being edited on {device}', { device: name })}
       </span>
     )
   }
   if (elsewhere !== null) {
     return (
-      <span className="note-open-on" title={`Edited ${exactTime(note.updatedAt)}`}>
-        Open on {elsewhere}
+      <span
+        className="note-open-on"
+        title={t('Last edited: {time}', { time: exactTime(note.updatedAt) })}
+      >
+        {t('Open on {devices}', { devices: elsewhere })}
       </span>
     )
   }
   return (
     <time className="note-edited" dateTime={note.updatedAt} title={exactTime(note.updatedAt)}>
-      Edited {relativeTimeInWords(note.updatedAt, now)}
+      {t('Edited {time}', { time: relativeTimeInWords(note.updatedAt, now) })}
     </time>
   )
 }
@@ -160,7 +170,7 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
       <SavedButton key={note.id} note={note} keys={keysOf('note.saved')} />
       <ModeButton keys={keysOf('view.reading')} />
       <IconButton
-        label="History"
+        label={t('Version history')}
         keys={keysOf('note.history')}
         onClick={() => notes.asked.set('history')}
       >
@@ -169,7 +179,7 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
       {note.trashed ? null : (
         <>
           <IconButton
-            label={note.pinned ? 'Unpin' : 'Pin to the top'}
+            label={note.pinned ? t('Unpin') : t('Pin note')}
             keys={keysOf('note.pin')}
             pressed={note.pinned}
             blocked={closed}
@@ -178,7 +188,7 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
             <Pin size={17} aria-hidden fill={note.pinned ? 'currentColor' : 'none'} />
           </IconButton>
           <IconButton
-            label="Move to trash"
+            label={t('Move to Trash')}
             blocked={closed}
             keys={keysOf('note.trash')}
             onClick={() => void notes.trash(note.id)}
@@ -215,27 +225,31 @@ function NoteStrip({
   if (phase === 'gone') {
     return (
       <div className="note-strip" role="status">
-        <p>This note was deleted for ever. Its text is still here.</p>
-        <Button onClick={() => void keepCopy(notes, session.text)}>Keep it as a new note</Button>
+        <p>{t('This note was permanently deleted. You can still save its text.')}</p>
+        <Button onClick={() => void keepCopy(notes, session.text)}>
+          {t('Save as a new note')}
+        </Button>
       </div>
     )
   }
   if (problem !== null) {
     return (
       <div className="note-strip is-waiting" role="status">
-        <p>{problem} What you typed stays in this window and is tried again.</p>
+        <p>
+          {problem} {t('Your changes are kept in this window while Quire tries again.')}
+        </p>
       </div>
     )
   }
   if (note?.trashed !== true) return null
   return (
     <div className="note-strip" role="status">
-      <p>This note is in the trash.</p>
+      <p>{t('This note is in Trash.')}</p>
       <Button onClick={() => void notes.restore([note.id])}>
-        <RotateCcw size={14} aria-hidden /> Restore
+        <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>
       <Button look="quiet" onClick={() => notes.asked.set('purge')}>
-        Delete for ever…
+        {t('Delete permanently…')}
       </Button>
     </div>
   )
@@ -263,7 +277,7 @@ function NoNote({ words, before, keys }: NoNoteProps) {
         <div className="no-note">
           <p>{words}</p>
           <Button onClick={() => notes.newNote()} title={keys ?? undefined}>
-            New note
+            {t('New note')}
           </Button>
         </div>
       )}

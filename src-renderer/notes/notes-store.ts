@@ -1,5 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
+import { errorText } from '../../src-shared/i18n/fields.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
@@ -83,7 +84,7 @@ export function createNotesStore(
     create: async (body) => {
       try {
         const created = await bridge.call('notes/create', { body })
-        return created.ok ? created.value : created.error.message
+        return created.ok ? created.value : errorText(created.error)
       } catch (error) {
         return inWords(error)
       }

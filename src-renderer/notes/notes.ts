@@ -1,10 +1,10 @@
 import type { EditorView } from '@codemirror/view'
 import { createContext, useContext } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary, Status } from '../../src-shared/ipc/contract.ts'
 import type { WhyNot, WindowBridge } from '../bridge.ts'
-import type { Notices } from '../ui/announce.ts'
-import { count } from '../ui/number-format.ts'
+import { type Notices, undoAction } from '../ui/announce.ts'
 import { createStore, type Readable, type Store } from '../ui/store.ts'
 import { createStoredChoice, type StoredChoice } from '../ui/stored-choice.ts'
 import { createStoredFlag } from '../ui/stored-flag.ts'
@@ -233,16 +233,16 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     focusText: workspace.focus,
     trash: async (id) => {
       if (!(await takeAway([id], store.trash))) return
-      notices.say('Moved to the trash.', {
-        label: 'Undo',
-        run: () => {
+      notices.say(
+        t('Moved to Trash.'),
+        undoAction(() => {
           void store.restore([id]).then((refused) => say(refused) && notes.open(id))
-        },
-      })
+        }),
+      )
     },
     ensureWholeList: async () => {
       const isWhole = await browse.whole()
-      if (!isWhole) notices.say('Nothing was done, because the search was interrupted.')
+      if (!isWhole) notices.say(t('The search was interrupted, so nothing was changed. Try again.'))
       return isWhole
     },
     listed: () => {
@@ -253,14 +253,16 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     trashAll: async (ids) => {
       if (!(await takeAway(ids, store.trash))) return
       organise.picked.set(new Set())
-      notices.say(`Moved ${count(ids.length, 'note')} to the trash.`, {
-        label: 'Undo',
-        run: () => void store.restore(ids).then(say),
-      })
+      notices.say(
+        t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
+        undoAction(() => void store.restore(ids).then(say)),
+      )
     },
     restore: async (ids) => {
       if (!say(await store.restore(ids))) return
-      notices.say(ids.length === 1 ? 'Restored.' : `Restored ${count(ids.length, 'note')}.`)
+      notices.say(
+        t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
+      )
     },
     purge: (ids) => takeAway(ids, store.purge),
   }

@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
-import { count } from '../ui/number-format.ts'
+import { richText } from '../ui/rich-text.tsx'
 import { useStore } from '../ui/store.ts'
 import { exactTime, relativeTimeInWords, useNow } from '../ui/time.ts'
 import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from './badge.tsx'
@@ -21,6 +22,7 @@ export function SavedButton({
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
   const id = useId()
+  const label = t('Show sync status')
   useEffect(() => {
     if (isAsked && card.current?.matches(':popover-open') === false) card.current.showPopover()
   }, [isAsked])
@@ -30,7 +32,7 @@ export function SavedButton({
         type="button"
         className="saved-button"
         popoverTarget={id}
-        title={keys === null ? 'Where is this note saved?' : `Where is this note saved?  ${keys}`}
+        title={keys === null ? label : `${label}  ${keys}`}
       >
         <span role="status" aria-live="polite">
           <Badge note={note} now={now} full />
@@ -51,7 +53,9 @@ export function SavedButton({
         <p>{notSaved?.why ?? durabilitySentence(note.durability)}</p>
         <Waiting note={note} now={now} />
         <p className="saved-when">
-          Last edit: <time dateTime={note.updatedAt}>{exactTime(note.updatedAt)}</time>
+          {richText('Last edited: {time}', {
+            time: <time dateTime={note.updatedAt}>{exactTime(note.updatedAt)}</time>,
+          })}
         </p>
       </div>
     </div>
@@ -60,8 +64,15 @@ export function SavedButton({
 
 function Waiting({ note, now }: { readonly note: NoteSummary; readonly now: number }) {
   if (note.pending === 0) return null
-  const since = isWaitingLong(note, now)
-    ? `, waiting since ${relativeTimeInWords(note.updatedAt, now)}`
-    : ''
-  return <p>{`${count(note.pending, 'edit')} not shared yet${since}.`}</p>
+  const count = note.pending
+  return (
+    <p>
+      {isWaitingLong(note, now)
+        ? t(
+            '{count, plural, one {# edit is} other {# edits are}} waiting to sync. The latest was made {time}.',
+            { count, time: relativeTimeInWords(note.updatedAt, now) },
+          )
+        : t('{count, plural, one {# edit is} other {# edits are}} waiting to sync.', { count })}
+    </p>
+  )
 }

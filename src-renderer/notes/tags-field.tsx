@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { isSameName } from '../../src-shared/notes/scope.ts'
@@ -46,13 +47,13 @@ export function TagsField({
       className={classes('tags', isAll && 'is-all')}
       style={{ '--spare': `${isAll ? 0 : spare}px` } as CSSProperties}
     >
-      <ul className="tags-list" aria-label="Tags" ref={list}>
+      <ul className="tags-list" aria-label={t('Tags')} ref={list}>
         {note.tags.map((tag, at) => (
           <li key={tag} className="tag" inert={!isAll && at >= fitting}>
             <button
               type="button"
               className="tag-name"
-              title={`Show notes with “${plainly(tag)}”`}
+              title={t('Show notes tagged “{tag}”', { tag: plainly(tag) })}
               onClick={() => notes.browse.show({ kind: 'tag', tag })}
             >
               #{plainly(tag)}
@@ -61,8 +62,8 @@ export function TagsField({
               <button
                 type="button"
                 className="tag-off"
-                aria-label={`Take the tag ${plainly(tag)} off`}
-                title="Take this tag off"
+                aria-label={t('Remove tag {tag}', { tag: plainly(tag) })}
+                title={t('Remove tag')}
                 onClick={() => void edit([], [tag])}
               >
                 <X size={11} aria-hidden />
@@ -76,10 +77,10 @@ export function TagsField({
           type="button"
           className="tag-add"
           aria-expanded={isAll}
-          title={isAll ? 'Show fewer tags' : 'Show all tags'}
+          title={isAll ? t('Show fewer tags') : t('Show all tags')}
           onClick={() => setAll(!isAll)}
         >
-          {isAll ? 'Fewer' : `+${note.tags.length - fitting}`}
+          {isAll ? t('Less') : `+${note.tags.length - fitting}`}
         </button>
       )}
       {!isWritable ? null : isAdding ? (
@@ -95,7 +96,7 @@ export function TagsField({
         />
       ) : (
         <button type="button" className="tag-add" onClick={() => setAdding(true)}>
-          <Plus size={12} aria-hidden /> Tag
+          <Plus size={12} aria-hidden /> {t('Tag')}
         </button>
       )}
     </div>
@@ -181,8 +182,8 @@ function TagInput({ taken, onAdd, onEnd }: TagInputProps) {
     <>
       <input
         className="tag-input"
-        aria-label="New tag"
-        placeholder="New tag"
+        aria-label={t('New tag')}
+        placeholder={t('New tag')}
         list={known}
         value={typed}
         maxLength={tagLengthMax}

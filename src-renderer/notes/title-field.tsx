@@ -1,4 +1,6 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { errorText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { inWords } from '../bridge.ts'
@@ -15,8 +17,8 @@ interface TitleFieldProps {
 }
 
 function untitled(session: NoteSession, note: NoteSummary | undefined): string {
-  if (note !== undefined) return 'Empty note'
-  return session.status.get().phase === 'gone' ? 'Deleted note' : 'New note'
+  if (note !== undefined) return t('Empty note')
+  return session.status.get().phase === 'gone' ? t('Deleted note') : t('New note')
 }
 
 /**
@@ -64,12 +66,12 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       const refused = await session.retitle(wanted, (renamed) => {
         if (!isNews && renamed.updated.length === 0) return
         notes.links.announce(
-          wanted === '' ? 'Removed the title.' : `Renamed to “${wanted}”.`,
+          wanted === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: wanted }),
           renamed,
         )
       })
       if (refused === null) return
-      notes.notices.say(refused.message)
+      notes.notices.say(errorText(refused))
       setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
     } catch (error) {
       notes.notices.say(inWords(error))
@@ -90,11 +92,11 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     <input
       ref={field}
       className="title-field"
-      aria-label="Title"
+      aria-label={t('Title')}
       dir="auto"
       title={
         given === ''
-          ? 'The title follows the text or the file’s name. Type to give it one of its own.'
+          ? t('The title comes from the first line or the file name. Type to change it.')
           : plainly(given)
       }
       placeholder={plainly(placeholder)}

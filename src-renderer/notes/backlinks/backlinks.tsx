@@ -1,10 +1,11 @@
 import { ChevronRight, Link2, Waypoints } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
 import { refusalOf } from '../../bridge.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { count, inFigures, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useLiveQuery } from '../live-query.ts'
 import { useNotes } from '../notes.ts'
@@ -30,10 +31,12 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
         onClick={() => backlinks.set(isOpen ? 'closed' : 'open')}
       >
         <Link2 size={14} aria-hidden />
-        {data === null || data.total === 0 ? 'Backlinks' : count(data.total, 'backlink')}
+        {data === null || data.total === 0
+          ? t('Backlinks')
+          : t('{count, plural, one {# backlink} other {# backlinks}}', { count: data.total })}
       </button>
       <IconButton
-        label="Graph of this note"
+        label={t('Open local graph')}
         onClick={() => workspace.open({ kind: 'graph', around: id }, { where: 'beside' })}
       >
         <Waypoints size={14} aria-hidden />
@@ -53,10 +56,10 @@ export function BacklinksPanel({ id }: { readonly id: NoteId }) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape returns to the text from any button inside.
     <div className="backlinks" tabIndex={-1} aria-busy={data === null} onKeyDown={leave}>
-      <h2>Linked mentions</h2>
+      <h2>{t('Linked mentions')}</h2>
       <LinkingList
         found={data}
-        nothing="No note links to this one yet."
+        nothing={t('No backlinks found.')}
         onMore={() => setLimit(limit + pageSize)}
       />
       <Mentions id={id} onLinked={refresh} />
@@ -84,20 +87,20 @@ function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: ()
     <>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          Unlinked mentions <ChevronRight size={13} aria-hidden />
+          {t('Unlinked mentions')} <ChevronRight size={13} aria-hidden />
         </button>
       </h2>
       {isOpen ? (
         <LinkingList
           found={data}
-          nothing="No other note mentions this one without a link."
+          nothing={t('No unlinked mentions found.')}
           onMore={() => setLimit(limit + pageSize)}
           action={(note, title, context) => (
             <Button
-              aria-label={`Link the mention in ${title}`}
+              aria-label={t('Link the mention in {title}', { title })}
               onClick={() => void link(note, context)}
             >
-              Link
+              {tIn('verb', 'Link')}
             </Button>
           )}
         />
@@ -114,7 +117,7 @@ interface LinkingListProps {
 }
 
 function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
-  if (found === null) return <p className="backlinks-note">Searching…</p>
+  if (found === null) return <p className="backlinks-note">{t('Searching…')}</p>
   if (found.total === 0) return <p className="backlinks-note">{nothing}</p>
   const more = found.total - found.notes.length
   return (
@@ -136,14 +139,16 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
               </div>
             ))}
             {all > contexts.length ? (
-              <p className="backlinks-note">and {inFigures(all - contexts.length)} more</p>
+              <p className="backlinks-note">
+                {t('and {count, number} more', { count: all - contexts.length })}
+              </p>
             ) : null}
           </li>
         ))}
       </ul>
       {more > 0 ? (
         <Button look="quiet" onClick={onMore}>
-          Show more ({inFigures(more)})
+          {t('Show more ({count, number})', { count: more })}
         </Button>
       ) : null}
     </>

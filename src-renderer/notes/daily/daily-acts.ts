@@ -1,7 +1,10 @@
 /** Opens daily notes, and applies templates. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate, insertTemplate } from '../../../src-shared/daily/templates.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { inWords } from '../../bridge.ts'
 import type { Notes } from '../notes.ts'
 
@@ -17,10 +20,10 @@ export function openToday(notes: Notes): Promise<void> {
     const opened = await notes.device
       .call('daily/open', localTimeOf(new Date()))
       .finally(() => left?.focus())
-    if (!opened.ok) return notes.notices.say(opened.error.message)
+    if (!opened.ok) return notes.notices.say(errorText(opened.error))
     const { id, state } = opened.value
     notes.openAt(id, id === current ? {} : { at: atEnd })
-    if (state === 'restored') notes.notices.say('Restored today’s note from the trash.')
+    if (state === 'restored') notes.notices.say(t('Restored today’s note from Trash.'))
   })
 }
 
@@ -60,13 +63,13 @@ export function createFromTemplate(
     const tags = notes.store.get().byId.get(template)?.tags ?? []
     const created = await notes.device.call('notes/create', { ...place, body, tags })
     if (created.ok) notes.openAt(created.value.id, { at: atEnd })
-    else notes.notices.say(created.error.message)
+    else notes.notices.say(errorText(created.error))
   })
 }
 
 async function filled({ device }: Notes, id: NoteId, title: string): Promise<string> {
   const text = await device.call('links/text', { id })
-  if (text === null) throw new Error('This template was deleted.')
+  if (text === null) throw new Error(t('This template was deleted.'))
   return fillTemplate(text, { ...localTimeOf(new Date()), title })
 }
 

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { Picker } from '../../ui/picker.tsx'
@@ -20,14 +21,17 @@ export function TemplateDialogs() {
   const [chosen, setChosen] = useState('')
   if (asked === 'template')
     return (
-      <TemplatePicker title="Insert a template" onChoose={(id) => void applyTemplate(notes, id)} />
+      <TemplatePicker
+        title={t('Insert a template')}
+        onChoose={(id) => void applyTemplate(notes, id)}
+      />
     )
   if (asked === 'from-template') {
     const choose = (id: string): void => {
       setChosen(id)
       notes.asked.set('template-title')
     }
-    return <TemplatePicker title="New note from a template" onChoose={choose} />
+    return <TemplatePicker title={t('New note from a template')} onChoose={choose} />
   }
   if (asked !== 'template-title') return null
   const done = (title: string): void => {
@@ -37,8 +41,10 @@ export function TemplateDialogs() {
     void createFromTemplate(notes, chosen, { title, notebook })
   }
   const fault = ({ length }: string): string | null =>
-    length > titleLengthMax ? `A title has at most ${titleLengthMax} characters.` : null
-  const words = { title: 'New note from a template', label: 'Title of the note', act: 'Create' }
+    length > titleLengthMax
+      ? t('Titles can have up to {max, number} characters.', { max: titleLengthMax })
+      : null
+  const words = { title: t('New note from a template'), label: t('Note title'), act: t('Create') }
   return <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), fault, done }} />
 }
 
@@ -57,14 +63,16 @@ function TemplatePicker({ title, onChoose }: TemplatePickerProps) {
   return (
     <Picker
       title={title}
-      placeholder="Choose a template…"
+      placeholder={t('Choose a template…')}
       choices={(typed) =>
         matching(typed).map((note) => ({ key: note.id, label: shownTitle(note.title) }))
       }
       nothing={(typed) =>
         templates.length === 0
-          ? 'No templates yet. Every note in a notebook called Templates is one.'
-          : `No template is called “${typed.trim()}”.`
+          ? t('No templates yet. To create one, add a note to a notebook named “{notebook}”.', {
+              notebook: 'Templates',
+            })
+          : t('No templates match “{query}”.', { query: typed.trim() })
       }
       onChoose={onChoose}
       onClose={() => asked.set(null)}

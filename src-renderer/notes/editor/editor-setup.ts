@@ -10,6 +10,7 @@ import {
   keymap,
   placeholder,
 } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { actHistory, inOneGo, redoAct, undoAct } from './acts.ts'
 import { boundedMarkdown } from './bounded-markdown.ts'
 import { findPanel } from './find-panel.tsx'
@@ -20,6 +21,7 @@ import { countedLists, indentAsWritten } from './list-keys.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
 import { othersLayer } from './other-cursors.ts'
+import { editorPhrases } from './phrases.ts'
 import { linkPorts } from './preview/link-ports.ts'
 import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
@@ -58,14 +60,15 @@ export function editorExtensions({ nonce, openLink, files = [] }: EditorPorts): 
     countedLists(),
     indentAsWritten(),
     findPanel(),
+    editorPhrases,
     foundMarks(),
     othersLayer(),
     files,
     highlightSelectionMatches({ minSelectionLength: 3, wholeWords: true }),
-    placeholder('Start writing.'),
+    placeholder(t('Start writing.')),
     EditorView.contentAttributes.of({
-      'aria-label': 'Note',
-      'aria-description': 'Press Escape and then Tab to leave the text.',
+      'aria-label': t('Note'),
+      'aria-description': t('Press Escape and then Tab to leave the editor.'),
       tabindex: '0',
       spellcheck: 'true',
       autocorrect: 'on',

@@ -15,6 +15,7 @@ import { CaseSensitive, ChevronDown, ChevronUp, Replace, X } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { createStore, type Readable, useStore } from '../../ui/store.ts'
 import './find-panel.css'
@@ -77,8 +78,8 @@ function FindBar({ view, changes }: FindBarProps) {
       <div className="find-line">
         <input
           className="find-field"
-          aria-label="Find in this note"
-          placeholder="Find"
+          aria-label={t('Find in this note')}
+          placeholder={t('Find')}
           value={query.search}
           spellCheck={false}
           main-field="true"
@@ -88,28 +89,32 @@ function FindBar({ view, changes }: FindBarProps) {
         <span className="find-count" role="status">
           {words}
         </span>
-        <IconButton label="Previous match" keys="Shift-Enter" onClick={() => findPrevious(view)}>
+        <IconButton
+          label={t('Previous match')}
+          keys="Shift-Enter"
+          onClick={() => findPrevious(view)}
+        >
           <ChevronUp size={17} aria-hidden />
         </IconButton>
-        <IconButton label="Next match" keys="Enter" onClick={() => findNext(view)}>
+        <IconButton label={t('Next match')} keys="Enter" onClick={() => findNext(view)}>
           <ChevronDown size={17} aria-hidden />
         </IconButton>
         <IconButton
-          label="Match capitals"
+          label={t('Match case')}
           pressed={query.caseSensitive}
           onClick={() => change({ caseSensitive: !query.caseSensitive })}
         >
           <CaseSensitive size={18} aria-hidden />
         </IconButton>
         <IconButton
-          label="Replace"
+          label={t('Replace')}
           pressed={isReplacing}
-          blocked={isReadOnly ? 'This note cannot be changed now.' : null}
+          blocked={isReadOnly ? t('This note can’t be edited right now.') : null}
           onClick={() => setReplacing(!isReplacing)}
         >
           <Replace size={16} aria-hidden />
         </IconButton>
-        <IconButton label="Close" keys="Esc" onClick={() => closeSearchPanel(view)}>
+        <IconButton label={t('Close')} keys="Esc" onClick={() => closeSearchPanel(view)}>
           <X size={17} aria-hidden />
         </IconButton>
       </div>
@@ -117,14 +122,14 @@ function FindBar({ view, changes }: FindBarProps) {
         <div className="find-line">
           <input
             className="find-field"
-            aria-label="Replace with"
-            placeholder="Replace with"
+            aria-label={t('Replace with')}
+            placeholder={t('Replace with')}
             value={query.replace}
             spellCheck={false}
             onChange={(event) => change({ replace: event.target.value })}
           />
-          <Button onClick={() => replaceNext(view)}>Replace</Button>
-          <Button onClick={() => replaceAll(view)}>All</Button>
+          <Button onClick={() => replaceNext(view)}>{t('Replace')}</Button>
+          <Button onClick={() => replaceAll(view)}>{t('Replace all')}</Button>
         </div>
       ) : null}
     </search>
@@ -139,10 +144,12 @@ function matchWords(view: EditorView, query: SearchQuery): string {
   for (const match of matches(view, query)) {
     total += 1
     if (match.from === from && match.to === to) current = total
-    if (total > countedMatchesMax) return `${countedMatchesMax}+ found`
+    if (total > countedMatchesMax) return t('{count}+ matches', { count: countedMatchesMax })
   }
-  if (total === 0) return 'None'
-  return current === 0 ? `${total} found` : `${current} of ${total}`
+  if (total === 0) return t('No matches')
+  return current === 0
+    ? t('{count, plural, one {# match} other {# matches}}', { count: total })
+    : t('{current} of {total}', { current, total })
 }
 
 function* matches(view: EditorView, query: SearchQuery) {

@@ -1,5 +1,6 @@
 import { BookOpen } from 'lucide-react'
 import { useCallback, useSyncExternalStore } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -25,7 +26,7 @@ export function ModeButton({ keys }: { readonly keys: string | null }) {
     toggleReading(view)
   }
   return (
-    <IconButton label="Reading view" keys={keys} pressed={isReading} onClick={toggle}>
+    <IconButton label={t('Reading view')} keys={keys} pressed={isReading} onClick={toggle}>
       <BookOpen size={17} aria-hidden />
     </IconButton>
   )

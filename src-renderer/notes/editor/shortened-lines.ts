@@ -8,7 +8,7 @@ import {
   type Transaction,
 } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
-import { inFigures } from '../../ui/number-format.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 
 /**
  * Collapses very long lines to their start and the text around each cursor. The browser lays out a line in one step, which takes
@@ -169,8 +169,10 @@ class Rest extends WidgetType {
     const button = document.createElement('button')
     button.type = 'button'
     button.className = 'cm-restOfLine'
-    button.textContent = `${inFigures(this.#units)} more characters`
-    button.title = 'Show more of this line'
+    button.textContent = t('{count, plural, one {# more character} other {# more characters}}', {
+      count: this.#units,
+    })
+    button.title = t('Show more of this line')
     button.onclick = () => view.dispatch({ effects: showMore.of(view.posAtDOM(button)) })
     return button
   }

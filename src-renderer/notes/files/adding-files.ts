@@ -2,10 +2,13 @@
  * Adds files to a note without blocking typing. A placeholder widget, which is not part of the text, marks the position during
  * the upload. The link replaces it once the bytes are durable on this device.
  */
+
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/contract.ts'
-import { count, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import type { NoteSession } from '../session/session.ts'
 import { droppedPicture } from './dropped-picture.ts'
 import type { FilesView } from './file-store.ts'
@@ -122,8 +125,10 @@ export async function addFiles(
 ): Promise<string | null> {
   const id = crypto.randomUUID()
   const waitFor = (left: readonly File[], at: number) => {
-    const what = left.length === 1 ? plainly(left[0]?.name ?? '') : count(left.length, 'file')
-    const words = `Adding ${what}…`
+    const words =
+      left.length === 1
+        ? t('Adding {name}…', { name: plainly(left[0]?.name ?? '') })
+        : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
     return left.length === 0 ? [] : [begin.of({ id, at, words })]
   }
   session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))
@@ -158,7 +163,7 @@ export async function addFiles(
       separator = '\n'
     }
   } catch (error) {
-    refusals.set(error instanceof Error ? error.message : String(error), [])
+    refusals.set(errorText(error), [])
   }
   session.change((state) => state.update({ effects: end.of(id) }))
   const said = [...refusals].map(([why, names]) =>

@@ -1,4 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { inWords, LostConnection, type WindowBridge } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
@@ -102,7 +104,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     keep: async (note, address) => {
       try {
         const kept = await bridge.call('files/keep', { note, address })
-        return kept.ok ? kept.value : kept.error.message
+        return kept.ok ? kept.value : errorText(kept.error)
       } catch (error) {
         return inWords(error)
       }
@@ -113,14 +115,14 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     mark: async ({ path }, as) => {
       try {
         const marked = await bridge.call('files/mark', { path, as })
-        return marked.ok ? null : marked.error.message
+        return marked.ok ? null : errorText(marked.error)
       } catch (error) {
         return inWords(error)
       }
     },
     save: async (file) => {
       const saved = await bridge.saveFile(outside(file)).catch(failure)
-      return saved.kind === 'failed' ? saved.message : null
+      return saved.kind === 'failed' ? errorText(saved) : null
     },
     opens: (file) => bridge.opensFile(file),
     open: (file) => bridge.openFile(outside(file)).catch(inWords),
@@ -150,7 +152,7 @@ async function send(
   file: File,
 ): Promise<AddedFile | string> {
   const run = crypto.randomUUID()
-  const gone = `“${file.name}” could not be read.`
+  const gone = t('Couldn’t read “{name}”.', { name: file.name })
   try {
     for (let from = 0; from === 0 || from < file.size; from += importBatchBytes) {
       const bytes = await base64Of(file.slice(from, from + importBatchBytes))
@@ -164,7 +166,7 @@ async function send(
         bytes,
         isLast,
       })
-      if (!answer.ok) return answer.error.message
+      if (!answer.ok) return errorText(answer.error)
       if (answer.value !== null) return answer.value
     }
     return gone

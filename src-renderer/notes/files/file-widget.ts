@@ -2,6 +2,7 @@
 
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { shownAs } from '../../../src-shared/files/media.ts'
+import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { icon } from '../editor/preview/icons.ts'
@@ -77,14 +78,13 @@ export class FileWidget extends WidgetType {
   #content(view: EditorView): HTMLElement {
     const file = this.#file
     if (file === undefined) return element('span', 'file-pending')
-    if (file === null)
-      return card(nameIn(this.#found.link), 'This file is on none of your devices.')
-    if (file.isTrashed) return card(nameOf(file), 'It is deleted. You can restore it under Files.')
+    if (file === null) return card(nameIn(this.#found.link), t('File not found'))
+    if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
     if (!file.isHere) return card(nameOf(file), whereWords(file))
     const shown = this.#found.isShown ? shownAs(file.type) : null
     if (shown === null) return this.#attachment(file)
     if (this.#url === null) {
-      return card(nameOf(file), 'It is damaged, or of a kind that cannot be shown.')
+      return card(nameOf(file), t('This file is damaged or its format isn’t supported.'))
     }
     return shown === 'picture'
       ? this.#picture(file, this.#url, view)
@@ -114,13 +114,13 @@ export class FileWidget extends WidgetType {
     picture.src = url
     const enlarge = element('button', 'shown-picture', picture)
     enlarge.type = 'button'
-    enlarge.title = 'Enlarge'
+    enlarge.title = t('Enlarge')
     enlarge.addEventListener('mousedown', (event) => event.preventDefault())
     enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
     const frame = element('span', 'picture-frame', enlarge)
     // A picture inside other content has no link of its own to rewrite.
     if (from === to) return frame
-    const source = iconButton('pencil', 'picture-source', 'Edit link')
+    const source = iconButton('pencil', 'picture-source', t('Edit link'))
     source.tabIndex = -1
     source.addEventListener('click', () => enterSource(view, frame, 2))
     frame.append(
@@ -133,12 +133,13 @@ export class FileWidget extends WidgetType {
   #attachment(file: FileFacts): HTMLElement {
     const name = nameOf(file)
     const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
-    const facts = (page === undefined ? '' : `Page ${page} · `) + sizeWords(file.size)
+    const facts =
+      (page === undefined ? '' : `${t('Page {page}', { page })} · `) + sizeWords(file.size)
     const box = card(this.#found.isShown ? name : '', facts)
     if (this.#ports.store.opens(file)) {
-      box.append(button('Open', () => this.#ports.open(file), `Open ${name}`))
+      box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
     }
-    box.append(button('Save', () => this.#ports.save(file), `Save ${name}`))
+    box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
     return box
   }
 }
@@ -177,8 +178,13 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
 }
 
 function whereWords({ on, addedOn }: FileFacts): string {
-  if (on.length === 0) return `On its way. It was last seen on ${addedOn}.`
-  return `On its way from ${on.join(' or ')}.`
+  if (on.length === 0) {
+    return addedOn === undefined
+      ? t('Waiting to sync.')
+      : t('Waiting to sync. It was added on {device}.', { device: addedOn })
+  }
+  const devices = new Intl.ListFormat(currentLocale(), { type: 'disjunction' }).format(on)
+  return t('Syncing from {devices}…', { devices })
 }
 
 function nameIn(link: string): string {
@@ -186,12 +192,17 @@ function nameIn(link: string): string {
 }
 
 export function sizeWords(bytes: number): string {
-  const steps = ['bytes', 'KB', 'MB', 'GB']
-  let [size, step] = [bytes, 0]
+  if (bytes < 1_000) return t('{count, plural, one {# byte} other {# bytes}}', { count: bytes })
+  const steps = ['KB', 'MB', 'GB']
+  let [size, step] = [bytes / 1_000, 0]
   while (size >= 1_000 && step < steps.length - 1) {
     size /= 1_000
     step += 1
   }
-  const figures = step === 0 || size >= 100 ? size.toFixed(0) : size.toFixed(1)
+  const digits = size >= 100 ? 0 : 1
+  const figures = size.toLocaleString(currentLocale(), {
+    minimumFractionDigits: digits,
+    maximumFractionDigits: digits,
+  })
   return `${figures} ${steps[step]}`
 }

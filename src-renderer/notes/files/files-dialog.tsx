@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react'
 import { folded } from '../../../src-shared/files/fold.ts'
 import { shownAs } from '../../../src-shared/files/media.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { count, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { nameOf } from './file-store.ts'
@@ -15,11 +16,11 @@ import { sizeWords } from './file-widget.ts'
 type Choice = 'all' | 'pictures' | 'others' | 'unused' | 'trash'
 
 const choices: Readonly<Record<Choice, string>> = {
-  all: 'All',
-  pictures: 'Pictures',
-  others: 'Other kinds',
-  unused: 'In no note',
-  trash: 'Deleted',
+  all: t('All'),
+  pictures: t('Images'),
+  others: t('Other files'),
+  unused: t('Unused'),
+  trash: t('Deleted'),
 }
 
 /** All pictures and other files, the largest first, with the notes that show them. */
@@ -47,9 +48,9 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   const shown =
     typeof files === 'string' || files === null ? [] : files.filter(among[choice]).filter(isSought)
   return (
-    <Dialog title="Pictures and files" place="wide" onClose={onClose}>
+    <Dialog title={t('Attachments')} place="wide" onClose={onClose}>
       <div className="dialog-body">
-        <fieldset className="file-choices" aria-label="Which files">
+        <fieldset className="file-choices" aria-label={t('Filter attachments')}>
           {(Object.keys(choices) as Choice[]).map((each) => (
             <Button
               key={each}
@@ -62,13 +63,13 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
           ))}
           <input
             type="search"
-            aria-label="Filter by file or note name"
-            placeholder="File or note name"
+            aria-label={t('Filter by file or note name')}
+            placeholder={t('File or note name')}
             value={sought}
             onChange={(event) => seek(event.target.value)}
           />
           <span role="status">
-            {files === null ? 'Looking…' : typeof files === 'string' ? files : totalWords(shown)}
+            {files === null ? t('Loading…') : typeof files === 'string' ? files : totalWords(shown)}
           </span>
         </fieldset>
         <ul className="file-rows">
@@ -83,13 +84,13 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
         </ul>
         {shown.length > rows ? (
           <Button look="quiet" onClick={() => setRows(rows + pageRows)}>
-            Show more
+            {t('Show more')}
           </Button>
         ) : null}
       </div>
       <DialogActions>
         <Button look="main" {...first} onClick={onClose}>
-          Done
+          {t('Done')}
         </Button>
       </DialogActions>
     </Dialog>
@@ -109,7 +110,30 @@ const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
 
 function totalWords(files: readonly ListedFile[]): string {
   const bytes = files.reduce((sum, { size }) => sum + size, 0)
-  return files.length === 0 ? 'None.' : `${count(files.length, 'file')}, ${sizeWords(bytes)}`
+  return files.length === 0
+    ? t('No files')
+    : t('{count, plural, one {# file} other {# files}}, {size}', {
+        count: files.length,
+        size: sizeWords(bytes),
+      })
+}
+
+function factsOf({ size, holders, members, isHere }: ListedFile, versions: number): string[] {
+  const facts = [
+    sizeWords(size),
+    t('On {synced} of {total, plural, one {# device} other {# devices}}', {
+      synced: holders,
+      total: members,
+    }),
+  ]
+  if (!isHere) facts.push(t('Not on this device yet'))
+  if (versions > 0)
+    facts.push(
+      t('Used in {count, plural, one {# older version} other {# older versions}}', {
+        count: versions,
+      }),
+    )
+  return facts
 }
 
 interface FileRowProps {
@@ -128,11 +152,7 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
     <li>
       <div className="file-row-name">
         <b>{nameOf(file)}</b>
-        <span>
-          {sizeWords(file.size)} · on {file.holders} of {file.members}
-          {file.isHere ? '' : ' · not here yet'}
-          {versions === 0 ? '' : ` · still in ${count(versions, 'older version')}`}
-        </span>
+        <span>{factsOf(file, versions).join(' · ')}</span>
         {file.notes.slice(0, notesMax).map((id) => (
           <Button
             key={id}
@@ -142,26 +162,28 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
               notes.open(id, 'text')
             }}
           >
-            {plainly(byId.get(id)?.title ?? '') || 'Empty note'}
+            {plainly(byId.get(id)?.title ?? '') || t('Empty note')}
           </Button>
         ))}
-        {file.notes.length > notesMax ? <span>and {file.notes.length - notesMax} more</span> : null}
+        {file.notes.length > notesMax ? (
+          <span>{t('and {count, number} more', { count: file.notes.length - notesMax })}</span>
+        ) : null}
       </div>
       <div className="file-row-acts">
-        {file.isHere ? <Button onClick={() => notes.files.save(file)}>Save…</Button> : null}
+        {file.isHere ? <Button onClick={() => notes.files.save(file)}>{t('Save…')}</Button> : null}
         {file.isTrashed ? (
           <>
-            <Button onClick={() => mark('kept')}>Restore</Button>
-            <Button onClick={() => ask(true)}>Delete for ever…</Button>
+            <Button onClick={() => mark('kept')}>{t('Restore')}</Button>
+            <Button onClick={() => ask(true)}>{t('Delete permanently…')}</Button>
           </>
         ) : (
-          <Button onClick={() => mark('trashed')}>Delete</Button>
+          <Button onClick={() => mark('trashed')}>{t('Delete')}</Button>
         )}
       </div>
       {isAsked ? (
         <Confirm
-          title="Delete this file for ever?"
-          act="Delete for ever"
+          title={t('Permanently delete this file?')}
+          act={t('Delete permanently')}
           destroys
           onClose={() => ask(false)}
           onConfirm={() => {
@@ -170,9 +192,15 @@ function FileRow({ file, versions, onClose }: FileRowProps) {
           }}
         >
           <p>
-            “{nameOf(file)}” will be gone from all of your devices
-            {file.notes.length === 0 ? '' : `, and from ${count(file.notes.length, 'note')}`}. Older
-            versions of notes may still mention it. This cannot be taken back.
+            {file.notes.length === 0
+              ? t(
+                  '“{name}” will be deleted from all your devices, even if older versions of a note use it. This can’t be undone.',
+                  { name: nameOf(file) },
+                )
+              : t(
+                  '“{name}” is used in {count, plural, one {# note} other {# notes}} and will be deleted from all your devices. This can’t be undone.',
+                  { name: nameOf(file), count: file.notes.length },
+                )}
           </p>
         </Confirm>
       ) : null}

@@ -1,8 +1,9 @@
 import type { Extension } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileFacts } from '../../../src-shared/ipc/contract.ts'
 import type { WindowBridge } from '../../bridge.ts'
-import type { Notices } from '../../ui/announce.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
 import { createStore, type Store } from '../../ui/store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
@@ -84,8 +85,8 @@ export function createNoteFiles(
     const refused = await store.mark(file, as)
     if (refused !== null) notices.say(refused)
     else if (as === 'trashed') {
-      const back = { label: 'Undo', run: () => void mark(file, 'kept') }
-      notices.say(`Deleted ${nameOf(file)}.`, back)
+      const back = undoAction(() => void mark(file, 'kept'))
+      notices.say(t('Deleted {name}.', { name: nameOf(file) }), back)
     }
   }
   const attach = async (files: readonly File[], at?: number): Promise<void> => {

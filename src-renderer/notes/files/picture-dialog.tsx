@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
@@ -21,7 +22,7 @@ export function PictureDialog() {
     <Dialog title={nameOf(file)} place="wide" onClose={close}>
       <div className="dialog-body">
         {url === null ? (
-          <p>This picture cannot be shown on this device.</p>
+          <p>{t('This image can’t be displayed on this device.')}</p>
         ) : (
           <img className="large-picture" src={url} alt={alt} />
         )}
@@ -29,19 +30,21 @@ export function PictureDialog() {
       <DialogActions>
         <span className="file-size">{sizeWords(file.size)}</span>
         {url === null ? null : (
-          <Button onClick={() => void copied(url).then((words) => notices.say(words))}>Copy</Button>
+          <Button onClick={() => void copied(url).then((words) => notices.say(words))}>
+            {t('Copy')}
+          </Button>
         )}
-        <Button onClick={() => chooser.current?.click()}>Replace…</Button>
-        <Button onClick={() => files.save(file)}>Save…</Button>
+        <Button onClick={() => chooser.current?.click()}>{t('Replace…')}</Button>
+        <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button look="main" {...first} onClick={close}>
-          Done
+          {t('Done')}
         </Button>
         <input
           ref={chooser}
           type="file"
           accept="image/*"
           hidden
-          aria-label="Another picture in its place"
+          aria-label={t('Replacement image')}
           onChange={({ target }) => {
             const [other] = target.files ?? []
             if (other === undefined) return
@@ -71,8 +74,8 @@ async function copied(url: string): Promise<string> {
   }
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png() })])
-    return 'The picture is copied.'
+    return t('Image copied.')
   } catch {
-    return 'The picture could not be copied.'
+    return t('Couldn’t copy the image.')
   }
 }

@@ -1,6 +1,7 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { sizedTo } from './file-links.ts'
 
 /** Minimum width of a resized picture, in CSS pixels. */
@@ -20,7 +21,7 @@ export function pictureEdge(
   handle.className = 'picture-edge'
   handle.tabIndex = 0
   handle.setAttribute('role', 'slider')
-  handle.setAttribute('aria-label', 'Width of the picture')
+  handle.setAttribute('aria-label', t('Image width'))
   const announce = () => handle.setAttribute('aria-valuenow', String(Math.round(picture.width)))
   announce()
   picture.addEventListener('load', announce)

@@ -1,5 +1,7 @@
 /** A web picture is fetched only when the user asks, because the request tells the site who reads the note and when. */
+
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { element, enterOnClick } from '../editor/preview/widgets.ts'
 import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
@@ -33,7 +35,7 @@ export class WebPictureWidget extends WidgetType {
     const box = element('span', 'web-frame')
     enterOnClick(view, box, () => 2)
     if (this.#ports.store.wanted.has(this.#found.link)) this.#show(box, view)
-    else this.#offer(box, view, `It is on ${this.#host}, which learns that you look.`)
+    else this.#offer(box, view, t('Loading this image connects to {host}.', { host: this.#host }))
     return box
   }
 
@@ -47,13 +49,13 @@ export class WebPictureWidget extends WidgetType {
 
   #offer(box: HTMLElement, view: EditorView, words: string): void {
     const { link, alt } = this.#found
-    const offer = card(alt === '' ? 'Picture from the web' : alt, words)
+    const offer = card(alt === '' ? t('Web image') : alt, words)
     offer.append(
-      button('Show', () => {
+      button(t('Show'), () => {
         this.#ports.store.wanted.add(link)
         this.#show(box, view)
       }),
-      button('Keep a copy', () => this.#ports.keep(link)),
+      button(t('Save a copy'), () => this.#ports.keep(link)),
     )
     box.replaceChildren(offer)
   }
@@ -63,16 +65,16 @@ export class WebPictureWidget extends WidgetType {
     const picture = document.createElement('img')
     picture.className = 'web-picture'
     void this.#ports.store.webUrl(link).then((url) => picture.setAttribute('src', url))
-    picture.alt = alt === '' ? `Picture from ${this.#host}` : alt
+    picture.alt = alt === '' ? t('Image from {host}', { host: this.#host }) : alt
     if (width !== null) picture.width = width
     picture.addEventListener('load', () => view.requestMeasure())
     picture.addEventListener('error', () => {
       this.#ports.store.wanted.delete(link)
-      this.#offer(box, view, `${this.#host} did not give it.`)
+      this.#offer(box, view, t('Couldn’t load the image from {host}.', { host: this.#host }))
     })
     box.replaceChildren(
       picture,
-      button('Keep a copy', () => this.#ports.keep(link)),
+      button(t('Save a copy'), () => this.#ports.keep(link)),
     )
   }
 }

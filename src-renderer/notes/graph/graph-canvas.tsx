@@ -1,5 +1,6 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useNotes } from '../notes.ts'
 import { whereFor } from '../workspace/open-options.ts'
@@ -30,19 +31,21 @@ export function GraphCanvas({ model, matches }: GraphProps) {
       <canvas
         ref={canvas}
         role="img"
-        aria-label="Graph of the links between notes. The List button shows the same as text."
-        aria-description="Arrow keys move the graph, plus and minus zoom, 0 shows all of it."
+        aria-label={t('Graph of the links between notes. Choose List for a text version.')}
+        aria-description={t(
+          'Use the arrow keys to pan, plus and minus to zoom, and 0 to zoom to fit.',
+        )}
         tabIndex={0}
         data-page-focus
       />
       <div className="graph-zoom">
-        <IconButton label="Zoom in" keys="+" onClick={() => surface?.zoom(zoomStep)}>
+        <IconButton label={t('Zoom in')} keys="+" onClick={() => surface?.zoom(zoomStep)}>
           <Plus size={15} aria-hidden />
         </IconButton>
-        <IconButton label="Zoom out" keys="-" onClick={() => surface?.zoom(1 / zoomStep)}>
+        <IconButton label={t('Zoom out')} keys="-" onClick={() => surface?.zoom(1 / zoomStep)}>
           <Minus size={15} aria-hidden />
         </IconButton>
-        <IconButton label="Zoom to fit" keys="0" onClick={() => surface?.fit()}>
+        <IconButton label={t('Zoom to fit')} keys="0" onClick={() => surface?.fit()}>
           <Maximize size={14} aria-hidden />
         </IconButton>
       </div>

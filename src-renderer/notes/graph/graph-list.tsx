@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
-import { count, inFigures } from '../../ui/number-format.ts'
 import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
 import type { GraphProps } from './graph-canvas.tsx'
 import { degreeOf, type GraphModel, type GraphNode } from './graph-model.ts'
@@ -16,7 +16,7 @@ export function GraphList({ model, matches }: GraphProps) {
   const shown = matches === null ? ordered : ordered.filter((at) => matches.has(at))
   return (
     <div className="page-scroll graph-list" tabIndex={-1} data-page-focus>
-      <Nodes label="Notes in the graph" model={model} nodes={shown}>
+      <Nodes label={t('Notes in the graph')} model={model} nodes={shown}>
         {(node) => <Row model={model} node={node} isCentre={node === model.nodes[centre]} />}
       </Nodes>
     </div>
@@ -42,7 +42,7 @@ function Nodes({ label, model, nodes, children }: NodesProps) {
       </ul>
       {nodes.length > limit ? (
         <Button look="quiet" onClick={() => setLimit(limit + pageSize)}>
-          Show more ({inFigures(nodes.length - limit)})
+          {t('Show more ({count, number})', { count: nodes.length - limit })}
         </Button>
       ) : null}
     </>
@@ -58,7 +58,7 @@ interface RowProps {
 function Row({ model, node, isCentre }: RowProps) {
   const [isOpen, setOpen] = useState(isCentre)
   const title = shownTitle(node.title)
-  const links = count(degreeOf(node), 'link')
+  const links = t('{count, plural, one {# link} other {# links}}', { count: degreeOf(node) })
   const neighbours = (heading: string, nodes: readonly number[]) =>
     nodes.length === 0 ? null : (
       <div className="graph-neighbours">
@@ -79,12 +79,15 @@ function Row({ model, node, isCentre }: RowProps) {
           {title}
         </OpenButton>
         {degreeOf(node) === 0 ? (
-          <span className="graph-links">No links</span>
+          <span className="graph-links">{t('No links')}</span>
         ) : (
           <button
             type="button"
             className="open-button graph-links"
-            aria-label={`${links} of ${title}`}
+            aria-label={t('{count, plural, one {# link} other {# links}} of {title}', {
+              count: degreeOf(node),
+              title,
+            })}
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
@@ -92,8 +95,8 @@ function Row({ model, node, isCentre }: RowProps) {
           </button>
         )}
       </div>
-      {isOpen ? neighbours('Links to', node.outgoing) : null}
-      {isOpen ? neighbours('Linked from', node.incoming) : null}
+      {isOpen ? neighbours(t('Links to'), node.outgoing) : null}
+      {isOpen ? neighbours(t('Linked from'), node.incoming) : null}
     </>
   )
 }

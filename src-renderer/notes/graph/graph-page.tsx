@@ -1,6 +1,7 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { count, inFigures, plainly } from '../../ui/number-format.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { Segments } from '../../ui/segments.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored-choice.ts'
@@ -37,11 +38,17 @@ export function GraphPage({ around, before }: GraphPageProps) {
   const model = useMemo(() => modelOf(data ?? { nodes: [], edges: [] }, around), [data, around])
   const matches = useMemo(() => matchingNodes(model, filter), [model, filter])
   useFocusOnArrival()
-  const notes = count(model.nodes.length, 'note')
+  const notes = model.nodes.length
   const figures =
     matches === null
-      ? `${notes}, ${count(model.edges.length / 2, 'link')}`
-      : `${inFigures(matches.size)} of ${notes}`
+      ? t(
+          '{notes, plural, one {# note} other {# notes}}, {links, plural, one {# link} other {# links}}',
+          { notes, links: model.edges.length / 2 },
+        )
+      : t('{matches, number} of {notes, plural, one {# note} other {# notes}}', {
+          matches: matches.size,
+          notes,
+        })
   const View = shownAs === 'graph' ? GraphCanvas : GraphList
   return (
     <>
@@ -49,11 +56,11 @@ export function GraphPage({ around, before }: GraphPageProps) {
         {before}
         <div className="page-title">
           <h2 dir="auto">{plainly(title)}</h2>
-          <span role="status">{data === null ? 'Reading the links…' : figures}</span>
+          <span role="status">{data === null ? t('Loading links…') : figures}</span>
         </div>
         <Segments
-          label="Show as"
-          options={{ graph: 'Graph', list: 'List' }}
+          label={t('Show as')}
+          options={{ graph: t('Graph'), list: t('List') }}
           value={shownAs}
           onChange={form.set}
         />
@@ -61,17 +68,17 @@ export function GraphPage({ around, before }: GraphPageProps) {
       <div className="graph-tools">
         <input
           type="search"
-          placeholder="Filter"
-          aria-label="Filter the graph by title"
+          placeholder={t('Filter')}
+          aria-label={t('Filter the graph by title')}
           spellCheck={false}
           value={typed}
           onChange={(event) => setTyped(event.target.value)}
         />
         {around === null ? null : (
           <>
-            <span aria-hidden>Depth</span>
+            <span aria-hidden>{t('Depth')}</span>
             <Segments
-              label="Depth"
+              label={t('Depth')}
               options={{ 1: '1', 2: '2', 3: '3' }}
               value={steps}
               onChange={depth.set}

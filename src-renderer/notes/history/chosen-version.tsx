@@ -1,8 +1,9 @@
 import type { ChangeSet, Text } from '@codemirror/state'
 import { useEffect, useId, useState } from 'react'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
-import { inFigures } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { exactTime } from '../../ui/time.ts'
 import { actOf } from '../editor/acts.ts'
@@ -37,12 +38,12 @@ export function ChosenVersion(props: ChosenVersionProps) {
           <VersionSlider {...{ sitting, version, nameOf, onChoose }} />
         )}
         <fieldset className="history-compare">
-          <legend className="unseen">Compare this version</legend>
+          <legend className="unseen">{t('Compare this version')}</legend>
           <Button aria-pressed={!isAgainstNow} onClick={() => compareNow(false)}>
-            What changed
+            {t('Show changes')}
           </Button>
           <Button aria-pressed={isAgainstNow} onClick={() => compareNow(true)}>
-            Compare with now
+            {t('Compare with current')}
           </Button>
         </fieldset>
       </div>
@@ -62,12 +63,15 @@ function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
   const id = useId()
   const { versions } = sitting
   const at = versions.length - versions.findIndex(({ rev }) => rev === version.rev)
-  const words = `${inFigures(at)} of ${inFigures(versions.length)}`
+  const words = t('Version {number, number} of {total, number}', {
+    number: at,
+    total: versions.length,
+  })
   const who = namesOf({ devices: [version.deviceId] }, nameOf)
   return (
     <div className="history-slider">
       <label htmlFor={id}>
-        Version {words}
+        {words}
         <span>
           {who}, {exactTime(version.at)}
         </span>
@@ -110,7 +114,8 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
   if (then === null) return null
   if (!then.ok) return <p className="history-aside">{then.words}</p>
   const now = session.text
-  if (now === then.text) return <p className="history-aside">This is the text as it is now.</p>
+  if (now === then.text)
+    return <p className="history-aside">{t('This is the same as the current version.')}</p>
   return (
     <VersionText
       before={then.text}
@@ -139,7 +144,9 @@ function useText(notes: Notes, note: string, rev: number): Known | null {
     void notes.past.version(note, rev).then((found) => {
       if (!isWanted) return
       setKnown(
-        found.ok ? { ok: true, text: found.value.text } : { ok: false, words: found.error.message },
+        found.ok
+          ? { ok: true, text: found.value.text }
+          : { ok: false, words: errorText(found.error) },
       )
     })
     return () => {

@@ -1,3 +1,5 @@
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import { useNotes } from '../notes.ts'
@@ -18,14 +20,12 @@ export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: Forg
   const notes = useNotes()
   const forget = async (): Promise<void> => {
     const forgotten = await notes.past.forget(note.id, sitting.oldest.rev)
-    notes.notices.say(
-      forgotten.ok ? forgottenSentence(sitting, Date.now()) : forgotten.error.message,
-    )
+    notes.notices.say(forgotten.ok ? forgottenSentence(sitting) : errorText(forgotten.error))
   }
   return (
     <Confirm
-      title="Forget older versions?"
-      act="Forget them for ever"
+      title={t('Delete older versions?')}
+      act={t('Delete permanently')}
       destroys
       onClose={onClose}
       onConfirm={() => {
@@ -33,10 +33,8 @@ export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: Forg
         onForgotten()
       }}
     >
-      <p>
-        {lossSentence(note, { sitting, kept, now: Date.now() })} The text as it is now stays, and so
-        does every version since. This cannot be taken back.
-      </p>
+      <p>{lossSentence(note, { sitting, kept })}</p>
+      <p>{t('Newer versions and the current text are kept. This can’t be undone.')}</p>
     </Confirm>
   )
 }

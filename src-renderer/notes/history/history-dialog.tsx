@@ -1,4 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { KeptPast, NoteSummary, NoteVersion } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
@@ -41,12 +43,12 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
   }, [isCutOff, cursor])
   const session = useStore(notes.session)
   const isOpen = useIsOpen(session, note)
-  const blocked = isOpen ? blockedBy(note, closed) : 'The note is not open here.'
+  const blocked = isOpen ? blockedBy(note, closed) : t('Open the note to restore a version.')
   const [isForgetting, setForgetting] = useState(false)
   const now = useNow()
   return (
     <>
-      <Dialog title="History" place="wide" onClose={onClose}>
+      <Dialog title={t('Version history')} place="wide" onClose={onClose}>
         <div className="history">
           <div className="history-list">
             <SittingsList
@@ -57,11 +59,13 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
             />
             {cursor === null || isCutOff ? null : (
               <Button look="quiet" onClick={more}>
-                Show older
+                {t('Show older versions')}
               </Button>
             )}
             {isComplete ? null : (
-              <p className="history-aside">Older versions are on devices that are asleep now.</p>
+              <p className="history-aside">
+                {t('Older versions are on devices that are offline.')}
+              </p>
             )}
           </div>
           <div className="history-text">
@@ -76,18 +80,18 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
           </div>
         </div>
         <DialogActions>
-          <p className="history-kept">{keptSentence(kept, now)}</p>
+          <p className="history-kept">{keptSentence(kept)}</p>
           <Button
             look="quiet"
             blocked={forgettingBlocked(sitting, kept, closed)}
             onClick={() => setForgetting(true)}
           >
-            Forget older versions…
+            {t('Delete older versions…')}
           </Button>
           <Button
             look="main"
             blocked={
-              blocked ?? (version?.rev === note.rev ? 'This is the text as it is now.' : null)
+              blocked ?? (version?.rev === note.rev ? t('This is the current version.') : null)
             }
             onClick={() => {
               if (session !== null && version !== undefined) {
@@ -96,7 +100,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
               onClose()
             }}
           >
-            Bring this version back
+            {t('Restore this version')}
           </Button>
         </DialogActions>
       </Dialog>
@@ -112,7 +116,7 @@ export function HistoryDialog({ note, closed, nameOf: memberName, onClose }: His
 }
 
 function blockedBy(note: NoteSummary, closed: string | null): string | null {
-  return closed ?? (note.trashed ? 'The note is in the trash.' : null)
+  return closed ?? (note.trashed ? t('This note is in Trash.') : null)
 }
 
 function useIsOpen(session: NoteSession | null, note: NoteSummary): boolean {
@@ -132,10 +136,12 @@ async function bringBack(
   { note, version }: { readonly note: string; readonly version: NoteVersion },
 ): Promise<void> {
   const found = await past.version(note, version.rev)
-  if (!found.ok) return notices.say(found.error.message)
+  if (!found.ok) return notices.say(errorText(found.error))
   const text = textOf(found.value.text)
   session.change((state) => actOf(state, difference(state.doc, text)))
-  notices.say(`Brought back the version from ${relativeTimeInWords(version.at, Date.now())}.`)
+  notices.say(
+    t('Restored the version saved {time}.', { time: relativeTimeInWords(version.at, Date.now()) }),
+  )
 }
 
 interface Loaded {
@@ -150,7 +156,7 @@ function useVersions(notes: Notes, id: string): Loaded & { more(): void } {
   const [loaded, setLoaded] = useState<Loaded>(nothingYet)
   const load = async (before: Loaded): Promise<void> => {
     const page = await notes.past.history(id, before.cursor)
-    if (!page.ok) return setLoaded({ ...before, problem: page.error.message })
+    if (!page.ok) return setLoaded({ ...before, problem: errorText(page.error) })
     const { versions, cursor, isComplete, kept } = page.value
     setLoaded({
       versions: [...(before.versions ?? []), ...versions],

@@ -1,16 +1,19 @@
 /** Messages about which versions of a note are kept, and which would be lost. */
 
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { KeptPast, NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { count, plainly } from '../../ui/number-format.ts'
-import { relativeTimeInWords } from '../../ui/time.ts'
+import { plainly } from '../../ui/number-format.ts'
+import { calendarDate, clockTime } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
 /** Says which versions are kept; empty while that is unknown. */
-export function keptSentence(kept: KeptPast | null, now: number): string {
+export function keptSentence(kept: KeptPast | null): string {
   if (kept === null) return ''
-  if (kept.policy === 'everything') return 'Every version is kept, on all of your devices.'
-  if (kept.at === null) return 'Older versions were forgotten, on all of your devices.'
-  return `Every version since ${moment(kept.at, now)} is kept, on all of your devices.`
+  if (kept.policy === 'everything') return t('All versions are kept on all your devices.')
+  if (kept.at === null) return t('Older versions were deleted from all your devices.')
+  return t('All versions since {date} are kept on all your devices.', {
+    date: dateAndTime(kept.at),
+  })
 }
 
 /** Why the versions before the chosen ones cannot be forgotten now; null: they can. */
@@ -20,32 +23,36 @@ export function forgettingBlocked(
   closed: string | null,
 ): string | null {
   if (closed !== null) return closed
-  if (sitting === undefined || kept === null) return 'No version is chosen.'
-  return sitting.oldest.rev <= kept.from ? 'No version is older than the chosen one.' : null
+  if (sitting === undefined || kept === null) return t('Select a version first.')
+  return sitting.oldest.rev <= kept.from ? t('There are no older versions.') : null
 }
 
 /** The confirmation text: which versions will be deleted. */
 export function lossSentence(
   note: Pick<NoteSummary, 'title'>,
-  {
-    sitting,
-    kept,
-    now,
-  }: { readonly sitting: Sitting; readonly kept: KeptPast; readonly now: number },
+  { sitting, kept }: { readonly sitting: Sitting; readonly kept: KeptPast },
 ): string {
-  const lost = count(sitting.oldest.rev - kept.from, 'version')
-  const title = note.title === '' ? 'Empty note' : plainly(note.title)
-  const since = kept.at === null ? '' : `, the oldest from ${moment(kept.at, now)}`
-  const before = `all before the one from ${moment(sitting.oldest.at, now)}`
-  return `${lost} of “${title}” will be gone from all of your devices: ${before}${since}.`
+  const count = sitting.oldest.rev - kept.from
+  const title = note.title === '' ? t('Empty note') : plainly(note.title)
+  const before = dateAndTime(sitting.oldest.at)
+  return kept.at === null
+    ? t(
+        '{count, plural, one {# version} other {# versions}} of “{title}” from before {before} will be deleted from all your devices.',
+        { count, title, before },
+      )
+    : t(
+        '{count, plural, one {# version} other {# versions}} of “{title}” from between {since} and {before} will be deleted from all your devices.',
+        { count, title, before, since: dateAndTime(kept.at) },
+      )
 }
 
-export function forgottenSentence({ oldest }: Sitting, now: number): string {
-  const at = moment(oldest.at, now)
-  return `Versions older than the one from ${at} are forgotten, on each device as soon as it hears of it.`
+export function forgottenSentence({ oldest }: Sitting): string {
+  return t(
+    'Deleted the versions from before {date}. Your other devices will delete them when they sync.',
+    { date: dateAndTime(oldest.at) },
+  )
 }
 
-function moment(at: string, now: number): string {
-  const words = relativeTimeInWords(at, now)
-  return words === 'just now' ? 'a moment ago' : words.replace(/^on /, '')
+function dateAndTime(iso: string): string {
+  return `${calendarDate(iso)}, ${clockTime(iso)}`
 }

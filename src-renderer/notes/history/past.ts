@@ -1,5 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
   HistoryPage,
@@ -52,5 +53,5 @@ type PastCall = Extract<
 
 const lost = {
   ok: false,
-  error: { kind: 'lost', message: 'The connection to Quire on this machine was lost.' },
+  error: { kind: 'lost', message: t('The connection to Quire was lost.') },
 }

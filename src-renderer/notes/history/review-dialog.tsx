@@ -1,10 +1,11 @@
 import { useId, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PlaceChoice, Review, ReviewPlace } from '../../../src-shared/ipc/contract.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { count, listed, plainly } from '../../ui/number-format.ts'
+import { listed, plainly } from '../../ui/number-format.ts'
 import { exactTime, relativeTimeInWords, useNow } from '../../ui/time.ts'
 import type { ResolvedAs } from './past.ts'
 import './review.css'
@@ -33,26 +34,36 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const isMixed = choices.some((choice) => choice !== 'both')
   const choose = (at: number, choice: PlaceChoice) => setChoices(choices.with(at, choice))
   return (
-    <Dialog title="Edited on both" place="wide" onClose={onClose}>
+    <Dialog title={t('Review conflict')} place="wide" onClose={onClose}>
       <div className="dialog-body review">
         <p title={exactTime(review.at)}>
-          {mine} and {theirs} were apart and wrote in the same place. They met{' '}
-          {relativeTimeInWords(review.at, now)}.
-          {left > 1 ? ` ${count(left - 1, 'more')} to look at after this.` : ''}
+          {review.kind === 'title'
+            ? t('This note was renamed on two devices while offline.')
+            : t('{first} and {second} both edited this text while offline.', {
+                first: mine,
+                second: theirs,
+              })}{' '}
+          {t('The edits were merged {time}.', { time: relativeTimeInWords(review.at, now) })}{' '}
+          {left > 1
+            ? t(
+                '{count, plural, one {# more conflict} other {# more conflicts}} to review after this one.',
+                { count: left - 1 },
+              )
+            : null}
         </p>
         <Sides {...{ review, mine, theirs, choices, choose }} />
       </div>
       <DialogActions>
         <Button look="quiet" blocked={closed} onClick={onEdit}>
-          Edit by hand
+          {t('Edit manually')}
         </Button>
         {isShown ? (
           <>
             <Button blocked={closed} onClick={() => onChoose('mine')}>
-              Keep {mine}’s
+              {t('Keep version from {device}', { device: mine })}
             </Button>
             <Button blocked={closed} onClick={() => onChoose('theirs')}>
-              Keep {theirs}’s
+              {review.kind === 'title' || review.others.length === 0 ? t('Keep the other version') : t('Keep version from {device}', { device: theirs })}
             </Button>
           </>
         ) : null}
@@ -63,7 +74,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
             blocked={closed}
             onClick={() => (isMixed ? onChoose('done', choices) : onChoose('both'))}
           >
-            {isMixed ? 'Keep what I chose' : 'Keep both'}
+            {isMixed ? t('Apply my choices') : t('Keep both')}
           </Button>
         )}
       </DialogActions>
@@ -72,10 +83,10 @@ export function ReviewDialog(props: ReviewDialogProps) {
 }
 
 function sidesOf(review: Review, nameOf: (device: string) => string | null) {
-  const name = (device: string) => nameOf(device) ?? 'a removed device'
+  const name = (device: string) => nameOf(device) ?? t('Removed device')
   const mine = name(review.deviceId)
-  if (review.kind === 'title') return { mine, theirs: 'the other device' }
-  const theirs = review.others.length === 0 ? 'the other device' : listed(review.others.map(name))
+  if (review.kind === 'title') return { mine, theirs: t('Other device') }
+  const theirs = review.others.length === 0 ? t('Other device') : listed(review.others.map(name))
   return { mine, theirs }
 }
 
@@ -112,8 +123,9 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
   if (review.places === null) {
     return (
       <p>
-        What each wrote cannot be shown side by side on this device. Both are in the text, and every
-        version is in the history.
+        {t(
+          'The edits can’t be compared on this device. Both are in the note, and every version is in Version history.',
+        )}
       </p>
     )
   }
@@ -153,10 +165,10 @@ function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
   )
   return (
     <fieldset className="review-place">
-      <legend className="unseen">Place {number}</legend>
+      <legend className="unseen">{t('Conflict {number}', { number })}</legend>
       {option('mine', mine, place.mine)}
       {option('theirs', theirs, place.theirs)}
-      {option('both', 'Both, as it is now', place.now)}
+      {option('both', t('Both (current text)'), place.now)}
       <label className="review-option is-edit">
         <input
           type="radio"
@@ -164,12 +176,12 @@ function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
           checked={isEdited}
           onChange={() => onChoose({ text: place.now })}
         />
-        <span className="review-name">Edit</span>
+        <span className="review-name">{t('Edit')}</span>
       </label>
       {isEdited ? (
         <textarea
           className="review-edit"
-          aria-label={`Text for place ${number}`}
+          aria-label={t('Text for conflict {number}', { number })}
           rows={Math.min(8, choice.text.split('\n').length + 1)}
           value={choice.text}
           onChange={(event) => onChoose({ text: event.target.value })}
@@ -200,7 +212,7 @@ function Side({ name, words, place }: SideProps) {
       <span className="review-words">
         {place.before}
         {`${place.before}${words}${place.after}` === '' ? (
-          <i>nothing</i>
+          <i>{t('Empty')}</i>
         ) : (
           <mark>{shortened(words)}</mark>
         )}

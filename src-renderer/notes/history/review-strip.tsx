@@ -1,5 +1,7 @@
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, PlaceChoice } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -27,22 +29,20 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const isByHand = edited === review.id
   const resolve = async (as: ResolvedAs, places?: readonly PlaceChoice[]): Promise<void> => {
     const resolved = await notes.past.resolve(note.id, review.id, as, places)
-    if (!resolved.ok) notes.notices.say(resolved.error.message)
+    if (!resolved.ok) notes.notices.say(errorText(resolved.error))
     setEdited(null)
   }
   return (
     <>
       <div className="note-strip is-below" role="status">
-        <p>
-          {isByHand ? 'Put it as you want it.' : `${reviewSentence(reviews)} Both are in the text.`}
-        </p>
+        <p>{isByHand ? t('Edit the text, then choose Done.') : reviewSentence(reviews)}</p>
         {isByHand ? (
           <Button blocked={closed} onClick={() => void resolve('done')}>
-            Done
+            {t('Done')}
           </Button>
         ) : null}
         <Button look={isByHand ? 'quiet' : 'plain'} onClick={() => notes.asked.set('review')}>
-          Review
+          {t('Review')}
         </Button>
       </div>
       {asked === 'review' ? (

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary, Review } from '../../../src-shared/ipc/contract.ts'
-import { count } from '../../ui/number-format.ts'
 import type { Notes } from '../notes.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes; null until the first reply. */
@@ -26,9 +26,16 @@ export function useReviews(notes: Notes, note: NoteSummary): readonly Review[] |
 /** "2 places were edited on both devices." */
 export function reviewSentence(reviews: readonly Review[]): string {
   const texts = reviews.filter((review) => review.kind === 'text')
-  if (texts.length === 0) return 'This note was renamed on two devices.'
+  if (texts.length === 0) return t('This note was renamed on two devices.')
   const places = texts.reduce((sum, { places: met }) => sum + Math.max(1, met?.length ?? 1), 0)
   const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others]))
-  const where = devices.size > 2 ? `${devices.size} devices` : 'both devices'
-  return `${count(places, 'place was', 'places were')} edited on ${where}.`
+  return devices.size > 2
+    ? t(
+        '{count, plural, one {# conflict} other {# conflicts}} between {devices} devices. All edits were kept.',
+        { count: places, devices: devices.size },
+      )
+    : t(
+        '{count, plural, one {# conflict} other {# conflicts}} between two devices. Both edits were kept.',
+        { count: places },
+      )
 }

@@ -1,7 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { count, listed } from '../../ui/number-format.ts'
+import { listed } from '../../ui/number-format.ts'
 import { clockTime, exactTime, relativeTimeInWords } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
@@ -35,7 +36,7 @@ export function SittingsList(props: SittingsListProps) {
     <div
       ref={list}
       role="listbox"
-      aria-label="Versions"
+      aria-label={t('Versions')}
       aria-activedescendant={sittings.length === 0 ? undefined : `${id}-${chosen}`}
       tabIndex={0}
       className="versions"
@@ -57,11 +58,14 @@ export function SittingsList(props: SittingsListProps) {
             onClick={() => onChoose(at)}
           >
             <span className="version-when">
-              {sitting.newest.rev === newest ? `Now, ${when}` : when}
+              {sitting.newest.rev === newest ? t('Current version') : when}
               <span className="version-clock">{clockTimes(sitting)}</span>
             </span>
             <span className="version-who">
-              {namesOf(sitting, nameOf)}, {count(sitting.versions.length, 'edit')}
+              {namesOf(sitting, nameOf)},{' '}
+              {t('{count, plural, one {# edit} other {# edits}}', {
+                count: sitting.versions.length,
+              })}
             </span>
           </div>
         )
@@ -79,7 +83,6 @@ export function namesOf(
   { devices }: Pick<Sitting, 'devices'>,
   nameOf: (device: string) => string | null,
 ): string {
-  const names = devices.map((device) => nameOf(device) ?? 'a device that was removed')
-  const text = listed([...new Set(names)])
-  return text.charAt(0).toUpperCase() + text.slice(1)
+  const names = devices.map((device) => nameOf(device) ?? t('Removed device'))
+  return listed([...new Set(names)])
 }

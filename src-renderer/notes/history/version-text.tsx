@@ -2,7 +2,9 @@ import { Chunk, getChunks, getOriginalDoc, unifiedMergeView } from '@codemirror/
 import { type ChangeSet, type ChangeSpec, EditorState, type Text } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { useEffect, useMemo, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { longLines } from '../editor/long-lines.ts'
+import { editorPhrases } from '../editor/phrases.ts'
 import { shortenedLines } from '../editor/shortened-lines.ts'
 import { difference, textOf } from '../session/difference.ts'
 
@@ -44,6 +46,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
         EditorView.editable.of(false),
         EditorView.cspNonce.of(nonce),
         EditorView.lineWrapping,
+        editorPhrases,
         longLines,
         shortenedLines(),
         !isCompared
@@ -58,7 +61,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
               collapseUnchanged: { margin: 2, minSize: 8 },
             }),
         EditorView.contentAttributes.of({
-          'aria-label': 'Text of this version',
+          'aria-label': t('Text of this version'),
           'aria-readonly': 'true',
           tabindex: '0',
         }),
@@ -80,7 +83,7 @@ export function VersionText({ before, after, nonce, onPart = null }: VersionText
   return (
     <>
       {isCompared ? null : (
-        <p className="history-aside">Too much differs to mark it, so this is the text alone.</p>
+        <p className="history-aside">{t('There are too many changes to highlight.')}</p>
       )}
       <div className="version-text" ref={place} />
     </>
@@ -92,7 +95,7 @@ function partButton(type: 'accept' | 'reject', run: (button: HTMLElement) => voi
   const button = document.createElement(type === 'accept' ? 'span' : 'button')
   if (type === 'accept') return button
   button.className = 'button plain version-part'
-  button.textContent = 'Bring this back'
+  button.textContent = t('Restore this part')
   button.onclick = () => run(button)
   return button
 }

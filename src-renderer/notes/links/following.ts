@@ -1,17 +1,20 @@
 /** Opens the note that a link leads to, and creates it if there is none. */
+
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
 import { lastSegment } from '../../../src-shared/links/note-names.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
-import { notebookFault } from '../../../src-shared/notes/fields.ts'
+
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
-import { titleFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { inWords, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import type { NoteLink } from '../editor/preview/link-ports.ts'
+import { notebookProblem, titleProblem } from '../name-problems.ts'
 import { middleButton, type OpenOptions, type Where } from '../workspace/open-options.ts'
 import type { LinkStore } from './link-store.ts'
 
@@ -46,13 +49,11 @@ export function createFollowing(
     const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
     const path = joinedPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
     const [title, notebook] = [lastSegment(path ?? '').trim(), notebookOfPath(path ?? '')]
-    const fault =
-      path === null
-        ? 'its path leads outside your notebooks'
-        : (titleFault(title) ?? notebookFault(notebook))
-    if (fault !== null) return `This note can’t be created: ${fault}.`
+    if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')
+    const problem = titleProblem(title) ?? notebookProblem(notebook)
+    if (problem !== null) return t('Couldn’t create the note. {reason}', { reason: problem })
     const created = await bridge.call('notes/create', { title, notebook })
-    return created.ok ? created.value.id : created.error.message
+    return created.ok ? created.value.id : errorText(created.error)
   }
   const follow = async (from: NoteId | null, link: NoteLink, event: Gesture): Promise<void> => {
     const id =

@@ -1,4 +1,5 @@
 /** Completes names, aliases, headings and blocks after `[[`, and tags after `#`. */
+
 import {
   type Completion,
   type CompletionContext,
@@ -9,6 +10,7 @@ import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { paragraphLengthMax } from '../../../src-shared/ipc/link-calls.ts'
 import { paragraphsOf } from '../../../src-shared/links/anchors.ts'
 import { isInlineTag } from '../../../src-shared/links/inline-tags.ts'
@@ -91,7 +93,7 @@ async function nameOptions({ bridge }: Ports, query: string, from: NoteId | null
     })
   const name = query.trim()
   if (name === '' || matches.some(({ isExact }) => isExact)) return options
-  return [...options, { label: plainly(name), detail: 'New note', apply: inserting(name, null) }]
+  return [...options, { label: plainly(name), detail: t('New note'), apply: inserting(name, null) }]
 }
 
 function headingOptions(text: string, start: string): Completion[] {

@@ -3,6 +3,7 @@
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
 import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -50,7 +51,7 @@ export function linkedContent(
   { target, anchor }: Shown,
   outer: readonly string[],
 ): LinkedContent {
-  const name = [target.title || 'Untitled', ...(anchor.heading?.split('#') ?? [])].join(' › ')
+  const name = [target.title || t('Untitled'), ...(anchor.heading?.split('#') ?? [])].join(' › ')
   const title = element('a', 'linked-title', [plainly(name)])
   title.dir = 'auto'
   onFollow(title, (event) => ports.following.open(target.id, anchor, event))
@@ -67,7 +68,7 @@ export function linkedContent(
     if (part === null || part.trim() === '') body.replaceChildren(remark(emptyWords(part, anchor)))
     else {
       const { element: rendered, ready } = renderMarkdown(part.slice(0, shownLengthMax), inner)
-      const rest = part.length > shownLengthMax ? [remark('Open the note to read on.')] : []
+      const rest = part.length > shownLengthMax ? [remark(t('Open the note to read more.'))] : []
       body.replaceChildren(rendered, ...rest)
       void ready.then(() => view.requestMeasure())
     }
@@ -103,9 +104,9 @@ function propertiesOf(text: string): string {
 
 function emptyWords(part: string | null, { heading, block }: Anchor): string {
   if (part !== null)
-    return heading === null ? 'This note has no text.' : 'This section has no text.'
-  if (block !== null) return 'This note has no such block.'
-  return heading === null ? 'This note was deleted.' : 'This note has no such heading.'
+    return heading === null ? t('This note is empty.') : t('This section is empty.')
+  if (block !== null) return t('Block not found in this note.')
+  return heading === null ? t('This note was deleted.') : t('Heading not found in this note.')
 }
 
 function remark(words: string): HTMLElement {

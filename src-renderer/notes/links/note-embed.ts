@@ -1,5 +1,6 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../render/rendering.ts'
 import { type ContentPorts, keyOf, linkedContent, type Shown } from './linked-content.ts'
 
@@ -34,7 +35,7 @@ export class NoteEmbed extends WidgetType {
     const content = linkedContent(this.#ports, view, this.#shown, outer)
     const box = element('span', 'note-embed', [content.element])
     box.role = 'group'
-    box.ariaLabel = `Embedded note: ${this.#shown.target.title}`
+    box.ariaLabel = t('Embedded note: {title}', { title: this.#shown.target.title })
     // Keeps its room until the text has arrived.
     box.style.minHeight = `${heights.get(this.#key) ?? 0}px`
     const observer = new ResizeObserver(() => {

@@ -3,6 +3,8 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { nameMatchesMax } from '../../../src-shared/ipc/link-calls.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
@@ -46,16 +48,16 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
   const titleLeft = async (id: NoteId): Promise<void> => {
     await sent(ports.sessions(), id)
     const renamed = await bridge.call('links/title-left', { id })
-    if (!renamed.ok) notices.say(renamed.error.message)
+    if (!renamed.ok) notices.say(errorText(renamed.error))
     else if (renamed.value.updated.length > 0)
-      announceRename(bridge, notices, 'Renamed.', renamed.value)
+      announceRename(bridge, notices, t('Renamed.'), renamed.value)
   }
   const copyBlockLink = async (id: NoteId, block: string): Promise<void> => {
     const query = summary(id)?.title ?? ''
     const matches = await bridge.call('links/names', { query, limit: nameMatchesMax })
     const name = matches.find((match) => match.id === id)?.link ?? noteLink(id)
     await navigator.clipboard.writeText(`[[${name}#^${block}]]`)
-    notices.say('Copied a link to this block.')
+    notices.say(t('Copied a link to this block.'))
   }
 
   const inText = [

@@ -1,7 +1,8 @@
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { inWords, type WindowBridge } from '../../bridge.ts'
-import type { Notices } from '../../ui/announce.ts'
-import { count } from '../../ui/number-format.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
 
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. */
 export function announceRename(
@@ -10,13 +11,16 @@ export function announceRename(
   done: string,
   { updated, undo }: Renamed,
 ): void {
-  const links = updated.length === 0 ? '' : ` Updated links in ${count(updated.length, 'note')}.`
+  const links =
+    updated.length === 0
+      ? ''
+      : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
   if (undo === null) return notices.say(done + links)
   const run = (): void => {
     bridge.call('links/undo', { undo }).then(
-      (undone) => undone.ok || notices.say(undone.error.message),
+      (undone) => undone.ok || notices.say(errorText(undone.error)),
       (error: unknown) => notices.say(inWords(error)),
     )
   }
-  notices.say(done + links, { label: 'Undo', run })
+  notices.say(done + links, undoAction(run))
 }

@@ -4,6 +4,7 @@ import { EditorView } from '@codemirror/view'
 import type { Tree } from '@lezer/common'
 import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainTextOfNode } from '../../../src-shared/markdown/plain-text.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { plainly } from '../../ui/number-format.ts'
@@ -70,8 +71,8 @@ export function Outline({ view, onClose }: OutlineProps) {
   return (
     <div className="outline">
       <div className="outline-bar">
-        <span>Outline</span>
-        <IconButton label="Close the outline" onClick={onClose}>
+        <span>{t('Outline')}</span>
+        <IconButton label={t('Close outline')} onClick={onClose}>
           <X size={15} aria-hidden />
         </IconButton>
       </div>
@@ -108,8 +109,8 @@ function Headings({ view, onClose }: OutlineProps & { readonly view: EditorView 
   }
   return (
     <>
-      {entries?.length === 0 ? <p className="outline-empty">Headings appear here.</p> : null}
-      <ul aria-label="Outline">
+      {entries?.length === 0 ? <p className="outline-empty">{t('Headings appear here.')}</p> : null}
+      <ul aria-label={t('Outline')}>
         {entries?.map(({ depth, text }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: headings may be equal, and hold no state
           <li key={index}>
@@ -120,7 +121,7 @@ function Headings({ view, onClose }: OutlineProps & { readonly view: EditorView 
               aria-current={index === current ? 'location' : undefined}
               onClick={({ currentTarget }) => jump(index, currentTarget)}
             >
-              {plainly(text) || 'Untitled'}
+              {plainly(text) || t('Untitled')}
             </button>
           </li>
         ))}

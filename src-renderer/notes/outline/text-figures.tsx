@@ -1,4 +1,5 @@
 import { TableOfContents } from 'lucide-react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -13,7 +14,7 @@ export function TextFigures() {
     <>
       {view === null ? null : <WordCount view={view} />}
       <IconButton
-        label="Outline"
+        label={t('Outline')}
         className="outline-toggle"
         pressed={isShown}
         onClick={() => showsOutline.set(!isShown)}

@@ -1,6 +1,6 @@
 import type { EditorView, ViewUpdate } from '@codemirror/view'
 import { useEffect, useState } from 'react'
-import { count, inFigures } from '../../ui/number-format.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { whenSettled } from '../editor/view-updates.ts'
 import { type Counts, countDocument } from './count-words.ts'
 
@@ -25,12 +25,24 @@ export function WordCount({ view }: { readonly view: EditorView }) {
     [view],
   )
   if (shown?.view !== view) return null
-  const part = (what: keyof Counts, noun: string) =>
-    (shown.selected === null ? '' : `${inFigures(shown.selected[what])} of `) +
-    count(shown.all[what], noun)
+  const { all, selected } = shown
+  const words =
+    selected === null
+      ? t('{count, plural, one {# word} other {# words}}', { count: all.words })
+      : t('{selected, number} of {count, plural, one {# word} other {# words}}', {
+          selected: selected.words,
+          count: all.words,
+        })
+  const characters =
+    selected === null
+      ? t('{count, plural, one {# character} other {# characters}}', { count: all.characters })
+      : t('{selected, number} of {count, plural, one {# character} other {# characters}}', {
+          selected: selected.characters,
+          count: all.characters,
+        })
   return (
-    <span className="word-count" title={part('characters', 'character')}>
-      {part('words', 'word')}
+    <span className="word-count" title={characters}>
+      {words}
     </span>
   )
 }

@@ -1,11 +1,14 @@
 /** Prints the open note, or saves it as PDF or as one HTML file. This module loads when that is first asked for. */
+
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
-import { count, listed } from '../../ui/number-format.ts'
+import { listed } from '../../ui/number-format.ts'
 import { element } from '../render/rendering.ts'
 import { htmlFile } from './html-file.ts'
 import { type NoteText, notePage, type PagePorts } from './note-page.ts'
@@ -79,21 +82,27 @@ export async function putOnPaper(
 ): Promise<void> {
   const { bridge, notices } = ports
   const { element: page, missing } = await notePage(note, title, pagePorts(ports, format))
-  const names = listed(missing.slice(0, namedMax)) + (missing.length > namedMax ? ' and more' : '')
+  const more = missing.length - namedMax
+  const names = listed(
+    more > 0
+      ? [...missing.slice(0, namedMax), t('{count, number} more', { count: more })]
+      : missing,
+  )
   const lacks =
     missing.length === 0
       ? ''
-      : ` ${count(missing.length, 'picture')} couldn’t be included: ${names}.`
+      : ` ${t('{count, plural, one {# image} other {# images}} couldn’t be included: {names}.', { count: missing.length, names })}`
   const report = (saved: Exported): void => {
-    if (saved.kind === 'failed') notices.say(saved.message)
-    else if (saved.kind !== 'cancelled') notices.say(`Saved as ${saved.name}.${lacks}`)
+    if (saved.kind === 'failed') notices.say(errorText(saved))
+    else if (saved.kind !== 'cancelled')
+      notices.say(t('Saved as {name}.', { name: saved.name }) + lacks)
   }
   if (format === 'html') return report(await bridge.saveHtml(title, htmlFile(title, page)))
   const paper = await mount(page)
   if (format === 'pdf' && bridge.savePdf !== null) {
     return report(await bridge.savePdf(title).finally(() => paper.remove()))
   }
-  const hint = format === 'pdf' ? 'Choose “Save as PDF” as the destination.' : ''
+  const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
   if (hint + lacks !== '') notices.say((hint + lacks).trim())
   // The dialog stops the page, which must show the notice first.
   await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)))

@@ -1,4 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { calloutIcon, calloutLook } from '../editor/preview/callout-types.ts'
 import { renderDiagram } from '../editor/preview/render-diagram.ts'
 import { alignmentOf } from '../editor/tables/table-model.ts'
@@ -58,7 +59,7 @@ const task: Block = (rendering, node) => {
   box.type = 'checkbox'
   box.disabled = true
   box.defaultChecked = isDone
-  box.setAttribute('aria-label', isDone ? 'Done' : 'Not done')
+  box.setAttribute('aria-label', isDone ? t('Completed') : t('Not completed'))
   return element('p', isDone ? 'rendered-task is-done' : 'rendered-task', [box, words])
 }
 

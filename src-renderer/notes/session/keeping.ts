@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
 import { LostConnection, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
@@ -86,10 +87,13 @@ export function keepWords(ports: Ports): Keeping {
       const made = await bridge.call('notes/create', { id, body: session.text })
       if (!made.ok) return
       session.letGo()
-      notices.say('The note was deleted on another device. What you wrote since is a new note.', {
-        label: 'Show',
-        run: () => ports.open(id),
-      })
+      notices.say(
+        t('This note was deleted on another device. Your changes were saved as a new note.'),
+        {
+          label: t('Show'),
+          run: () => ports.open(id),
+        },
+      )
     } catch (error) {
       if (!(error instanceof LostConnection)) throw error // the next poll retries
     } finally {
@@ -102,8 +106,8 @@ export function keepWords(ports: Ports): Keeping {
     const session = sessions.restore(words)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
-    notices.say('What was not saved yet when this page was left is saved now.', {
-      label: 'Show',
+    notices.say(t('Your unsaved changes were recovered and saved.'), {
+      label: t('Show'),
       run: () => ports.open(words.note),
     })
   }

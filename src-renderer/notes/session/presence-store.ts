@@ -1,6 +1,7 @@
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type { Presence } from '../../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
+import { listed } from '../../ui/number-format.ts'
 import { createMapOf, createStore, type Readable } from '../../ui/store.ts'
 
 export interface PresenceStore extends Readable<Presence> {
@@ -63,5 +64,5 @@ function openOn({ present }: Presence): ReadonlyMap<string, string> {
   for (const { note, name } of present) {
     names.set(note, (names.get(note) ?? new Set<string>()).add(name))
   }
-  return new Map([...names].map(([note, all]) => [note, [...all].sort().join(' and ')]))
+  return new Map([...names].map(([note, all]) => [note, listed([...all].sort())]))
 }

@@ -7,6 +7,7 @@
 
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
 import type { OpenedNote, Refusal, StepBatch } from '../../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
@@ -452,7 +453,7 @@ export class NoteSession {
 
   #refused(refusal: Refusal): void {
     if (refusal.kind === 'not-found') return this.gone()
-    this.status.merge({ problem: refusal.message })
+    this.status.merge({ problem: errorText(refusal) })
     this.#cancelRetry ??= this.#ports.after(refusedRetryMs, () => {
       this.#cancelRetry = null
       void this.resume()
@@ -476,7 +477,7 @@ export class NoteSession {
       .then(async (created) => {
         if (!created.ok) {
           this.#refused(created.error)
-          throw new NotCreated(created.error.message)
+          throw new NotCreated(errorText(created.error))
         }
         this.#id = created.value.id
         this.#ports.created(created.value.id)

@@ -1,4 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
 import type { Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
 import type { WindowBridge } from '../../bridge.ts'
@@ -17,7 +19,7 @@ export interface NotSaved {
   /** Null stands for a draft. */
   readonly notes: ReadonlySet<NoteId | null>
   /** In two or three words. */
-  readonly cause: string
+  readonly label: string
   /** In a sentence. */
   readonly why: string
 }
@@ -86,7 +88,7 @@ export function followUnconfirmed({
       ])
       const left = sessions.unconfirmed()
       const notes = new Set([...left, ...additions.values()]).size
-      const why = left.length === 0 ? 'A file is still being added.' : reason(left).why
+      const why = left.length === 0 ? t('A file is still being added.') : reason(left).why
       return notes === 0 ? null : { notes, why }
     },
   }
@@ -110,7 +112,15 @@ export function ageOf({ status }: NoteSession): number {
   return since === null ? 0 : performance.now() - since
 }
 
-type Reason = Pick<NotSaved, 'cause' | 'why'>
+type Reason = Pick<NotSaved, 'label' | 'why'>
+
+const troubleLabels: Readonly<Record<Status['diagnostics']['disk'], string>> = {
+  fine: t('Not saved yet: saving is paused'),
+  full: t('Not saved yet: the disk is full'),
+  'read-only': t('Not saved yet: the disk is read-only'),
+  busy: t('Not saved yet: the disk is busy'),
+  failed: t('Not saved yet: disk error'),
+}
 
 function reasonOf(
   connection: ReturnType<WindowBridge['connection']['get']>['kind'],
@@ -118,26 +128,33 @@ function reasonOf(
   sessions: readonly NoteSession[],
 ): Reason {
   if (connection === 'locked') {
-    return { cause: 'address needed', why: 'This page needs its address again.' }
+    return {
+      label: t('Not saved yet: not authorized'),
+      why: t('This page is no longer authorized. Open Quire’s link again.'),
+    }
   }
   if (connection !== 'open') {
-    return { cause: 'no answer', why: 'Quire on this machine does not answer.' }
+    return { label: t('Not saved yet: no connection'), why: t('Quire isn’t responding.') }
   }
-  if (status === null) return { cause: 'starting', why: 'Quire is still reading your notes.' }
+  if (status === null)
+    return { label: t('Not saved yet: starting up'), why: t('Quire is still loading your notes.') }
   const { disk } = status.diagnostics
   if (status.trouble !== null) {
-    return { cause: disk === 'fine' ? 'stopped' : `disk ${disk}`, why: status.trouble }
+    return { label: troubleLabels[disk], why: fieldText(status, 'trouble') ?? '' }
   }
   const problem = sessions.find((session) => session.status.get().problem !== null)
   if (problem !== undefined) {
-    return { cause: 'refused', why: problem.status.get().problem ?? '' }
+    return {
+      label: t('Not saved yet: the change was rejected'),
+      why: problem.status.get().problem ?? '',
+    }
   }
-  return { cause: 'disk waits', why: 'The disk of this device has not confirmed it yet.' }
+  return { label: troubleLabels.busy, why: t('Waiting for this device’s disk.') }
 }
 
 function isSame(one: NotSaved | null, other: NotSaved | null): boolean {
   if (one === null || other === null) return one === other
   const areNotes =
     one.notes.size === other.notes.size && [...one.notes].every((id) => other.notes.has(id))
-  return areNotes && one.why === other.why && one.cause === other.cause
+  return areNotes && one.why === other.why && one.label === other.label
 }

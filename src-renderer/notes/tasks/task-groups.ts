@@ -30,13 +30,15 @@ export function withKeptRows(
   return [...(behind.get('') ?? []), ...rest]
 }
 
-const periods = ['Overdue', 'Today', 'Tomorrow', 'Next 7 days', 'Later', 'No date'] as const
+const periods = ['overdue', 'today', 'tomorrow', 'week', 'later', 'none'] as const
 
-export function periodOf(due: string | null, today: string): (typeof periods)[number] {
-  if (due === null) return 'No date'
-  if (due <= today) return due === today ? 'Today' : 'Overdue'
-  if (due === addDays(today, 1)) return 'Tomorrow'
-  return due <= addDays(today, 7) ? 'Next 7 days' : 'Later'
+export type Period = (typeof periods)[number]
+
+export function periodOf(due: string | null, today: string): Period {
+  if (due === null) return 'none'
+  if (due <= today) return due === today ? 'today' : 'overdue'
+  if (due === addDays(today, 1)) return 'tomorrow'
+  return due <= addDays(today, 7) ? 'week' : 'later'
 }
 
 export function groupTasks(

@@ -1,8 +1,10 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
-import { formatLocalTime, localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
+import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily-calls.ts'
 import { Button, classes } from '../../ui/button.tsx'
-import { count, inFigures, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
+import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored-choice.ts'
@@ -10,13 +12,30 @@ import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
 import { OpenButton, shownTitle } from '../workspace/open-button.tsx'
 import { whereFor } from '../workspace/open-options.ts'
-import { groupTasks, periodOf, taskId } from './task-groups.ts'
+import { groupTasks, type Period, periodOf, taskId } from './task-groups.ts'
 import { type Tasks, useTasks } from './use-tasks.ts'
 import './tasks.css'
 
 /** How many tasks are listed at first, and added by "Show more". */
 const pageSize = 300
 const grouping = createStoredChoice('quire.tasks-by', ['note', 'due'])
+
+const periodLabels: Readonly<Record<Period, string>> = {
+  overdue: t('Overdue'),
+  today: t('Today'),
+  tomorrow: t('Tomorrow'),
+  week: t('Next 7 days'),
+  later: t('Later'),
+  none: t('No date'),
+}
+
+const dateLocale = currentLocale() === 'en' ? 'en-GB' : currentLocale()
+const dayFormat = new Intl.DateTimeFormat(dateLocale, {
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+})
+const yearFormat = new Intl.DateTimeFormat(dateLocale, { dateStyle: 'medium' })
 
 interface TasksPageProps {
   readonly before: ReactNode
@@ -36,12 +55,16 @@ export function TasksPage({ before, closed }: TasksPageProps) {
       <header className="pane-bar page-bar">
         {before}
         <div className="page-title">
-          <h2>Tasks</h2>
-          <span role="status">{rows === null ? '' : count(total, 'open task')}</span>
+          <h2>{t('Tasks')}</h2>
+          <span role="status">
+            {rows === null
+              ? ''
+              : t('{count, plural, one {# open task} other {# open tasks}}', { count: total })}
+          </span>
         </div>
         <Segments
-          label="Group tasks"
-          options={{ note: 'By note', due: 'By due date' }}
+          label={t('Group tasks')}
+          options={{ note: t('By note'), due: t('By due date') }}
           value={by}
           onChange={grouping.set}
         />
@@ -53,7 +76,7 @@ export function TasksPage({ before, closed }: TasksPageProps) {
           <section key={key}>
             <h3>
               {by === 'due' ? (
-                key
+                periodLabels[key as Period]
               ) : (
                 <OpenButton id={key} className="task-note">
                   {shownTitle(own[0]?.noteTitle ?? '')}
@@ -73,7 +96,7 @@ export function TasksPage({ before, closed }: TasksPageProps) {
         ))}
         {more > 0 ? (
           <Button look="quiet" onClick={() => setLimit(limit + pageSize)}>
-            Show more ({inFigures(more)})
+            {t('Show more ({count, number})', { count: more })}
           </Button>
         ) : null}
       </div>
@@ -93,7 +116,7 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
   const { noteId, text, due } = task
   const isDone = tasks.isDone(task)
   const at = { offset: task.offset }
-  const isLate = !isDone && periodOf(due, today) === 'Overdue'
+  const isLate = !isDone && periodOf(due, today) === 'overdue'
   return (
     <li className={classes('task', isDone && 'is-done')}>
       <label className="task-box">
@@ -117,8 +140,9 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
       </OpenButton>
       {due === null ? null : (
         <time className={classes('task-due', isLate && 'is-late')} dateTime={due} title={due}>
-          {isLate && !namesNote ? 'Overdue, ' : ''}
-          {shownDate(due, today)}
+          {isLate && !namesNote
+            ? t('Overdue, {date}', { date: shownDate(due, today) })
+            : shownDate(due, today)}
         </time>
       )}
     </li>
@@ -127,9 +151,9 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
 
 function shownDate(date: string, today: string): string {
   const period = periodOf(date, today)
-  if (period === 'Today' || period === 'Tomorrow') return period
+  if (period === 'today' || period === 'tomorrow') return periodLabels[period]
   const isThisYear = date.slice(0, 4) === today.slice(0, 4)
-  return formatLocalTime({ date, time: '00:00' }, isThisYear ? 'ddd D MMM' : 'D MMM YYYY')
+  return (isThisYear ? dayFormat : yearFormat).format(new Date(`${date}T12:00`))
 }
 
 function moveByKey(event: KeyboardEvent<HTMLElement>): void {
@@ -145,9 +169,11 @@ function moveByKey(event: KeyboardEvent<HTMLElement>): void {
 function NoTasks() {
   return (
     <div className="page-nothing">
-      <p>No open tasks.</p>
+      <p>{t('No open tasks.')}</p>
       <p>
-        Write <code>- [ ] Call Mira due: 2026-05-01</code> in any note, and it is listed here.
+        {richText('Type {example} in any note to see it here.', {
+          example: <code>- [ ] {t('Call Mira')} due: 2026-05-01</code>,
+        })}
       </p>
     </div>
   )

@@ -1,5 +1,6 @@
 import { Plus, X } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, useEffect, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { plainly } from '../../ui/number-format.ts'
@@ -60,12 +61,16 @@ export function TabBar({ pane, keysOf }: TabBarProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only a drop target; the tabs have the keys.
     <div className="tab-bar" onDragOver={over} onDrop={drop}>
-      <div className="tab-list" role="tablist" aria-label="Tabs" onKeyDown={keys}>
+      <div className="tab-list" role="tablist" aria-label={t('Tabs')} onKeyDown={keys}>
         {tabs.map((tab) => (
           <TabButton key={tab.key} tab={tab} isSelected={tab.key === pane.active} keysOf={keysOf} />
         ))}
       </div>
-      <IconButton label="New tab" keys={keysOf('tab.new')} onClick={() => notes.newNote('', 'tab')}>
+      <IconButton
+        label={t('New tab')}
+        keys={keysOf('tab.new')}
+        onClick={() => notes.newNote('', 'tab')}
+      >
         <Plus size={15} aria-hidden />
       </IconButton>
     </div>
@@ -108,7 +113,11 @@ function TabButton({ tab, isSelected, keysOf }: TabButtonProps) {
         {title}
       </span>
       {/* A tab may contain no other control, so this is for the mouse only. */}
-      <span className="tab-close" aria-hidden title={`Close tab  ${keysOf('tab.close') ?? ''}`}>
+      <span
+        className="tab-close"
+        aria-hidden
+        title={`${t('Close tab')}  ${keysOf('tab.close') ?? ''}`}
+      >
         <X size={13} />
       </span>
     </div>
@@ -119,18 +128,18 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesShown): strin
   switch (page.kind) {
     case 'note': {
       const note = byId.get(page.id) ?? first.find(({ id }) => id === page.id)
-      if (note === undefined) return phase === 'loading' ? 'Loading…' : 'Note'
-      return note.title === '' ? 'Empty note' : note.title
+      if (note === undefined) return phase === 'loading' ? t('Loading…') : t('Note')
+      return note.title === '' ? t('Empty note') : note.title
     }
     case 'graph': {
       const title = byId.get(page.around ?? '')?.title
-      return title === undefined ? 'Graph' : `Graph of ${title}`
+      return title === undefined ? t('Graph') : t('Graph of {title}', { title })
     }
     case 'tasks':
-      return 'Tasks'
+      return t('Tasks')
     case 'draft':
-      return 'New note'
+      return t('New note')
     case 'empty':
-      return 'New tab'
+      return t('New tab')
   }
 }

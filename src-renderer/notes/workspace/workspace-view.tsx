@@ -1,4 +1,5 @@
 import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { tryToStore } from '../../ui/storage.ts'
@@ -26,7 +27,7 @@ export function WorkspaceView(props: NotePaneProps) {
             {...props}
             {...{ pane, hasTabs }}
             before={at === 0 ? props.before : null}
-            name={isSplit ? `${at === 0 ? 'First' : 'Second'} pane` : null}
+            name={!isSplit ? null : at === 0 ? t('First pane') : t('Second pane')}
             isActive={pane.key === state.active}
           />,
         ])}
@@ -123,7 +124,7 @@ function PaneSplitter() {
   return (
     <div ref={box} className="workspace-splitter">
       <Splitter
-        label="Width of the first pane"
+        label={t('Width of the first pane')}
         width={Math.round(total * share)}
         min={Math.round(total * shares.min)}
         max={Math.round(total * shares.max)}

@@ -1,6 +1,8 @@
 /** What is open in the window: opening pages, Back and Forward, tabs and the second pane. */
+
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { placeIn } from '../editor/editor-view.ts'
@@ -141,8 +143,10 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
   const reveal = (target: Target): void =>
     editors.whenShown(store.get().active, (view) => {
       if (revealTarget(view, target)) return
-      if ('heading' in target) notices.say(`This note has no heading “${target.heading}”.`)
-      else if ('block' in target) notices.say(`This note has no block “^${target.block}”.`)
+      if ('heading' in target)
+        notices.say(t('This note has no heading “{heading}”.', { heading: target.heading }))
+      else if ('block' in target)
+        notices.say(t('This note has no block “^{block}”.', { block: target.block }))
     })
   const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
     change((state) => opened(state, page, where, at !== undefined))

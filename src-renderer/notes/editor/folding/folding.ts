@@ -1,7 +1,9 @@
 /** Folding of headings and lists. One arrow follows the pointer, so that the text's lines carry nothing for it. */
+
 import { codeFolding, syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import { Direction, type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { foldMemory } from './fold-memory.ts'
 import { foldableOn, foldBehind, toggleFoldAt } from './fold-ranges.ts'
 import './folding.css'
@@ -55,7 +57,7 @@ class FoldArrow {
         button.hidden = place === null
         if (place === null) return
         button.style.translate = `${place.left}px ${place.top}px`
-        button.title = place.isFolded ? 'Unfold' : 'Fold'
+        button.title = place.isFolded ? t('Unfold') : t('Fold')
         button.setAttribute('aria-label', button.title)
         button.classList.toggle('is-folded', place.isFolded)
       },
@@ -93,7 +95,7 @@ function placeholderDOM(_view: EditorView, unfold: (event: Event) => void): HTML
     tabIndex: -1,
     textContent: '…',
   })
-  button.setAttribute('aria-label', 'Show folded text')
+  button.setAttribute('aria-label', t('Show folded text'))
   button.addEventListener('click', unfold)
   return button
 }

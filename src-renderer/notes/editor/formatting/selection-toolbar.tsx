@@ -1,7 +1,9 @@
 /** A small toolbar that appears over a selection once it has come to rest. */
+
 import { type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isWithin } from './context.ts'
 import { ToolbarButtons } from './toolbar-buttons.tsx'
 import './selection-toolbar.css'
@@ -96,7 +98,7 @@ function createBar(view: EditorView): { dom: HTMLElement; root: Root } {
   const dom = view.scrollDOM.appendChild(document.createElement('div'))
   dom.className = 'selection-toolbar'
   dom.setAttribute('role', 'toolbar')
-  dom.setAttribute('aria-label', 'Formatting')
+  dom.setAttribute('aria-label', t('Formatting'))
   dom.addEventListener('mousedown', (event) => event.preventDefault())
   return { dom, root: createRoot(dom) }
 }

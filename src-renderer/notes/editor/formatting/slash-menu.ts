@@ -1,4 +1,5 @@
 /** The menu that `/` opens. */
+
 import { type Completion, type CompletionSource, startCompletion } from '@codemirror/autocomplete'
 import { EditorState, type Extension } from '@codemirror/state'
 import type { Command, EditorView } from '@codemirror/view'
@@ -23,6 +24,7 @@ import {
   TextQuote,
   Workflow,
 } from 'lucide-react'
+import { msg, t } from '../../../../src-shared/i18n/translate.ts'
 import type { IconCompletion } from '../completion.tsx'
 import { makeLink } from '../markdown-keys.ts'
 import { startProperty } from '../properties/properties.ts'
@@ -63,59 +65,65 @@ function entries(chooseFiles: () => void): readonly Entry[] {
     return true
   }
   return [
-    { label: 'Heading 1', icon: Heading1, run: line('h1'), marks: '#', also: 'h1 title' },
-    { label: 'Heading 2', icon: Heading2, run: line('h2'), marks: '##', also: 'h2' },
-    { label: 'Heading 3', icon: Heading3, run: line('h3'), marks: '###', also: 'h3' },
-    { label: 'Bulleted list', icon: List, run: line('bullet'), marks: '-' },
+    { label: msg('Heading 1'), icon: Heading1, run: line('h1'), marks: '#', also: 'h1 title' },
+    { label: msg('Heading 2'), icon: Heading2, run: line('h2'), marks: '##', also: 'h2' },
+    { label: msg('Heading 3'), icon: Heading3, run: line('h3'), marks: '###', also: 'h3' },
+    { label: msg('Bulleted list'), icon: List, run: line('bullet'), marks: '-' },
     {
-      label: 'Numbered list',
+      label: msg('Numbered list'),
       icon: ListOrdered,
       run: line('numbered'),
       marks: '1.',
       also: 'ordered',
     },
     {
-      label: 'Checklist',
+      label: msg('Checklist'),
       icon: ListChecks,
       run: line('task'),
       marks: '- [ ]',
       also: 'task todo checkbox',
     },
-    { label: 'Table', icon: Table, run: insertTable, also: 'grid' },
-    { label: 'Quote', icon: TextQuote, run: line('quote'), marks: '>' },
-    { label: 'Callout', icon: Info, run: insertBlock('> [!note]\n> ‸'), marks: '> [!note]' },
-    { label: 'Code block', icon: Code, run: insertBlock('```\n‸\n```'), marks: '```' },
-    { label: 'Divider', icon: Minus, run: insertBlock('---\n‸'), marks: '---', also: 'rule line' },
-    { label: 'Link to a note', icon: FileText, run: linkToNote, marks: '[[', isInline: true },
-    { label: 'Web link', icon: Link, run: makeLink, also: 'url', isInline: true },
+    { label: msg('Table'), icon: Table, run: insertTable, also: 'grid' },
+    { label: msg('Quote'), icon: TextQuote, run: line('quote'), marks: '>' },
+    { label: msg('Callout'), icon: Info, run: insertBlock('> [!note]\n> ‸'), marks: '> [!note]' },
+    { label: msg('Code block'), icon: Code, run: insertBlock('```\n‸\n```'), marks: '```' },
     {
-      label: 'Picture or file',
+      label: msg('Divider'),
+      icon: Minus,
+      run: insertBlock('---\n‸'),
+      marks: '---',
+      also: 'rule line',
+    },
+    { label: msg('Link to a note'), icon: FileText, run: linkToNote, marks: '[[', isInline: true },
+    { label: msg('Web link'), icon: Link, run: makeLink, also: 'url', isInline: true },
+    {
+      label: msg('Image or file'),
       icon: Paperclip,
       run: attach,
-      also: 'image photo attach',
+      also: 'picture photo attachment',
       isInline: true,
     },
     {
-      label: 'Formula',
+      label: msg('Formula'),
       icon: Sigma,
       run: insertBlock('$$\n‸\n$$'),
       marks: '$$',
       also: 'maths equation latex',
     },
     {
-      label: 'Diagram',
+      label: msg('Diagram'),
       icon: Workflow,
       run: insertBlock('```mermaid\nflowchart LR\n  ‸Start‸ --> End\n```'),
       also: 'mermaid chart',
     },
     {
-      label: 'Today’s date',
+      label: msg('Today’s date'),
       icon: Calendar,
       run: (view) => insertText(view, today()),
       isInline: true,
     },
     {
-      label: 'Property',
+      label: msg('Property'),
       icon: TableProperties,
       run: startProperty,
       also: 'properties frontmatter yaml',
@@ -132,16 +140,16 @@ function completionOf({ label, icon, run, marks }: Entry): IconCompletion {
     })
     run(view)
   }
-  return { label, icon, apply, detail: marks }
+  return { label: t(label), icon, apply, detail: marks }
 }
 
 /** Every typed word must begin a word of the entry, so that a path or a fraction opens no menu. */
 function isMeant({ label, also = '' }: Entry, typed: string): boolean {
-  const words = `${label} ${also}`.toLowerCase().split(' ')
+  const words = `${t(label)} ${label} ${also}`.toLowerCase().split(' ')
   return typed.split(' ').every((part) => words.some((word) => word.startsWith(part)))
 }
 
-const command = /(?<=^|\s)\/(?:[a-z][a-z\d ]{0,20})?$/i
+const command = /(?<=^|\s)\/(?:\p{L}[\p{L}\d ]{0,20})?$/u
 
 export function slashMenu(chooseFiles: () => void): Extension {
   const all = entries(chooseFiles).map((entry) => ({ entry, completion: completionOf(entry) }))

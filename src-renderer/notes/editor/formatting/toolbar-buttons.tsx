@@ -14,6 +14,7 @@ import {
   Strikethrough,
   TextQuote,
 } from 'lucide-react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { shownKeys } from '../../../ui/keys.ts'
 import { makeLink, toggleMark } from '../markdown-keys.ts'
@@ -45,20 +46,20 @@ function line(label: string, Icon: LucideIcon, kind: LineKind): Tool {
 }
 
 const spanTools: readonly Tool[] = [
-  span('Bold', Bold, '**', 'StrongEmphasis', 'CmdOrCtrl+B'),
-  span('Italic', Italic, '*', 'Emphasis', 'CmdOrCtrl+I'),
-  span('Strikethrough', Strikethrough, '~~', 'Strikethrough'),
-  span('Highlight', Highlighter, '==', 'Highlight'),
-  span('Code', Code, '`', 'InlineCode'),
-  { label: 'Link', Icon: Link, keys: 'CmdOrCtrl+K', run: makeLink },
+  span(t('Bold'), Bold, '**', 'StrongEmphasis', 'CmdOrCtrl+B'),
+  span(t('Italic'), Italic, '*', 'Emphasis', 'CmdOrCtrl+I'),
+  span(t('Strikethrough'), Strikethrough, '~~', 'Strikethrough'),
+  span(t('Highlight'), Highlighter, '==', 'Highlight'),
+  span(t('Code'), Code, '`', 'InlineCode'),
+  { label: t('Link'), Icon: Link, keys: 'CmdOrCtrl+K', run: makeLink },
 ]
 
 const lineTools: readonly Tool[] = [
-  line('Heading 1', Heading1, 'h1'),
-  line('Heading 2', Heading2, 'h2'),
-  line('Bulleted list', List, 'bullet'),
-  line('Checklist', ListChecks, 'task'),
-  line('Quote', TextQuote, 'quote'),
+  line(t('Heading 1'), Heading1, 'h1'),
+  line(t('Heading 2'), Heading2, 'h2'),
+  line(t('Bulleted list'), List, 'bullet'),
+  line(t('Checklist'), ListChecks, 'task'),
+  line(t('Quote'), TextQuote, 'quote'),
 ]
 
 /** Not in the tab order: each button is also a command of the palette and the menu. */

@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import { type EditorState, MapMode, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { type CalloutKind, calloutIcon, calloutLook } from './callout-types.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
@@ -150,7 +151,7 @@ class Arrow extends WidgetType {
 
   override updateDOM(box: HTMLElement): boolean {
     const button = box.firstChild as HTMLElement
-    button.title = this.#isFolded ? 'Expand callout' : 'Collapse callout'
+    button.title = this.#isFolded ? t('Expand callout') : t('Collapse callout')
     button.setAttribute('aria-label', button.title)
     button.setAttribute('aria-expanded', String(!this.#isFolded))
     return true

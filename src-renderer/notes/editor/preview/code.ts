@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { icon } from './icons.ts'
 import { ems } from './line-layout.ts'
@@ -57,7 +58,7 @@ const copiedMs = 1_500
 
 class CopyButton extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
-    const button = iconButton('copy', 'md-copy', 'Copy code')
+    const button = iconButton('copy', 'md-copy', t('Copy code'))
     const show = (name: 'copy' | 'check' | 'cross', label: string): void => {
       button.replaceChildren(icon(name))
       button.title = label
@@ -69,11 +70,11 @@ class CopyButton extends WidgetType {
       if (node === null) return
       try {
         await navigator.clipboard.writeText(codeOf(view.state, node))
-        show('check', 'Copied')
+        show('check', t('Copied'))
       } catch {
-        show('cross', 'The browser did not allow copying')
+        show('cross', t('Couldn’t copy'))
       }
-      setTimeout(() => show('copy', 'Copy code'), copiedMs)
+      setTimeout(() => show('copy', t('Copy code')), copiedMs)
     })
     const box = document.createElement('span')
     box.append(button)

@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import { EditorView, hoverTooltip, WidgetType } from '@codemirror/view'
 import type { SyntaxNode, Tree } from '@lezer/common'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { plainTextOf } from '../../../../src-shared/markdown/plain-text.ts'
 import type { Construct } from './construct.ts'
 import { element } from './widgets.ts'
@@ -111,7 +112,10 @@ class Numeral extends WidgetType {
       ? element('span', 'md-footnote-label md-clickable', `${this.#number}.`)
       : element('sup', 'md-footnote md-clickable', this.#number)
     numeral.setAttribute('role', 'link')
-    const name = `${this.#isDefinition ? 'Back to footnote' : 'Footnote'} ${this.#number}`
+    const number = this.#number
+    const name = this.#isDefinition
+      ? t('Back to footnote {number}', { number })
+      : t('Footnote {number}', { number })
     numeral.setAttribute('aria-label', name)
     if (this.#isTabStop) numeral.tabIndex = 0
     return numeral
@@ -128,7 +132,7 @@ const hoverUnitsMax = 1_000
 function textOf(state: EditorState, node: SyntaxNode): string {
   if (node.name === 'InlineFootnote') return plainTextOf(state.sliceDoc(node.from + 2, node.to - 1))
   const definition = footnotesOf(state).definitions.get(String(keyOf(state, node)))
-  if (definition === undefined) return 'This footnote has no text yet.'
+  if (definition === undefined) return t('This footnote has no text yet.')
   const from = labelEnd(definition)
   const text = state.sliceDoc(from, Math.min(definition.to, from + hoverUnitsMax))
   return plainTextOf(text.replace(/^[ \t]+/gm, ''))

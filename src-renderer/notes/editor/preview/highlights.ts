@@ -1,17 +1,18 @@
 import { syntaxTree } from '@codemirror/language'
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Construct } from './construct.ts'
 import { hideEnclosingMarks } from './emphasis.ts'
 import { element } from './widgets.ts'
 
 /** An emoji after the opening mark chooses the colour. Without one it is yellow. */
 const colors = [
-  { name: 'yellow', emoji: '🟡' },
-  { name: 'orange', emoji: '🟠' },
-  { name: 'red', emoji: '🔴' },
-  { name: 'purple', emoji: '🟣' },
-  { name: 'blue', emoji: '🔵' },
-  { name: 'green', emoji: '🟢' },
+  { name: 'yellow', label: t('Yellow'), emoji: '🟡' },
+  { name: 'orange', label: t('Orange'), emoji: '🟠' },
+  { name: 'red', label: t('Red'), emoji: '🔴' },
+  { name: 'purple', label: t('Purple'), emoji: '🟣' },
+  { name: 'blue', label: t('Blue'), emoji: '🔵' },
+  { name: 'green', label: t('Green'), emoji: '🟢' },
 ] as const
 
 const markLength = 2
@@ -49,7 +50,7 @@ class Swatch extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const swatch = dot(this.#color, 'Highlight colour')
+    const swatch = dot(this.#color, t('Highlight color'))
     const choices = element('span', 'md-swatch-choices')
     const box = element('span', 'md-swatch', swatch, choices)
     const show = (isOpen: boolean): void => {
@@ -58,8 +59,8 @@ class Swatch extends WidgetType {
     }
     show(false)
     swatch.addEventListener('click', () => show(choices.hidden !== false))
-    for (const { name, emoji } of colors) {
-      const choice = dot(name, name.charAt(0).toUpperCase() + name.slice(1))
+    for (const { name, label, emoji } of colors) {
+      const choice = dot(name, label)
       choice.addEventListener('click', () => {
         show(false)
         recolor(view, view.posAtDOM(box), name === 'yellow' ? '' : emoji)

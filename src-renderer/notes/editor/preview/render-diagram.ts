@@ -1,5 +1,7 @@
 /** Diagrams are pictures with a `data:` address: as a picture, an SVG runs no script, loads nothing, and may have its own styles. */
+
 import library from 'mermaid/dist/mermaid.min.js?url'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { DiagramRequest, DiagramResponse } from './diagram-worker.ts'
 import { showRenderError } from './render-error.ts'
 
@@ -62,8 +64,8 @@ function layOut(source: string, theme: Theme): Promise<DiagramResponse> {
       worker = null
       resolve({ error })
     }
-    const timer = setTimeout(() => stop('It takes too long to draw.'), layoutMsMax)
-    running.onerror = () => stop('Mermaid did not load.')
+    const timer = setTimeout(() => stop(t('The diagram took too long to draw.')), layoutMsMax)
+    running.onerror = () => stop(t('Mermaid couldn’t be loaded.'))
     running.onmessage = ({ data }: MessageEvent<DiagramResponse>) => {
       clearTimeout(timer)
       if (cache.size >= cachedMax) cache.delete(cache.keys().next().value ?? '')
@@ -91,15 +93,19 @@ export async function renderDiagram(
     if (drawn === null) {
       const turn = queue.then(() => (wanted.get(element) === source ? layOut(source, each) : null))
       queue = turn.catch(() => null)
-      drawn = await turn.catch(() => ({ error: 'Mermaid did not load.' }))
+      drawn = await turn.catch(() => ({ error: t('Mermaid couldn’t be loaded.') }))
     }
     if (drawn === null || wanted.get(element) !== source) return
     if ('error' in drawn) {
-      return showRenderError(element, source, `Invalid diagram: ${drawn.error.split('\n')[0]}`)
+      return showRenderError(
+        element,
+        source,
+        t('Invalid diagram: {reason}', { reason: drawn.error.split('\n')[0] ?? '' }),
+      )
     }
     const picture = new Image(Math.ceil(drawn.width), Math.ceil(drawn.height))
     picture.src = `data:image/svg+xml,${encodeURIComponent(drawn.svg.replace(/\p{Surrogate}/gu, ''))}`
-    picture.alt = `Diagram: ${source.trim().slice(0, 300)}`
+    picture.alt = t('Diagram: {source}', { source: source.trim().slice(0, 300) })
     picture.draggable = false
     if (theme === undefined) picture.className = `md-only-${each}`
     pictures.push(picture)

@@ -1,3 +1,4 @@
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { showRenderError } from './render-error.ts'
 
 /** A longer formula stays source: typesetting cannot be interrupted. UTF-16 units. */
@@ -13,7 +14,7 @@ export async function renderMaths(
 ): Promise<void> {
   const source = isDisplay ? `$$${tex}$$` : `$${tex}$`
   if (tex.length > formulaUnitsMax) {
-    return showRenderError(element, source, 'This formula is too long to show.')
+    return showRenderError(element, source, t('This formula is too long to show.'))
   }
   try {
     if (library === null) {
@@ -24,7 +25,9 @@ export async function renderMaths(
   } catch (error) {
     const reason = (error as { rawMessage?: string }).rawMessage
     const message =
-      reason === undefined ? 'This formula can’t be shown.' : `Invalid formula: ${reason}`
+      reason === undefined
+        ? t('This formula can’t be shown.')
+        : t('Invalid formula: {reason}', { reason })
     showRenderError(element, source, message)
   }
 }

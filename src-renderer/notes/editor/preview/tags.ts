@@ -1,3 +1,4 @@
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Construct } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 
@@ -19,7 +20,7 @@ export const blockIds: Construct = {
   inline: ({ from, to }, draw) => {
     if (draw.mode === 'reading') draw.hide(from, to)
     else if (draw.isRevealed(from, to)) draw.mark(from, to, 'md-block-id is-source')
-    else draw.clickable(from, to, 'md-block-id', 'Copy link to this block')
+    else draw.clickable(from, to, 'md-block-id', t('Copy link to this block'))
   },
   follow: ({ from, to }, view) => {
     view.state.facet(linkPorts).copyBlockLink(view.state.sliceDoc(from + 1, to), view)

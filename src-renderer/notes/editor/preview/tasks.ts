@@ -1,6 +1,7 @@
 import { syntaxTree } from '@codemirror/language'
 import { type EditorView, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { actOf } from '../acts.ts'
 import type { Construct } from './construct.ts'
 import { isLocked } from './mode.ts'
@@ -22,7 +23,7 @@ export const tasks: Construct = {
       draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
     const label = draw.text(box.to, Math.min(line.to, box.to + labelUnitsMax)).trim()
-    draw.replace(from, box.to, new Checkbox(state, label || 'Task', from < box.from))
+    draw.replace(from, box.to, new Checkbox(state, label || t('Task'), from < box.from))
   },
 }
 

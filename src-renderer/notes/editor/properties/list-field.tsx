@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { addItem, removeItem, setItem } from './property-edits.ts'
 import type { Property, Scalar } from './property-model.ts'
 import type { FieldProps } from './scalar-fields.tsx'
@@ -20,7 +21,8 @@ export function ListField({ view, property, edit }: FieldProps) {
   const change = (index: number, old: string, text: string): void => {
     edit((all, now) => {
       const item = [itemsOf(now)[index], ...itemsOf(now)].find((each) => each?.text === old)
-      if (item === undefined) return text === '' ? `“${old}” was removed.` : addItem(all, now, text)
+      if (item === undefined)
+        return text === '' ? t('“{name}” was removed.', { name: old }) : addItem(all, now, text)
       return text === '' ? removeItem(all, now, item) : setItem(all, now, item, text)
     })
   }
@@ -43,7 +45,7 @@ export function ListField({ view, property, edit }: FieldProps) {
     <input
       key="edited"
       className="property-input property-item-input"
-      aria-label={`Item of ${property.name}`}
+      aria-label={t('Item of {property}', { property: property.name })}
       defaultValue={edited.text}
       ref={(field) => field?.focus()}
       onBlur={({ currentTarget: { value } }) => {
@@ -72,7 +74,7 @@ export function ListField({ view, property, edit }: FieldProps) {
         <button
           type="button"
           className="property-chip-remove"
-          aria-label={`Remove ${text}`}
+          aria-label={t('Remove {item}', { item: text })}
           onClick={() => {
             adder.current?.focus()
             change(index, text, '')
@@ -90,8 +92,8 @@ export function ListField({ view, property, edit }: FieldProps) {
         <input
           ref={adder}
           className="property-input property-adder"
-          aria-label={`Add to ${property.name}`}
-          placeholder={items.length === 0 ? 'Empty' : undefined}
+          aria-label={t('Add to {property}', { property: property.name })}
+          placeholder={items.length === 0 ? t('Empty') : undefined}
           dir="auto"
           data-stop
           onKeyDown={adderKeys}

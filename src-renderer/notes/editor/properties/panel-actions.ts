@@ -1,5 +1,6 @@
 import { isolateHistory } from '@codemirror/commands'
 import type { EditorView } from '@codemirror/view'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/notes/front-matter.ts'
 import { panelEdit, propertiesField } from './properties-state.ts'
 import type { Change } from './property-edits.ts'
@@ -18,15 +19,15 @@ export function editProperties(
   isTyping = false,
 ): Refusal {
   const all = view.state.field(propertiesField).properties
-  if (all === null || view.state.readOnly) return 'This note can’t be edited now.'
+  if (all === null || view.state.readOnly) return t('This note can’t be edited right now.')
   const change = make(all)
   if (typeof change === 'string') return change
   const after = all.source.slice(0, change.from) + change.insert + all.source.slice(change.to)
   if (after === all.source) return null
   if (after.length > frontMatterLengthMax)
-    return 'The properties of this note can’t get any longer.'
+    return t('This note’s properties have reached their size limit.')
   if (after !== '' && readProperties(after)?.problem !== null) {
-    return 'This can’t be written as a property.'
+    return t('This can’t be saved as a property.')
   }
   const annotations = isTyping ? [] : isolateHistory.of('full')
   view.dispatch({ changes: change, userEvent: panelEdit, annotations })
@@ -45,7 +46,7 @@ export function editorOf(view: EditorView, name: string): EditProperty {
       view,
       (all) => {
         const property = all.list.find((each) => each.name === name)
-        return property === undefined ? `“${name}” was removed.` : make(all, property)
+        return property === undefined ? t('“{name}” was removed.', { name }) : make(all, property)
       },
       isTyping,
     )

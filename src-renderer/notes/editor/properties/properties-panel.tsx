@@ -1,6 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import { ChevronRight, Plus, TextAlignStart } from 'lucide-react'
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { matches } from '../../../ui/keys.ts'
 import { tryToStore } from '../../../ui/storage.ts'
 import { redoAct, undoAct } from '../acts.ts'
@@ -17,7 +18,7 @@ interface PanelProps {
 
 function refuseTaken(all: Properties, name: string): string | null {
   return all.list.some((each) => each.name === name)
-    ? `There is a property “${name}” already.`
+    ? t('A property named “{name}” already exists.', { name })
     : null
 }
 
@@ -74,7 +75,7 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
     <section
       ref={panel}
       className="properties"
-      aria-label="Properties"
+      aria-label={t('Properties')}
       onKeyDown={(event) => panelKeys(view, event)}
     >
       <button
@@ -85,7 +86,7 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
         onClick={fold}
       >
         <ChevronRight size={14} aria-hidden />
-        Properties
+        {t('Properties')}
         {isFolded ? <span className="properties-count">{list.length}</span> : null}
       </button>
       {(isFolded ? [] : list).map((property) => (
@@ -108,7 +109,7 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
           data-stop
           onClick={() => view.dispatch({ effects: setPanel.of({ isAdding: true }) })}
         >
-          <Plus size={15} aria-hidden /> Add property
+          <Plus size={15} aria-hidden /> {t('Add property')}
         </button>
       )}
       {problem === null ? null : (

@@ -26,7 +26,7 @@ function decorate(state: EditorState): DecorationSet {
   const { properties } = shown
   if (properties === null || modeOf(state) === 'source') return Decoration.none
   if (properties.problem !== null) {
-    const attributes = { 'data-problem': `Shown as text, because ${properties.problem}.` }
+    const attributes = { 'data-problem': properties.problem }
     const line = Decoration.line({ class: 'properties-invalid', attributes })
     return Decoration.set(line.range(properties.closing))
   }

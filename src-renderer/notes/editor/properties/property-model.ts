@@ -1,5 +1,7 @@
 /** Reads front matter as typed properties, each with the place of its source, so that an edit can leave every other byte alone. */
+
 import { isMap, isScalar, isSeq, type Pair, type ParsedNode, parseDocument } from 'yaml'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { frontMatterOf } from '../../../../src-shared/notes/front-matter.ts'
 
@@ -55,7 +57,7 @@ export function readProperties(text: string): Properties | null {
   const closing = source.lastIndexOf('\n', end - 2) + 1
   const lineEnd = source[begin - 2] === '\r' ? '\r\n' : '\n'
   const invalid = (problem: string): Properties => ({ source, closing, lineEnd, list: [], problem })
-  if (isTooDeep(source)) return invalid('it is nested too deeply')
+  if (isTooDeep(source)) return invalid(t('Invalid properties: the values are nested too deeply.'))
   // With the opening fence, which is YAML's own start of a document.
   const { contents, errors } = parseDocument(source.slice(0, closing), {
     logLevel: 'silent',
@@ -65,13 +67,18 @@ export function readProperties(text: string): Properties | null {
   if (error !== undefined) {
     const line = source.slice(0, Math.min(error.pos[0], closing - 1)).split('\n').length
     const isTwice = error.code === 'DUPLICATE_KEY'
-    return invalid(`line ${line} ${isTwice ? 'repeats a name' : 'is not valid YAML'}`)
+    return invalid(
+      isTwice
+        ? t('Invalid properties: line {line} repeats a name.', { line })
+        : t('Invalid properties: line {line} isn’t valid YAML.', { line }),
+    )
   }
   const isBlank = contents === null || (isScalar(contents) && contents.source === '')
   if (isBlank) return { source, closing, lineEnd, list: [], problem: null }
   const pairs = isMap(contents) && contents.flow !== true ? contents.items : null
   const list = pairs?.flatMap((pair) => readProperty(source, pair) ?? []) ?? []
-  if (list.length !== pairs?.length) return invalid('it is not a list of names and values')
+  if (list.length !== pairs?.length)
+    return invalid(t('Invalid properties: expected a list of names and values.'))
   return { source, closing, lineEnd, list, problem: null }
 }
 

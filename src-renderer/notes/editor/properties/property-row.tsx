@@ -12,6 +12,7 @@ import {
   TextAlignStart,
 } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
 import { ListField } from './list-field.tsx'
 import { type EditProperty, editorOf, focusText, type Refusal } from './panel-actions.ts'
@@ -29,12 +30,12 @@ interface TypeEntry {
 }
 
 const types: Readonly<Record<PropertyType, TypeEntry>> = {
-  text: { label: 'Text', Icon: TextAlignStart, Field: TextField },
-  list: { label: 'List', Icon: List, Field: ListField },
-  number: { label: 'Number', Icon: Hash, Field: TextField },
-  checkbox: { label: 'Checkbox', Icon: SquareCheck, Field: CheckboxField },
-  date: { label: 'Date', Icon: Calendar, Field: DateField },
-  datetime: { label: 'Date and time', Icon: Clock, Field: DateField },
+  text: { label: t('Text'), Icon: TextAlignStart, Field: TextField },
+  list: { label: t('List'), Icon: List, Field: ListField },
+  number: { label: t('Number'), Icon: Hash, Field: TextField },
+  checkbox: { label: t('Checkbox'), Icon: SquareCheck, Field: CheckboxField },
+  date: { label: t('Date'), Icon: Calendar, Field: DateField },
+  datetime: { label: t('Date and time'), Icon: Clock, Field: DateField },
 }
 
 function iconOf(property: Property, type: PropertyType | null): LucideIcon {
@@ -73,7 +74,9 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       return void edit(removeProperty)
     }
     const wanted = key as PropertyType
-    const refusal = `This value isn’t a ${types[wanted].label.toLowerCase()}. Clear it first.`
+    const refusal = t('This value can’t be converted to “{type}”. Clear it first.', {
+      type: types[wanted].label,
+    })
     if (wanted !== type && edit((all, now) => convert(all, now, wanted) ?? refusal) === null) {
       setEmptyType(wanted)
     }
@@ -86,8 +89,8 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       keys: key === type ? '✓' : null,
     }))
     const more = [
-      { key: 'source', label: 'Edit as YAML', keys: null, startsGroup: type !== null },
-      { key: 'remove', label: 'Remove property', keys: null },
+      { key: 'source', label: t('Edit as YAML'), keys: null, startsGroup: type !== null },
+      { key: 'remove', label: t('Remove property'), keys: null },
     ]
     showMenu(view.dom, { x: left, y: bottom }, [...choices, ...more], choose)
   }
@@ -98,7 +101,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       <button
         type="button"
         className="property-icon"
-        aria-label={`Options for ${name}`}
+        aria-label={t('Options for {property}', { property: name })}
         aria-haspopup="menu"
         title={type === null ? 'YAML' : types[type].label}
         disabled={view.state.readOnly}
@@ -116,7 +119,7 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
           <button
             type="button"
             className="property-source"
-            title="Edit as YAML"
+            title={t('Edit as YAML')}
             disabled={view.state.readOnly}
             data-stop
             onClick={showSource}
@@ -161,8 +164,10 @@ export function NameField({ name, isReadOnly, onDone }: NameFieldProps) {
   return (
     <input
       className="property-input property-name"
-      aria-label={name === '' ? 'Name of the new property' : `Name of ${name}`}
-      placeholder="Name"
+      aria-label={
+        name === '' ? t('Name of the new property') : t('Name of {property}', { property: name })
+      }
+      placeholder={t('Name')}
       defaultValue={name}
       dir="auto"
       spellCheck={false}

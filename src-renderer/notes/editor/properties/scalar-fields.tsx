@@ -1,7 +1,9 @@
 /** The fields for single values. Each key goes to the note at once; a field holds no text that the note lacks. */
+
 import type { EditorView } from '@codemirror/view'
 import { Pencil } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { EditProperty } from './panel-actions.ts'
 import { type Style, setText } from './property-edits.ts'
 import type { Property, PropertyType } from './property-model.ts'
@@ -57,7 +59,7 @@ export function TextField({ view, property, type, edit }: FieldProps) {
           <button
             type="button"
             className="property-edit"
-            aria-label={`Edit ${property.name}`}
+            aria-label={t('Edit {property}', { property: property.name })}
             data-stop
             onClick={() => setEditing(true)}
           >
@@ -75,7 +77,7 @@ export function TextField({ view, property, type, edit }: FieldProps) {
       ref={field}
       className="property-input"
       aria-label={property.name}
-      placeholder="Empty"
+      placeholder={t('Empty')}
       inputMode={type === 'number' ? 'decimal' : 'text'}
       rows={1}
       dir="auto"

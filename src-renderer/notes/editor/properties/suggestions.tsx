@@ -1,8 +1,10 @@
 /** Suggests notes after `[[` in a value, and tags in the list of tags. */
+
 import { Facet } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/base/ids.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { plainly } from '../../../ui/number-format.ts'
 import { noteOf } from '../../session/note-of.ts'
 
@@ -93,7 +95,7 @@ export function SuggestingBox({ view, isTags, onFocusChange, children }: Suggest
     >
       {children}
       {offer === null ? null : (
-        <div className="property-suggestions" role="listbox" aria-label="Suggestions">
+        <div className="property-suggestions" role="listbox" aria-label={t('Suggestions')}>
           {offer.options.map((option, index) => (
             <div
               key={option.text}

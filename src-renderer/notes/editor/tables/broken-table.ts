@@ -1,7 +1,7 @@
 import type { EditorState, Range } from '@codemirror/state'
 import { Decoration } from '@codemirror/view'
 import type { SyntaxNodeRef } from '@lezer/common'
-import { count } from '../../../ui/number-format.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { readTable, rowOf } from './table-model.ts'
 
 const dashesAndPipes = /^(?=.*\|)(?=.*--)[ \t\r>|:-]+$/
@@ -17,10 +17,13 @@ export function brokenTableNotice(
   if (!readOnly && selection.main.head >= from && selection.main.head <= to) return []
   const table = readTable(doc, from, to)
   const [cells, dashes] = [rowOf(table, 0).cells.length, table.alignments.length]
-  const why =
+  const problem =
     cells === dashes
-      ? 'each cell of its second line needs dashes'
-      : `its header has ${count(cells, 'column')} and the line of dashes has ${dashes}`
-  const attributes = { 'data-problem': `This table can’t be shown: ${why}.` }
+      ? t('Invalid table: each cell in the second line needs dashes.')
+      : t(
+          'Invalid table: the header has {cells, plural, one {# column} other {# columns}}, but the line of dashes has {dashes}.',
+          { cells, dashes },
+        )
+  const attributes = { 'data-problem': problem }
   return [Decoration.line({ class: 'grid-broken', attributes }).range(doc.lineAt(to).from)]
 }

@@ -1,5 +1,7 @@
 /** What can be done to a table: one row for each command, shared by the keys and the menu. */
+
 import { EditorSelection, type StateCommand } from '@codemirror/state'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { inOneGo } from '../acts.ts'
 import { modeOf } from '../preview/mode.ts'
 import { tableAt } from './find-table.ts'
@@ -65,20 +67,20 @@ function entry(
 }
 
 export const tableCommands: readonly TableCommand[] = [
-  entry('row', 'Add row above', 'Table-ArrowUp', addRowAbove),
-  entry('row', 'Add row below', 'Table-ArrowDown', addRowBelow),
-  entry('row', 'Move row up', 'Alt-ArrowUp', moveRow(-1)),
-  entry('row', 'Move row down', 'Alt-ArrowDown', moveRow(1)),
-  entry('row', 'Delete row', 'Table-Backspace', deleteRow),
-  entry('column', 'Add column before', 'Table-ArrowLeft', addColumn('before')),
-  entry('column', 'Add column after', 'Table-ArrowRight', addColumn('after')),
-  entry('column', 'Move column left', 'Table-,', moveColumn(-1)),
-  entry('column', 'Move column right', 'Table-.', moveColumn(1)),
-  entry('column', 'Delete column', 'Table-Delete', deleteColumn),
-  entry('alignment', 'Align left', 'Table-l', alignColumn('left')),
-  entry('alignment', 'Align centre', 'Table-c', alignColumn('center')),
-  entry('alignment', 'Align right', 'Table-r', alignColumn('right')),
-  { group: 'table', label: 'Delete table', key: null, run: deleteTable },
+  entry('row', t('Add row above'), 'Table-ArrowUp', addRowAbove),
+  entry('row', t('Add row below'), 'Table-ArrowDown', addRowBelow),
+  entry('row', t('Move row up'), 'Alt-ArrowUp', moveRow(-1)),
+  entry('row', t('Move row down'), 'Alt-ArrowDown', moveRow(1)),
+  entry('row', t('Delete row'), 'Table-Backspace', deleteRow),
+  entry('column', t('Add column before'), 'Table-ArrowLeft', addColumn('before')),
+  entry('column', t('Add column after'), 'Table-ArrowRight', addColumn('after')),
+  entry('column', t('Move column left'), 'Table-,', moveColumn(-1)),
+  entry('column', t('Move column right'), 'Table-.', moveColumn(1)),
+  entry('column', t('Delete column'), 'Table-Delete', deleteColumn),
+  entry('alignment', t('Align left'), 'Table-l', alignColumn('left')),
+  entry('alignment', t('Align center'), 'Table-c', alignColumn('center')),
+  entry('alignment', t('Align right'), 'Table-r', alignColumn('right')),
+  { group: 'table', label: t('Delete table'), key: null, run: deleteTable },
 ]
 
 export function keyOn(key: string, isApple: boolean): string {

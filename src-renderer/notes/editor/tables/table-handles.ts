@@ -1,5 +1,7 @@
 /** The frame around the cursor's cell, the buttons at the edges of its table, and the table's menu. They float above the text. */
+
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isApple, shownKeys } from '../../../ui/keys.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
 import { cellElement } from './cell-geometry.ts'
@@ -65,12 +67,12 @@ class Handles {
     frame.className = 'grid-frame'
     this.#parts = [
       frame,
-      button('grid-handle is-row', 'Row options', (at) => openMenu(view, at, 'row', 'table')),
-      button('grid-handle is-column', 'Column options', (at) =>
+      button('grid-handle is-row', t('Row options'), (at) => openMenu(view, at, 'row', 'table')),
+      button('grid-handle is-column', t('Column options'), (at) =>
         openMenu(view, at, 'column', 'alignment'),
       ),
-      button('grid-add is-row', 'Add row', () => appendRow(view)),
-      button('grid-add is-column', 'Add column', () => appendColumn(view)),
+      button('grid-add is-row', t('Add row'), () => appendRow(view)),
+      button('grid-add is-column', t('Add column'), () => appendColumn(view)),
     ]
     this.#layer.className = 'grid-handles'
     this.#layer.hidden = true
