@@ -138,7 +138,7 @@ const facts = {
 test('a deleted file says so in the note', async ({ page }) => {
   main.answers['files/look'] = async () => [{ ...facts, isTrashed: true }]
   await page.keyboard.insertText('![](a.pdf)\n')
-  await expect(text(page)).toContainText('It is deleted.')
+  await expect(text(page)).toContainText('Deleted. You can restore it')
 })
 
 test('the list reaches every file, filters by name, and saves only what is here', async ({

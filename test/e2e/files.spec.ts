@@ -96,7 +96,7 @@ test('a picture that is pasted on one device is seen on the other', async () => 
 
 test('the edge of a picture sets its width, for everybody, and one undo takes it back', async () => {
   const picture = here.getByRole('img', { name: 'tomato soup.png' })
-  const edge = here.getByRole('slider', { name: 'Width of the picture' })
+  const edge = here.getByRole('slider', { name: 'Image width' })
   const box = await edge.boundingBox()
   if (box === null) throw new Error('the edge is there')
   await here.mouse.move(box.x + 3, box.y + 60)
@@ -135,14 +135,14 @@ test('a picture of the web is asked for by nobody but a person', async () => {
   context.on('request', (request) => asked.push(request.url()))
   await text(here).press('Control+End')
   await here.keyboard.type('\n![Harbour](https://pictures.invalid/harbour.png)\n')
-  await expect(
-    here.getByText('It is on pictures.invalid, which learns that you look.'),
-  ).toBeVisible()
+  await expect(here.getByText('Loading this image connects to pictures.invalid.')).toBeVisible()
   expect(asked.filter((url) => url.includes('pictures.invalid'))).toEqual([])
   const answering = here.waitForResponse(/web\?address=/)
   await here.getByRole('button', { name: 'Show' }).click()
   expect((await answering).status(), 'the device has tried').toBe(409)
-  await expect(here.getByText('pictures.invalid did not give it.')).toBeVisible({ timeout: 60_000 })
+  await expect(here.getByText('Couldn’t load the image from pictures.invalid.')).toBeVisible({
+    timeout: 60_000,
+  })
   expect(asked.map((url) => new URL(url).host)).not.toContain('pictures.invalid')
 })
 
@@ -156,15 +156,15 @@ test('what is no picture is a card that can be saved, and what is nowhere is nam
   expect((await saving).suggestedFilename()).toBe('report.bin')
   await text(here).press('Control+End')
   await here.keyboard.type('\n![](lost.png)\n')
-  await expect(here.getByText('This file is on none of your devices.')).toBeVisible()
+  await expect(here.getByText('File not found')).toBeVisible()
   await shoot('note')
 })
 
 test('all files are listed, and one that is deleted comes back', async () => {
   await here.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
-  const list = here.getByRole('dialog', { name: 'Pictures and files' })
+  const list = here.getByRole('dialog', { name: 'Attachments' })
   const row = list.getByRole('listitem').filter({ hasText: /report\.bin\s*9 bytes/ })
-  await expect(row).toContainText('9 bytes · on 2 of 2')
+  await expect(row).toContainText('9 bytes · On 2 of 2 devices')
   await shoot('list')
   await row.getByRole('button', { name: 'Delete' }).click()
   await expect(row).toHaveCount(0)
@@ -173,9 +173,9 @@ test('all files are listed, and one that is deleted comes back', async () => {
   await expect(row).toHaveCount(0)
   await list.getByRole('button', { name: 'All' }).click()
   await expect(row).toHaveCount(1)
-  await list.getByRole('button', { name: 'In no note' }).click()
+  await list.getByRole('button', { name: 'Unused' }).click()
   await expect(list.getByRole('listitem').filter({ hasText: 'bread.svg' })).toContainText(
-    'still in 1 older version',
+    'Used in 1 older version',
   )
   await shoot('unused')
   await list.getByRole('button', { name: 'Done' }).click()
@@ -192,11 +192,11 @@ test('with a note that goes for ever its files may go as well, and they stay if 
   await choose('Show the trash')
   await here.getByRole('option', { name: /Soup for Sunday/ }).click()
   const purge = async (): Promise<void> => {
-    await here.getByRole('button', { name: 'Delete for ever' }).click()
-    const dialog = here.getByRole('dialog', { name: 'Delete this note for ever?' })
-    await dialog.getByRole('checkbox', { name: /no other note shows: .*tomato soup\.png/ }).check()
+    await here.getByRole('button', { name: 'Delete permanently' }).click()
+    const dialog = here.getByRole('dialog', { name: 'Permanently delete this note?' })
+    await dialog.getByRole('checkbox', { name: /no other note uses: .*tomato soup\.png/ }).check()
     await shoot('purge')
-    await dialog.getByRole('button', { name: 'Delete for ever' }).click()
+    await dialog.getByRole('button', { name: 'Delete permanently' }).click()
   }
   const calls = await here.evaluateHandle(refuseFirstPurge)
   await purge()

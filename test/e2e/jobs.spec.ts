@@ -163,7 +163,7 @@ const jobs: Readonly<Record<string, Job>> = {
       await page.keyboard.press('Enter')
     }
     await expect.poll(() => notes()[0]?.notebook).toBe('Letters')
-    await hands.press(button(page, 'Move to trash'))
+    await hands.press(button(page, 'Move to Trash'))
     await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(1)
     // Whoever goes on by keyboard starts from what took its place, and not from nowhere.
     expect(await page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')

@@ -166,7 +166,7 @@ test('when the leading device is killed, one types on, the sidebars say so, and 
 
 test('pin, tag and trash are the same on every device', async () => {
   const page = pageOf(laptop)
-  await page.getByRole('button', { name: 'Pin to the top' }).click()
+  await page.getByRole('button', { name: 'Pin note' }).click()
   await page.getByRole('button', { name: 'Tag', exact: true }).click()
   await page.keyboard.type('errands')
   await page.keyboard.press('Enter')
@@ -178,10 +178,10 @@ test('pin, tag and trash are the same on every device', async () => {
         .getByLabel('Pinned'),
     ).toBeVisible()
   }
-  await page.getByRole('button', { name: 'Move to trash' }).click()
-  await expect(pageOf(desktop).getByText('This note is in the trash.')).toBeVisible()
+  await page.getByRole('button', { name: 'Move to Trash' }).click()
+  await expect(pageOf(desktop).getByText('This note is in Trash.')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(pageOf(desktop).getByText('This note is in the trash.')).toBeHidden()
+  await expect(pageOf(desktop).getByText('This note is in Trash.')).toBeHidden()
 })
 
 test('a device that is removed is out, and the others go on', async () => {

@@ -132,8 +132,8 @@ test('a menu about several notes says so, and the trash gives back or deletes al
   main.notes.setTrashed([notes()[0]?.id ?? ''], true)
   await pick('one', 'three')
   await choose(page, 'Delete for ever…')
-  await expect(page.getByRole('heading', { name: 'Delete 2 notes for ever?' })).toBeVisible()
-  await page.getByRole('button', { name: 'Delete for ever', exact: true }).click()
+  await expect(page.getByRole('heading', { name: 'Permanently delete 2 notes?' })).toBeVisible()
+  await page.getByRole('button', { name: 'Delete permanently', exact: true }).click()
   await expect.poll(() => notes()).toHaveLength(1)
 })
 
@@ -149,7 +149,7 @@ test('by keyboard: Shift and the arrows pick, and the menu key offers what the p
   await expect(page.getByRole('option', { selected: true })).toHaveCount(2)
   await page.keyboard.press('Control+Backspace')
   await expect.poll(() => notes().filter(({ trashed }) => trashed)).toHaveLength(2)
-  await page.getByText('Moved 2 notes to the trash.').waitFor()
+  await page.getByText('Moved 2 notes to Trash.').waitFor()
   await page.keyboard.press('Control+z')
   await expect.poll(() => notes().some(({ trashed }) => trashed)).toBe(false)
 
@@ -193,7 +193,7 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
     await button.focus()
     await expect(button).toHaveCSS('opacity', '1')
     await page.keyboard.press('Enter')
-    await page.getByRole('combobox', { name: 'Icon of this note' }).fill(typed)
+    await page.getByRole('combobox', { name: 'Note icon' }).fill(typed)
     await page.keyboard.press('Enter')
   }
   await choose('Add an icon', 'gard')
@@ -203,7 +203,7 @@ test('a note gets an icon by keyboard: one of the list, any one character, or no
   await choose(/^Icon/, 'א')
   await expect.poll(() => notes()[0]?.icon).toBe('א')
   await choose(/^Icon/, 'two')
-  await expect(page.getByText('An icon is one character.')).toBeVisible()
+  await expect(page.getByText('Type a single emoji or character')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'Icon א' })).toBeFocused()
   await choose(/^Icon/, '')

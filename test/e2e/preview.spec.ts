@@ -43,10 +43,10 @@ test('a swatch recolours a highlight, and a button copies code', async ({ editor
   await editor.expectLine('Start', 'Start green end')
   await expect(page.locator('.md-highlight-green')).toHaveText('green')
   await editor.click('green')
-  await page.getByRole('button', { name: 'Highlight colour' }).click()
+  await page.getByRole('button', { name: 'Highlight color' }).click()
   await page.getByRole('button', { name: 'Red', exact: true }).click()
   await expect.poll(editor.saved).toContain('Start ==🔴green== end')
-  await page.getByRole('button', { name: 'Highlight colour' }).click()
+  await page.getByRole('button', { name: 'Highlight color' }).click()
   await page.getByRole('button', { name: 'Yellow' }).click()
   await expect.poll(editor.saved).toContain('Start ==green== end')
 
@@ -127,7 +127,7 @@ test('links show their label and open by a click or by keyboard', async ({ edito
     `See the plan, Plan › Goals, ${site}, ref, [sic], https://c.example and www.d.example #a/b ^id`
   await editor.expectLine('See', shown('site'))
   const expectDialog = async (address: string): Promise<void> => {
-    await expect(page.getByRole('dialog', { name: 'Open this page?' })).toContainText(address)
+    await expect(page.getByRole('dialog', { name: 'Open this link?' })).toContainText(address)
     await editor.press('Escape')
   }
   const addresses = {
@@ -324,7 +324,7 @@ test('a box in the trash does not tick', async ({ editor, page }) => {
     .getByRole('button', { name: /^Trash/ })
     .click()
   await page.getByRole('option', { name: 'Sample' }).click()
-  await expect(page.getByText('This note is in the trash.')).toBeVisible()
+  await expect(page.getByText('This note is in Trash.')).toBeVisible()
   await page.getByRole('checkbox').click()
   await expect(page.getByRole('checkbox')).not.toBeChecked()
   expect(editor.saved()).toBe('- [ ] Milk')

@@ -74,7 +74,7 @@ test('properties are added, renamed, retyped and removed by keyboard and menu', 
     await page.getByRole('menuitem', { name: item }).click()
   }
   await choose('status', 'Number')
-  await expect(page.getByRole('alert')).toContainText('isn’t a number')
+  await expect(page.getByRole('alert')).toContainText('can’t be converted to “Number”')
   await choose('status', 'List')
   await choose('stars', 'Remove property')
   await note.becomes('---\nstatus:\n  - "to do: soon"\n---\nNotes')
@@ -102,7 +102,7 @@ test('the text’s keys stay out of the panel, which folds', async ({ page, note
 
 test('invalid YAML stays source until it is mended and left', async ({ page, note }) => {
   await note.open('---\nup: [one\n---\nNotes')
-  await expect(page.locator('[data-problem]')).toHaveAttribute('data-problem', /not valid YAML/)
+  await expect(page.locator('[data-problem]')).toHaveAttribute('data-problem', /isn’t valid YAML/)
   await page.locator('.cm-line', { hasText: 'up: [one' }).click()
   await press(page, 'End', ']')
   await expect(page.locator('.cm-line', { hasText: 'up: [one]' })).toBeVisible()

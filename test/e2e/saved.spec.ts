@@ -103,7 +103,7 @@ test('the process hangs while one types: said within three seconds, asked on clo
   await page.keyboard.type(' by a thread')
   await expect(badge(page)).toContainText('Not saved yet', { timeout: 3_000 })
   await expect(sentence(page)).toContainText('Not saved yet')
-  await expect(sentence(page)).toContainText('Quire on this machine does not answer.')
+  await expect(sentence(page)).toContainText('Quire isn’t responding.')
   await reloadAsked(page, () => device.signal('SIGCONT'))
   await expect(text(page)).toHaveText('Hanging by a thread')
   await expect.poll(() => bodyOf(id)).toBe('Hanging by a thread')
@@ -278,7 +278,7 @@ test('the note is deleted for ever elsewhere while one types: it is said, and th
     return (await other.call('DELETE', `/v1/notes/${id}?purge=true&wait=5000`)).status === 200
   })
   device.signal('SIGCONT')
-  await expect(page.getByText('This note was deleted for ever.')).toBeVisible()
+  await expect(page.getByText('This note was permanently deleted.')).toBeVisible()
   await expect.poll(titles).toEqual(['Doomed and saved'])
   await page.getByRole('option', { name: 'Doomed and saved' }).click()
   await expect(text(page)).toHaveText('Doomed and saved')
@@ -301,7 +301,7 @@ test('the disk is full while one types: said with the cause, asked on closing, a
     // More than what is left of the last block of its files.
     const words = ' in'.repeat(5_000)
     await page.keyboard.insertText(words)
-    await expect(badge(page)).toContainText('Not saved yet: disk full', { timeout: 3_000 })
+    await expect(badge(page)).toContainText('Not saved yet: the disk is full', { timeout: 3_000 })
     await expect(sentence(page)).toContainText('The disk of this device is full.')
     await reloadAsked(page)
     await expect(text(page)).toContainText('Crammed in in')

@@ -183,7 +183,7 @@ export const states: readonly State[] = [
       await page.getByRole('button', { name: /^Trash/ }).click()
       await reveal(page, 'list')
       await page.getByRole('option', { name: 'Draft that' }).click()
-      await page.getByRole('button', { name: 'Delete for ever…' }).click()
+      await page.getByRole('button', { name: 'Delete permanently…' }).click()
     },
   },
   {
@@ -296,7 +296,7 @@ export const states: readonly State[] = [
     go: async (page) => {
       await openNote(page, 'Bicycle')
       await command(page, 'move to trash')
-      await page.getByText('Moved to the trash.').waitFor()
+      await page.getByText('Moved to Trash.').waitFor()
     },
   },
   {
@@ -335,8 +335,8 @@ export const states: readonly State[] = [
       await openNote(page, 'Sourdough')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('ArrowDown')
-      await page.getByRole('button', { name: 'Compare with now' }).click()
-      await page.getByRole('button', { name: 'Bring this back' }).first().waitFor()
+      await page.getByRole('button', { name: 'Compare with current' }).click()
+      await page.getByRole('button', { name: 'Restore this part' }).first().waitFor()
     },
   },
   {
@@ -349,7 +349,7 @@ export const states: readonly State[] = [
       await openNote(page, 'Bicycle')
       await page.locator('.cm-content').click()
       await page.keyboard.type('The disk takes its time. ')
-      await page.getByText('Not saved yet: disk waits').waitFor()
+      await page.getByText('Not saved yet: the disk is busy').waitFor()
     },
   },
   {
@@ -362,8 +362,8 @@ export const states: readonly State[] = [
       await openNote(page, 'Sourdough')
       await command(page, 'history')
       await page.getByRole('listbox', { name: 'Versions' }).press('ArrowDown')
-      await page.getByRole('button', { name: 'Forget older versions…' }).click()
-      await page.getByText('This cannot be taken back.').waitFor()
+      await page.getByRole('button', { name: 'Delete older versions…' }).click()
+      await page.getByText('This can’t be undone.').waitFor()
     },
   },
   {
@@ -387,7 +387,7 @@ export const states: readonly State[] = [
     },
     go: async (page) => {
       await openNote(page, 'Sourdough')
-      await page.getByText('2 places were edited on both devices.').waitFor()
+      await page.getByText('2 conflicts between two devices.').waitFor()
     },
   },
   {
@@ -412,7 +412,7 @@ export const states: readonly State[] = [
       await openNote(page, 'Sourdough')
       await page.getByRole('button', { name: 'Review' }).click()
       await page
-        .getByRole('group', { name: 'Place 1' })
+        .getByRole('group', { name: 'Conflict 1' })
         .getByRole('radio', { name: 'Edit' })
         .check()
     },

@@ -100,7 +100,7 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
 test('the graph opens a clicked note, follows new links, and is also a list', async ({ page }) => {
   const alone = await create({ title: 'Island', body: 'No links.' })
   await page.getByRole('option', { name: 'Island' }).click()
-  await button(page, 'Graph of this note').click()
+  await button(page, 'Open local graph').click()
   const canvas = page.locator('canvas')
   await expect(page.getByText('1 note, 0 links')).toBeVisible()
   await expect(canvas).toHaveAttribute('aria-busy', 'false')
@@ -153,7 +153,7 @@ test('one key opens today’s note from its template, and other templates are in
 
   await pick(page, 'Control+k', 'from a template')
   await pick(page, null, 'meet')
-  await page.getByLabel('Title of the note').fill('Bakers')
+  await page.getByLabel('Note title').fill('Bakers')
   await page.keyboard.press('Enter')
   await expect(text(page)).toContainText('Agenda of Bakers:')
   expect(await api('GET', `/notes/${openId(page)}`)).toMatchObject({

@@ -63,7 +63,9 @@ export function ReviewDialog(props: ReviewDialogProps) {
               {t('Keep version from {device}', { device: mine })}
             </Button>
             <Button blocked={closed} onClick={() => onChoose('theirs')}>
-              {review.kind === 'title' || review.others.length === 0 ? t('Keep the other version') : t('Keep version from {device}', { device: theirs })}
+              {review.kind === 'title' || review.others.length === 0
+                ? t('Keep the other version')
+                : t('Keep version from {device}', { device: theirs })}
             </Button>
           </>
         ) : null}

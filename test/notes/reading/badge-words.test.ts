@@ -188,10 +188,10 @@ test('no state says a word that only engineers know', () => {
 
 test('a badge explained: who has it, and who will', () => {
   expect(durabilitySentence({ state: 'saved', holders: 1, members: 1 })).toContain('second device')
-  expect(durabilitySentence({ state: 'saved', holders: 1, members: 3 })).toContain('this device’s')
+  expect(durabilitySentence({ state: 'saved', holders: 1, members: 3 })).toContain('It will sync')
   expect(durabilitySentence({ state: 'safe', holders: 2, members: 3 })).toContain('2 of your 3')
-  expect(durabilitySentence({ state: 'safe', holders: null, members: 3 })).toContain('At least two')
-  expect(durabilitySentence({ state: 'all', holders: 3, members: 3 })).toContain('Every device')
+  expect(durabilitySentence({ state: 'safe', holders: null, members: 3 })).toContain('at least two')
+  expect(durabilitySentence({ state: 'all', holders: 3, members: 3 })).toContain('all your devices')
 })
 
 const now = Date.parse('2026-11-20T12:00:00.000Z')

@@ -47,7 +47,7 @@ test.each([
 })
 
 test.each([
-  ['a: [1', 'not valid YAML'],
+  ['a: [1', 'isn’t valid YAML'],
   ['first: 2', 'line 3 repeats a name'],
   [`a: ${'['.repeat(depthMax + 1)}${']'.repeat(depthMax + 1)}`, 'nested too deeply'],
 ])('%s is not shown as properties', (yaml, problem) => {

@@ -7,7 +7,6 @@ import {
 import type { Sitting } from '../../../../src-renderer/notes/history/sittings.ts'
 import type { KeptPast } from '../../../../src-shared/ipc/contract.ts'
 
-const now = Date.parse('2026-11-20T12:00:00.000Z')
 const everything: KeptPast = { from: 1, at: '2026-03-03T12:00:00.000Z', policy: 'everything' }
 const since: KeptPast = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
 
@@ -21,30 +20,27 @@ function sittingAt(rev: number): Sitting {
 }
 
 test('what is kept is one line, and where versions were forgotten it says since when', () => {
-  expect(keptSentence(everything, now)).toBe('Every version is kept, on all of your devices.')
-  expect(keptSentence(since, now)).toMatch(/^Every version since .*Mar.* is kept, on all of your/)
-  expect(keptSentence({ ...since, at: '2026-11-20T12:00:00.000Z' }, now)).toContain('a moment ago')
-  expect(keptSentence({ ...since, at: null }, now)).toMatch(/^Older versions were forgotten/)
-  expect(keptSentence(null, now)).toBe('')
+  expect(keptSentence(everything)).toBe('All versions are kept on all your devices.')
+  expect(keptSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
+  expect(keptSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)
+  expect(keptSentence({ ...since, at: null })).toMatch(/^Older versions were deleted/)
+  expect(keptSentence(null)).toBe('')
 })
 
 test('only what is older than the chosen one can be forgotten, exactly', () => {
   expect(forgettingBlocked(sittingAt(5), since, null)).toBeNull()
-  expect(forgettingBlocked(sittingAt(4), since, null)).toMatch(/No version is older/)
-  expect(forgettingBlocked(sittingAt(1), everything, null)).toMatch(/No version is older/)
+  expect(forgettingBlocked(sittingAt(4), since, null)).toMatch(/no older versions/)
+  expect(forgettingBlocked(sittingAt(1), everything, null)).toMatch(/no older versions/)
   expect(forgettingBlocked(undefined, since, null)).not.toBeNull()
   expect(forgettingBlocked(sittingAt(5), null, null)).not.toBeNull()
   expect(forgettingBlocked(sittingAt(5), since, 'Updating')).toBe('Updating')
 })
 
 test('the question names how much is lost, of which note, from when to when, and where', () => {
-  const said = lossSentence({ title: 'Market' }, { sitting: sittingAt(6), kept: since, now })
+  const said = lossSentence({ title: 'Market' }, { sitting: sittingAt(6), kept: since })
   expect(said).toMatch(
-    /^2 versions of “Market” will be gone from all of your devices: all before the one from 5 min ago, the oldest from .*Mar/,
+    /^2 versions of “Market” from between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
-  const one = lossSentence(
-    { title: '' },
-    { sitting: sittingAt(5), kept: { ...since, at: null }, now },
-  )
-  expect(one).toMatch(/^1 version of “Empty note” .* from 5 min ago\.$/)
+  const one = lossSentence({ title: '' }, { sitting: sittingAt(5), kept: { ...since, at: null } })
+  expect(one).toMatch(/^1 version of “Empty note” from before .*Nov.* will be deleted/)
 })

@@ -10,15 +10,17 @@ function review(places: readonly ReviewPlace[] | null, others = ['2']): Review {
 }
 
 test('places are counted over all merges, and a merge that cannot be shown is one', () => {
-  expect(reviewSentence([review([place])])).toBe('1 place was edited on both devices.')
+  expect(reviewSentence([review([place])])).toBe(
+    '1 conflict between two devices. Both edits were kept.',
+  )
   expect(reviewSentence([review([place, place]), review(null)])).toBe(
-    '3 places were edited on both devices.',
+    '3 conflicts between two devices. Both edits were kept.',
   )
 })
 
 test('more than two devices are counted', () => {
   expect(reviewSentence([review([place]), review([place], ['3'])])).toBe(
-    '2 places were edited on 3 devices.',
+    '2 conflicts between 3 devices. All edits were kept.',
   )
 })
 
