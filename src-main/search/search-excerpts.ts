@@ -1,4 +1,5 @@
 /** The words under a hit's title that show why it was found. */
+import { type FrontMatter, frontMatterOf, listUnder } from '../../src-shared/notes/front-matter.ts'
 import type { Searchable } from '../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { TextMemo } from '../../src-shared/notes/text-memo.ts'
@@ -7,6 +8,7 @@ import { onOneLine, plainWords, preview, withoutTitle } from '../../src-shared/n
 /** In UTF-16 units. Short, so that the match is visible in a narrow list. */
 const excerptBefore = 20
 const excerptMax = 160
+const propertiesMax = 3
 /** Text taken on each side of a match: enough for an excerpt after white space and marks are removed. */
 const nearby = 600
 /** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
@@ -28,14 +30,35 @@ export function excerptOf(note: Searchable, words: readonly RegExp[]): string {
 function excerptOfText(note: Searchable, words: readonly RegExp[]): string {
   if (words.length === 0) return ''
   const { title, text, memo = new TextMemo() } = note
-  if (text.length > excerptParseUnitsMax && firstMatch(text, words) !== null) {
-    return excerptIn(text, words, plainWords) || excerptIn(text, words, onOneLine)
+  const matter = frontMatterOf(text)
+  const body = text.slice(matter?.end ?? 0)
+  if (text.length > excerptParseUnitsMax && firstMatch(body, words) !== null) {
+    return excerptIn(body, words, plainWords) || excerptIn(body, words, onOneLine)
   }
   const read = excerptIn(withoutTitle(memo.plainText(text), title), words, onOneLine)
   if (read !== '') return read
   const unnamed = words.filter((word) => !word.test(title))
   if (unnamed.length === 0) return ''
-  return excerptIn(text.replace(/^---[ \t]*$/gm, ''), unnamed, onOneLine)
+  return (matter && excerptOfProperties(matter, unnamed)) || excerptIn(body, unnamed, onOneLine)
+}
+
+/** The matching properties as the panel shows them, without YAML's quotes and dashes: "author: Kevin Kelly · genre: Science". */
+function excerptOfProperties(matter: FrontMatter, words: readonly RegExp[]): string {
+  const isMatch = (text: string) => firstMatch(text, words) !== null
+  const keys = new Set(
+    matter.fields.filter(({ lines }) => isMatch(lines.join('\n'))).map(({ key }) => key),
+  )
+  const shown = [...keys].slice(0, propertiesMax).map((key) => {
+    const values = listUnder(matter, key).map((value) => {
+      const plain = plainWords(value)
+      return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
+    })
+    const line = values.join(', ')
+    const value = excerptIn(line, words, onOneLine) || line
+    return value === '' ? key : `${key}: ${value}`
+  })
+  const line = shown.join(' · ')
+  return line.slice(0, whole(line, excerptMax))
 }
 
 function firstMatch(text: string, words: readonly RegExp[]): number | null {

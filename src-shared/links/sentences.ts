@@ -1,6 +1,7 @@
 /** The sentence around a link or a mention. */
 import type { LinkContext } from '../ipc/links.ts'
 import type { Span } from '../markdown/span.ts'
+import { frontMatterOf } from '../notes/front-matter.ts'
 import { isInsidePair } from '../notes/replicated/splice.ts'
 import { plainWords } from '../notes/title.ts'
 
@@ -30,8 +31,17 @@ export function sentenceAround(text: string, { from, to }: Span): Span {
   }
 }
 
+/** The name of the property in which the span is a whole quoted value, as a link is. */
+function propertyAround(text: string, { from, to }: Span): string | null {
+  const isQuoted = /^(?:""|'')$/.test(text.charAt(from - 1) + text.charAt(to))
+  if (!isQuoted || to > (frontMatterOf(text)?.end ?? 0)) return null
+  return frontMatterOf(`${text.slice(0, to)}\n---\n`)?.fields.at(-1)?.key ?? null
+}
+
 export function contextOf(text: string, span: Span, match: string): LinkContext {
   const { from, to } = span
+  const property = propertyAround(text, span)
+  if (property !== null) return { from, to, before: `${property}: `, match, after: '' }
   const sentence = sentenceAround(text, span)
   const [head, tail] = [text.slice(sentence.from, from), text.slice(to, sentence.to)].map((part) =>
     part.replaceAll(placeholder, ''),

@@ -112,10 +112,23 @@ test.each([
   ['[a needle](https://example.org/needle) here', 'a needle here'],
   ['see [this](https://example.org/needle) here', '…https://example.org/needle) here'],
   ['天気がいい'.repeat(20).concat('needle'), '…天気がいい天気がいい天気がいい天気がいいneedle'],
-  ['---\ntitle: Given\nkey: needle\n---\nwords', 'title: Given key: needle words'],
+  ['---\ntitle: Given\nkey: needle\n---\nwords', 'key: needle'],
+  ['---\nby:\n  - "[[Ann Needle]]"\n  - "[[Bo]]"\nyear: 1994\n---\nwords', 'by: Ann Needle, Bo'],
+  ['---\na: [needle, "hay"]\nb: 1\nc: \'A needle\'\n---', 'a: needle, hay · c: A needle'],
+  ['---\nby: "[[Needle|Ann]]"\n---', 'by: Needle|Ann'],
+  ['---\nneedle: []\nby: Ann\n---', 'needle'],
+  ['---\nby: "[[Ann]]"\n---\n%% needle %%', '%% needle %%'],
+  ['---\nby: "[[Ann]]"\n---\na needle', 'a needle'],
 ])('the excerpt of %j is whole words around the match, without marks', async (text, excerpt) => {
   expect(await search([note('a', 'Given', text)], { query: 'NEEDLE', limit: 1 }, free)).toEqual([
     { id: 'a', excerpt },
+  ])
+})
+
+test('the excerpt of a very long note shows a matching property without YAML', async () => {
+  const text = `---\nby:\n  - "[[Needle]]"\n---\n${'hay\n'.repeat(20_000)}`
+  expect(await search([note('a', 'Given', text)], { query: 'needle', limit: 1 }, free)).toEqual([
+    { id: 'a', excerpt: 'by: Needle' },
   ])
 })
 
