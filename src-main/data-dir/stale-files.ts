@@ -5,7 +5,7 @@ import { isTransient, removeIfThere, syncFound } from '../disk/durable.ts'
 const patterns = [
   /^import-\d+\.zip$/,
   /^lock\.(tmp|ask|copy)$/,
-  /^(api|settings|switch)\.json\.tmp$/,
+  /^(api|channel|settings|switch)\.json\.tmp$/,
 ] as const
 
 /** Top level only: each module cleans its own subdirectory. */

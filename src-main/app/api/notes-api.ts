@@ -20,6 +20,7 @@ import { movesAmong, withLinksRepaired } from '../../links/moving.ts'
 import { renameAll } from '../../links/rename-all.ts'
 import type { RenamedNames } from '../../notes/renaming/renames.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
+import type { TextMerge } from '../../notes/writes/text-edits.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 import { type Access, awakened, refusalOf, writesOf } from './access.ts'
 import {
@@ -71,6 +72,12 @@ export class NotesApi {
     const { view } = await this.#ports.member()
     await view.lookAhead()
     return view.all()
+  }
+
+  /** Null for an id that names no note. */
+  async summaries(ids: readonly NoteId[]): Promise<readonly (NoteSummary | null)[]> {
+    const { view } = await this.#ports.member()
+    return ids.map((id) => view.summary(id))
   }
 
   async list(ask: ListNotes): Promise<Outcome<NotePage, Refused>> {
@@ -142,6 +149,15 @@ export class NotesApi {
   /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */
   async putText(id: NoteId, ask: PutText, wait: Wait): Writing {
     return this.#moving(id, ask, wait, (writes, ms) => writes.putText(id, ask, ms))
+  }
+
+  async mergeText(id: NoteId, merge: TextMerge, wait: Wait): Writing {
+    return (await this.#writes()).mergeText(id, merge, wait)
+  }
+
+  async appendText(id: NoteId, text: string, wait: Wait): Writing {
+    if (!fitsInBytes(text, bodyBytesMax)) return fail(tooLarge)
+    return (await this.#writes()).appendText(id, text, wait)
   }
 
   /** Takes a change set made at `baseRev`, mapped over what came since. */

@@ -36,6 +36,7 @@ import { fileVault, type Vault } from '../../identity/vault.ts'
 import { withRoom } from '../../journal/reserve.ts'
 import type { ChannelOf } from '../../net/channel.ts'
 import { PeerListener } from '../../net/listener.ts'
+import { offlineChannel } from '../../net/offline-channel.ts'
 import { tlsChannel } from '../../net/tls-channel.ts'
 import type { Log } from '../../replica/ports.ts'
 import { readListFile } from '../../store/list-file.ts'
@@ -64,6 +65,8 @@ export interface DeviceOptions {
   readonly vault?: Vault
   /** The private key is lost: the device keeps its notes and founds a group of one with a new key. */
   readonly isKeyLost?: boolean
+  /** The device talks to no other. It then needs no key, so it also opens if the vault keeps that locked. */
+  readonly isOffline?: boolean
   /** A backup, or a folder of backups, from which an empty directory starts a new group. */
   readonly restoreFrom?: string | null
   /** A folder to mirror the notes to from now on. */
@@ -142,7 +145,7 @@ export async function openLocked(own: {
   const settings = await settingsOf(disk, options)
   if (!settings.ok) return settings
   const vault = options.vault ?? fileVault
-  const { isKeyLost = false } = options
+  const { isKeyLost = false, isOffline = false } = options
   if (typeof options.restoreFrom === 'string') {
     const ports = { clock, random, vault, name: settings.value.name }
     const restored = await restoreInto(disk, options.restoreFrom, ports)
@@ -154,9 +157,11 @@ export async function openLocked(own: {
     if (!converted.ok) return converted
     log.info('app: converted the directory of an earlier release; this device is a group of one')
   }
-  const named = await identityOf({ disk, vault, random, isKeyLost }, settings.value.name)
+  const named = await identityOf({ disk, vault, random, isKeyLost, isOffline }, settings.value.name)
   if (!named.ok) return named
-  const channel = options.channel ?? ((credential) => tlsChannel(clock, credential))
+  const channel: ChannelOf = isOffline
+    ? offlineChannel
+    : (options.channel ?? ((credential) => tlsChannel(clock, credential)))
   const listener = await withPort(options, settings.value, async (listen) => {
     const made = new PeerListener({
       listen,
@@ -240,15 +245,18 @@ async function settingsOf(
 
 /** Opens the identity. The first start creates one, for a group of one. */
 async function identityOf(
-  own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean },
+  own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean; isOffline: boolean },
   name: string,
 ): Promise<Outcome<Identity, DeviceRefused>> {
-  const { disk, vault, random, isKeyLost } = own
-  const opened = await withRoom(disk, () =>
+  const { disk, vault, random, isKeyLost, isOffline } = own
+  let opened = await withRoom(disk, () =>
     isKeyLost ? identityWithoutKey(disk, random) : openIdentity(disk, vault),
   )
-  if (!opened.ok) return fail(identityRefusal(opened.error))
   const hasLog = await hasFiles(disk, 'wal')
+  if (!opened.ok && opened.error.kind === 'locked' && isOffline && hasLog) {
+    opened = await identityWithoutKey(disk, random) // the substitute key is never stored
+  }
+  if (!opened.ok) return fail(identityRefusal(opened.error))
   if (opened.value !== null && hasLog) return ok(opened.value)
   if (opened.value === null && hasLog) return fail(partMissing(identityFile, 'wal'))
   // Without its log a member could break its earlier votes and acknowledgements, so the identity must not be reused.

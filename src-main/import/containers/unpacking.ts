@@ -9,6 +9,7 @@ import {
   nameOf,
 } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { archiveName, exportArchive } from '../archive-names.ts'
 import { type SourceEntry, Unreadable } from '../importer.ts'
 import {
   archiveEntriesMax,
@@ -34,16 +35,9 @@ export interface UnpackOptions {
   readonly codePage: string | null
 }
 
-const archiveName = /\.(zip|tar|tgz|tar\.gz|enex\.gz)$/i
-/** Archives that are exports themselves, wherever they are. Others are attachments, unless there are no notes beside them. */
-const exportArchive = /\.(jex|bear2bk|bearnote|textpack)$/i
 /** Notion and Google split a large export. */
 export const exportPart = /(^|[/-])Part-\d+\.zip$|(^|\/)takeout-[^/]*-\d{3}\.(zip|tgz)$/i
 const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
-
-export function isArchiveName(path: string): boolean {
-  return archiveName.test(path) || exportArchive.test(path)
-}
 
 /** Opens one upload or folder and the archives inside it, within the limits. Declared sizes are enforced while reading. */
 export class Unpacking {

@@ -1,7 +1,7 @@
 import { isNoteFile, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { isArchiveName } from '../containers/unpacking.ts'
+import { isArchiveName } from '../archive-names.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { refusal, warning } from '../refusal.ts'

@@ -27,6 +27,7 @@ import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { planFile, type TakenFile } from './imported-file.ts'
 import { doesNotFit, wishesOf, withWishes } from './metadata-edit.ts'
 import { type Edit, offloaded } from './planned-edit.ts'
+import { appended, planMerge, type TextMerge } from './text-edits.ts'
 
 export interface WritesPorts {
   readonly documents: Documents
@@ -90,6 +91,15 @@ export class Writes {
       if (after instanceof Promise || !after.ok) return after
       return withWishes(after.value, wishesOf(document, ask), at)
     })
+  }
+
+  mergeText(id: NoteId, merge: TextMerge, wait: Wait): Promise<Result> {
+    const plan = (document: Document) => planMerge(document, merge)
+    return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
+  }
+
+  appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) => appended(document, text, at))
   }
 
   changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {

@@ -1,0 +1,40 @@
+/** Edits that name no revision, and so also work on a note with pending edits or after many changes. */
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { rebasedFile } from '../../../src-shared/notes/editing/rebase.ts'
+import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
+import { pushed, tooLarge } from './based-edit.ts'
+import { doesNotFit } from './metadata-edit.ts'
+import type { Edited } from './planned-edit.ts'
+
+export interface TextMerge {
+  /** The text that the edit started from. */
+  readonly base: string
+  readonly body: string
+}
+
+/** Plans a three-way merge of `body` into the current text. Where both changed one passage, both versions are kept. */
+export function planMerge(document: Document, { base, body }: TextMerge) {
+  if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
+  const fault = textFault(body)
+  if (fault !== null) return fail(doesNotFit(fault))
+  const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
+  const units = Math.max(body.length, document.text.length)
+  return ok({ work: rebasedFile, args, units, finish: pushed })
+}
+
+/** Adds `text` on a new line. A note that ended with a line break still does. */
+export function appended(document: Document, text: string, at: string): Edited {
+  const fault = textFault(text)
+  if (fault !== null) return fail(doesNotFit(fault))
+  const before = document.text
+  const lineBreak = /\r?\n/.exec(before)?.[0] ?? '\n'
+  const isLineOpen = before !== '' && !before.endsWith('\n')
+  const end = before.endsWith('\n') && !text.endsWith('\n') ? lineBreak : ''
+  const added = (isLineOpen ? lineBreak : '') + text + end
+  const { length } = before
+  return pushed(document, { changes: replacing(length, length, length, added) }, at)
+}
