@@ -20,15 +20,15 @@ function words(...numbers: number[]): Buffer {
 }
 
 /** A black PNG. Each picture has a width of its own, which tells in the window whether it is the right one. */
-function png(width: number): Buffer {
+function png(width: number, height = 8): Buffer {
   const chunk = (kind: string, ...data: Buffer[]) => {
     const body = Buffer.concat([Buffer.from(kind), ...data])
     return Buffer.concat([words(body.length - 4), body, words(crc32(body))])
   }
   return Buffer.concat([
     Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
-    chunk('IHDR', words(width, 8), Buffer.from([8, 0, 0, 0, 0])),
-    chunk('IDAT', deflateSync(Buffer.alloc((width + 1) * 8))),
+    chunk('IHDR', words(width, height), Buffer.from([8, 0, 0, 0, 0])),
+    chunk('IDAT', deflateSync(Buffer.alloc((width + 1) * height))),
     chunk('IEND'),
   ])
 }
@@ -125,6 +125,71 @@ test('a linked picture and a sound open in a tab of their own', async ({ page, c
   }
   await expect((await opened('bar.png')).locator('img')).toHaveJSProperty('naturalWidth', 300)
   await expect((await opened('hush.wav')).locator('video')).toHaveJSProperty('duration', 1)
+})
+
+test('a link to an attachment opens it from a property, the text and an embed, and creates no note', async ({
+  page,
+  context,
+}) => {
+  await ask('PUT', '/v1/files/cover.png', png(310))
+  await ask('PUT', '/v1/files/paper.pdf', Buffer.from('%PDF-1.4\n'))
+  await ask('PUT', '/v1/files/data.xyz', Buffer.from('1 2 3'))
+  const properties =
+    'cover: "[[cover.png]]"\nmore: ["[[data.xyz]]", "[[lost.pdf]]", "[[Unwritten]]"]'
+  for (const note of [
+    { title: 'Sources', body: 'See [[cover.png|the cover]] and [[paper.pdf]].' },
+    { title: 'Book', body: `---\n${properties}\n---\n[[cover.png|front]]\n\n![[Sources]]\n\nEnd` },
+  ]) {
+    await ask('POST', '/v1/notes', JSON.stringify(note))
+  }
+  await openNote(page, 'Book')
+  const property = (name: string) => page.locator('.property-link', { hasText: name })
+  await expect(page.locator('.property-link.is-missing')).toHaveText(['lost.pdf', 'Unwritten'])
+  const embed = page.locator('.note-embed')
+  for (const link of [
+    property('cover.png'),
+    page.getByRole('link', { name: 'front' }),
+    embed.getByText('the cover'),
+  ]) {
+    const opening = context.waitForEvent('page')
+    await link.click()
+    const opened = await opening
+    await expect(opened.locator('img')).toHaveJSProperty('naturalWidth', 310)
+    await opened.close()
+  }
+  const downloading = page.waitForEvent('download')
+  await property('data.xyz').click()
+  expect((await downloading).suggestedFilename()).toBe('data.xyz')
+  // A PDF opens in a tab or is saved, depending on the browser.
+  const handedOver = new Promise((resolve) => {
+    context.once('page', resolve)
+    page.once('download', resolve)
+  })
+  await embed.getByText('paper.pdf').click()
+  await handedOver
+  await property('lost.pdf').click()
+  await expect(page.getByText('Couldn’t find the attachment “lost.pdf”.')).toBeVisible()
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Book')
+  await property('Unwritten').click()
+  await expect(page.getByLabel('Title', { exact: true })).toHaveValue('Unwritten')
+  await expect(page.getByRole('option', { name: /^(cover|data|lost|paper)\.\w+/ })).toHaveCount(0)
+})
+
+test('a tall image keeps its proportions, and its frame is no wider than it', async ({ page }) => {
+  await ask('PUT', '/v1/files/tall.png', png(600, 1800))
+  const body = 'Tall\n\n![[tall.png]]\n\n![[tall.png|500]]\n'
+  await ask('POST', '/v1/notes', JSON.stringify({ body }))
+  await openNote(page, 'Tall')
+  const ratios = () =>
+    page
+      .locator('.picture-frame, .picture-frame img')
+      .evaluateAll((all) => all.map((each) => (each.clientHeight / each.clientWidth).toFixed(1)))
+  await expect.poll(ratios).toEqual(['3.0', '3.0', '3.0', '3.0'])
+  await page.setViewportSize({ width: 1280, height: 500 })
+  await expect
+    .poll(async () => (await page.locator('.picture-frame img').first().boundingBox())?.height)
+    .toBeCloseTo(400, 0)
+  expect(new Set(await ratios())).toEqual(new Set(['3.0']))
 })
 
 test('the notice of an export names a file that this device lacks', async ({ page }) => {

@@ -12,7 +12,7 @@ import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
 import { nameOf } from './file-store.ts'
 import { pictureEdge } from './picture-edge.ts'
-import { rememberSize, sizeOf } from './picture-sizes.ts'
+import { limitHeight, rememberSize, sizeOf } from './picture-sizes.ts'
 
 export interface FilePorts {
   readonly store: FilesView
@@ -106,6 +106,7 @@ export class FileWidget extends WidgetType {
     if (width !== null || size !== null) picture.width = width ?? size?.width ?? 0
     picture.addEventListener('load', () => {
       rememberSize(url, picture)
+      limitHeight(frame, sizeOf(url))
       // An SVG may have proportions but no width.
       if (!picture.hasAttribute('width')) picture.width = picture.naturalWidth
       view.requestMeasure()
@@ -118,6 +119,7 @@ export class FileWidget extends WidgetType {
     enlarge.addEventListener('mousedown', (event) => event.preventDefault())
     enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
     const frame = element('span', 'picture-frame', enlarge)
+    limitHeight(frame, size)
     // A picture inside other content has no link of its own to rewrite.
     if (from === to) return frame
     const source = iconButton('pencil', 'picture-source', t('Edit link'))

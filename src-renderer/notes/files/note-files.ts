@@ -104,6 +104,7 @@ export function createNoteFiles(
       save,
       open: openOutside,
       keep,
+      say: (text) => notices.say(text),
     }),
   ]
   return { store, additions, enlarged, inText, save, open: openOutside, replace, mark, attach }

@@ -26,3 +26,8 @@ export function preloadSize(url: string): void {
   picture.addEventListener('load', () => rememberSize(url, picture))
   picture.src = url
 }
+
+/** Gives files.css the proportions with which it turns the height limit into a width, so that the frame fits a tall image. */
+export function limitHeight(frame: HTMLElement, size: Size | null): void {
+  if (size?.height) frame.style.setProperty('--ratio', String(size.width / size.height))
+}

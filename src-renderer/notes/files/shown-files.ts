@@ -6,6 +6,7 @@ import { type EditorView, ViewPlugin, type WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { shownAs } from '../../../src-shared/files/media.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileFacts } from '../../../src-shared/ipc/contract.ts'
 import { isExternalAddress } from '../../../src-shared/markdown/destination.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -13,6 +14,7 @@ import { linkOf } from '../editor/preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../editor/preview/revealing.ts'
 import { noteOf } from '../session/note-of.ts'
 import type { FoundLink } from './file-links.ts'
+import { nameOf } from './file-store.ts'
 import { type FilePorts, FileWidget } from './file-widget.ts'
 import { preloadSize } from './picture-sizes.ts'
 import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
@@ -20,6 +22,7 @@ import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 export interface ShownFilesPorts extends FilePorts {
   /** Stores a web picture as a file of this note. */
   keep(address: string): void
+  say(text: string): void
 }
 
 const filePorts = Facet.define<ShownFilesPorts, ShownFilesPorts | undefined>({
@@ -76,18 +79,54 @@ function lookUp(
 }
 
 /** Null: there is no such file. Undefined: the lookup is pending. */
-export function fileOf(state: EditorState, link: MarkdownLink): FileFacts | null | undefined {
+export function fileOf(
+  state: EditorState,
+  link: MarkdownLink,
+  note = noteOf(state),
+): FileFacts | null | undefined {
   const isPlainName = link.kind === 'wiki' && !link.isEmbed && !link.path.includes('.')
   if (isPlainName || link.isExternal || /^$|\.md$/i.test(link.path)) return null
-  return lookUp(state, fileLinkOf(link))
+  return lookUp(state, fileLinkOf(link), note)
 }
 
-/** In another program if that is safe; otherwise a copy is saved. */
-export function openFile(state: EditorState, file: FileFacts): void {
+/**
+ * Opens the attachment that a link names: in another program if that is safe; otherwise a copy is saved. Calls `openNote` if
+ * the link names no attachment. `note`: whose link it is.
+ */
+export function followToFile(
+  state: EditorState,
+  link: MarkdownLink,
+  openNote: () => void,
+  note = noteOf(state),
+): void {
   const ports = state.facet(filePorts)
-  if (ports === undefined || !file.isHere || file.isTrashed) return
-  if (ports.store.opens(file)) ports.open(file)
-  else ports.save(file)
+  const follow = (): void => {
+    const file = fileOf(state, link, note)
+    if (file) openFile(file, ports)
+    else if (!hasFileEnding(link.path)) openNote()
+    else ports?.say(t('Couldn’t find the attachment “{name}”.', { name: nameOf(link) }))
+  }
+  whenKnown(state, () => fileOf(state, link, note) !== undefined, follow)
+}
+
+function openFile(file: FileFacts, ports: ShownFilesPorts | undefined): void {
+  const name = nameOf(file)
+  if (file.isTrashed)
+    ports?.say(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
+  else if (!file.isHere) ports?.say(t('“{name}” hasn’t synced to this device yet.', { name }))
+  else if (ports?.store.opens(file)) ports.open(file)
+  else ports?.save(file)
+}
+
+/** Calls `run` once, as soon as a pending lookup has its answer. */
+function whenKnown(state: EditorState, isKnown: () => boolean, run: () => void): void {
+  const store = state.facet(filePorts)?.store
+  if (store === undefined || isKnown()) return run()
+  const unsubscribe = store.subscribe(() => {
+    if (!isKnown()) return
+    unsubscribe()
+    run()
+  })
 }
 
 /** Null for an address that cannot be shown. */
@@ -109,17 +148,8 @@ export async function fileWidget(
   picture: Pick<FoundLink, 'link' | 'alt' | 'width'>,
   note = noteOf(state),
 ): Promise<WidgetType | null> {
-  const store = state.facet(filePorts)?.store
-  const isPending = () =>
-    !isExternalAddress(picture.link) && lookUp(state, picture.link, note) === undefined
-  if (store !== undefined && isPending()) {
-    await new Promise<void>((resolve) => {
-      const unsubscribe = store.subscribe(() => {
-        if (isPending()) return
-        unsubscribe()
-        resolve()
-      })
-    })
-  }
+  const isKnown = () =>
+    isExternalAddress(picture.link) || lookUp(state, picture.link, note) !== undefined
+  await new Promise<void>((resolve) => whenKnown(state, isKnown, resolve))
   return widgetFor(state, { ...picture, from: 0, to: 0, isShown: true }, note)
 }

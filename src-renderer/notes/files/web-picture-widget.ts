@@ -6,6 +6,7 @@ import { element, enterOnClick } from '../editor/preview/widgets.ts'
 import type { FoundLink } from './file-links.ts'
 import type { FilesView } from './file-store.ts'
 import { button, card } from './file-widget.ts'
+import { limitHeight } from './picture-sizes.ts'
 
 export interface WebPicturePorts {
   readonly store: Pick<FilesView, 'webUrl' | 'wanted'>
@@ -67,7 +68,10 @@ export class WebPictureWidget extends WidgetType {
     void this.#ports.store.webUrl(link).then((url) => picture.setAttribute('src', url))
     picture.alt = alt === '' ? t('Image from {host}', { host: this.#host }) : alt
     if (width !== null) picture.width = width
-    picture.addEventListener('load', () => view.requestMeasure())
+    picture.addEventListener('load', () => {
+      limitHeight(box, { width: picture.naturalWidth, height: picture.naturalHeight })
+      view.requestMeasure()
+    })
     picture.addEventListener('error', () => {
       this.#ports.store.wanted.delete(link)
       this.#offer(box, view, t('Couldn’t load the image from {host}.', { host: this.#host }))

@@ -12,7 +12,7 @@ import { startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { unlessLost } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { asNoteLink } from '../editor/preview/link-targets.ts'
-import { fileWidget, hasFileEnding } from '../files/shown-files.ts'
+import { fileOf, fileWidget, followToFile, hasFileEnding } from '../files/shown-files.ts'
 import { renderMarkdown } from '../render/render-markdown.ts'
 import { type Embed, element, type RenderPorts } from '../render/rendering.ts'
 import type { Following, Gesture } from './following.ts'
@@ -129,7 +129,8 @@ function innerPorts(
   const nested: LinkedContent[] = []
   let isDestroyed = false
   const dim = (link: MarkdownLink, anchor: HTMLElement): void => {
-    anchor.classList.toggle('is-missing', store.target(from, asNoteLink(link)) === null)
+    const isMissing = store.target(from, asNoteLink(link)) === null
+    anchor.classList.toggle('is-missing', isMissing && fileOf(view.state, link, from) === null)
   }
   const unsubscribe = store.subscribe(() => links.forEach(dim))
   const embedNote = async (link: MarkdownLink): Promise<Node | null> => {
@@ -149,10 +150,17 @@ function innerPorts(
   return {
     link: (anchor, link) => {
       // An attachment is opened from its own note.
-      if (!isToNote(link)) return onFollow(anchor, (event) => following.open(from, whole, event))
-      links.set(anchor, link)
-      dim(link, anchor)
-      onFollow(anchor, (event) => following.follow(from, asNoteLink(link), event))
+      if (isToNote(link)) {
+        links.set(anchor, link)
+        dim(link, anchor)
+      }
+      onFollow(anchor, (event) => {
+        const openNote = () =>
+          isToNote(link)
+            ? following.follow(from, asNoteLink(link), event)
+            : following.open(from, whole, event)
+        followToFile(view.state, link, openNote, from)
+      })
     },
     address: (anchor, address) => {
       anchor.title = plainly(address)

@@ -1,7 +1,8 @@
 import type { EditorState } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
-import { fileOf, hasFileEnding, openFile } from '../../files/shown-files.ts'
+import { fileOf, followToFile, hasFileEnding } from '../../files/shown-files.ts'
 import type { Construct, InlineDraw } from './construct.ts'
 import { linkPorts } from './link-ports.ts'
 import { asNoteLink, linkOf } from './link-targets.ts'
@@ -21,25 +22,31 @@ export const links: Construct = {
     return true
   },
   follow: (node, view, event) => {
-    const { state } = view
-    const link = linkOf(state, node)
+    const link = linkOf(view.state, node)
     if (link === null) return false
-    const ports = state.facet(linkPorts)
-    const file = link.isExternal ? null : fileOf(state, link)
-    if (link.isExternal) ports.openAddress(link.path)
-    else if (file) openFile(state, file)
-    else if (isNoteLink(link)) ports.openNote(asNoteLink(link), view, event)
+    if (!link.isLoose || fileOf(view.state, link)) followLink(view, link, event)
     return true
   },
+}
+
+/** Opens an address, an attachment or a note. Only a missing note is created. */
+export function followLink(
+  view: EditorView,
+  link: MarkdownLink,
+  event: MouseEvent | KeyboardEvent,
+): void {
+  const ports = view.state.facet(linkPorts)
+  if (link.isExternal) ports.openAddress(link.path)
+  else followToFile(view.state, link, () => ports.openNote(asNoteLink(link), view, event))
 }
 
 function isNoteLink(link: MarkdownLink): boolean {
   return !link.isExternal && !link.isLoose && !hasFileEnding(link.path)
 }
 
-function isMissing(state: EditorState, link: MarkdownLink): boolean {
-  if (isNoteLink(link)) return state.facet(linkPorts).isMissing(asNoteLink(link), state)
-  return !link.isExternal && fileOf(state, link) === null
+export function isMissing(state: EditorState, link: MarkdownLink): boolean {
+  if (link.isExternal || fileOf(state, link) !== null) return false
+  return hasFileEnding(link.path) || state.facet(linkPorts).isMissing(asNoteLink(link), state)
 }
 
 function drawNoteEmbed(link: MarkdownLink, draw: InlineDraw): boolean {

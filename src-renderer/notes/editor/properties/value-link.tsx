@@ -4,6 +4,7 @@ import { linkInValue } from '../../../../src-shared/markdown/front-matter-links.
 import { classes } from '../../../ui/button.tsx'
 import { labelOf } from '../../render/link-label.ts'
 import { linkPorts } from '../preview/link-ports.ts'
+import { followLink, isMissing } from '../preview/links.ts'
 
 const address = /^(?:https?:\/\/|mailto:)\S+$/i
 
@@ -34,13 +35,10 @@ export function ValueLink({ view, text, isTag = false }: ValueLinkProps): ReactN
       {label}
     </button>
   )
-  if (link !== null && !link.isExternal) {
-    const form = link.kind === 'wiki' ? 'wiki' : 'markdown'
-    const note = { form, name: link.path, heading: link.heading, block: link.block } as const
-    const open = ({ nativeEvent }: MouseEvent) => ports.openNote(note, view, nativeEvent)
-    return button(labelOf(link), open, ports.isMissing(note, view.state) && 'is-missing')
+  if (link !== null) {
+    const open = ({ nativeEvent }: MouseEvent) => followLink(view, link, nativeEvent)
+    return button(labelOf(link), open, isMissing(view.state, link) && 'is-missing')
   }
-  if (link !== null) return button(labelOf(link), () => ports.openAddress(link.path))
   if (address.test(text)) return button(text, () => ports.openAddress(text))
   if (isTag) return button(text, () => ports.searchTag(text.replace(/^#/, ''), view), 'is-tag')
   return <span dir="auto">{text}</span>
