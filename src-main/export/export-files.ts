@@ -38,8 +38,8 @@ export function exportFiles(
   for (const file of displaced) places.putSomewhere(file)
   const names = new FileNames(files)
   for (const { path, note } of notes) {
-    for (const { path: written, file } of filesIn(note, names)) {
-      if (isAsBrought(path, note, file)) continue
+    for (const { link, path: written, file } of filesIn(note, names)) {
+      if (isAsBrought(path, note, file) || (isBrought(file) && names.isUniqueName(link))) continue
       const place = joinedPath(
         path.slice(0, Math.max(0, path.lastIndexOf('/'))),
         written.normalize(),
@@ -74,10 +74,13 @@ export function isAsBrought(path: string, note: ExportedNote, file: FileRecord):
 
 type Linking = Pick<ExportedNote, 'body' | 'origin' | 'fileLinks'>
 
-function filesIn(note: Linking, names: FileNames): readonly FileMatch[] {
+function filesIn(note: Linking, names: FileNames): readonly (FileMatch & { link: string })[] {
   const links = note.fileLinks ?? (names.mayBeLinkedFrom(note.body) ? linksIn(note.body) : [])
   const home = homeOfNote(note.origin)
-  return links.flatMap((link) => names.match(link, home) ?? [])
+  return links.flatMap((link) => {
+    const match = names.match(link, home)
+    return match === null ? [] : { ...match, link }
+  })
 }
 
 /** The paths assigned so far in the export. */

@@ -138,6 +138,7 @@ export class ExportLinks {
     const home = homeOf('', path)
     const found = this.#inExport.resolve(link, home)
     if (found?.hash === file.hash) {
+      if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
       // Other programs need the exact path, unless the link works as it did before the import.
       const isAsBefore = found.path === file.path && isAsBrought(path, note, file)
       const written = joinedPath(home.folder, match.path)?.normalize()

@@ -140,6 +140,12 @@ export class FileNames {
     return this.find(fileLinkOf(link), home)
   }
 
+  /** Whether the link is a wiki link with a name that only one file has. Such a link works from every folder, in any app. */
+  isUniqueName(link: string): boolean {
+    const name = /^\[\[([^/\\]*)\]\]$/.exec(link)?.[1]
+    return name !== undefined && this.#index.named(name.trim()).length === 1
+  }
+
   /** The files that a text links to. */
   usedBy(text: string, home: LinkHome): ReadonlySet<FileRecord> {
     const links = this.mayBeLinkedFrom(text) ? linksIn(text) : []

@@ -73,3 +73,11 @@ test('a link to a note whose title is no file name gets the name of the file', (
     '[[Work/Plan May#Costs|plan]] [a](../Work/Plan%20May.md#Costs) [[Plan May]] [[Nothing]]',
   )
 })
+
+test('a wiki link to the only imported file of its name stays, and the file is not copied', () => {
+  const file = { source: 'Vault', path: 'Bases/Map.base', hash: 'a', state: 'kept' } as FileRecord
+  const body = '![[Map.base]] [[map.base#Places|map]]'
+  expect(exported(body, 'Plan.md', [file])).toBe(body)
+  const notes = [{ path: 'Journal/Monday.md', note: { body, origin: null } as ExportedNote }]
+  expect(exportFiles(notes, [file]).map(({ path }) => path)).toEqual(['Bases/Map.base'])
+})
