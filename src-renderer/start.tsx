@@ -7,14 +7,17 @@ import './styles/tokens.css'
 import './styles/base.css'
 import { followAddress } from './app/address.ts'
 import { App } from './app/app.tsx'
-import { createLooks } from './app/appearance.ts'
 import { createLayout } from './app/layout-store.ts'
 import { openBridge } from './bridge.ts'
 import { createDevices } from './devices/devices-store.ts'
+import { openTodayIfWanted } from './notes/daily/daily-settings.ts'
 import { shortenParseSlices } from './notes/editor/parse-slices.ts'
 import { createNotes } from './notes/notes.ts'
+import { createLooks } from './settings/appearance.ts'
+import { followSettings } from './settings/follow-settings.ts'
 import { createStatus } from './status/status-store.ts'
 import { createNotices } from './ui/announce.ts'
+import { loadDeferred } from './ui/deferred.tsx'
 
 shortenParseSlices()
 
@@ -25,8 +28,8 @@ const notices = createNotices()
 const notes = createNotes(bridge, { notices, nonce: nonceOfPage(), status: status.status })
 const layout = createLayout()
 followAddress(notes, layout)
-bridge.choose(looks.get().theme)
-looks.subscribe(() => bridge.choose(looks.get().theme))
+openTodayIfWanted(notes)
+followSettings(bridge, looks, notes)
 
 // A browser does not wait for a flush: store the edits for a reload and make it ask the user. The desktop shell asks by itself.
 addEventListener('beforeunload', (event) => {
@@ -44,6 +47,9 @@ bridge.hearLeaving(() => notes.unconfirmed.handOver())
 /** How long the first render waits for fonts, in ms. They are local, and a short wait is better than a layout shift. */
 const facesMsMax = 400
 
+/** How long menus and Settings may wait for an idle moment to load, in ms. */
+const deferredMsMax = 1_000
+
 const place = document.getElementById('page')
 if (place !== null) {
   await facesLoaded()
@@ -59,6 +65,7 @@ if (place !== null) {
       }}
     />,
   )
+  requestIdleCallback(loadDeferred, { timeout: deferredMsMax })
 }
 
 /** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */

@@ -86,6 +86,7 @@ export class Backups {
     const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
     return {
       folder: schedule?.folder ?? null,
+      lastFolder: this.#settings.folders[0] ?? null,
       isRunning: this.#running > 0,
       verifiedAt,
       error,

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { LocalTime } from '../../src-shared/daily/local-time.ts'
-import { fillTemplate, isTemplate } from '../../src-shared/daily/templates.ts'
+import { fillTemplate, isDailyTemplate, isTemplate } from '../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import type { DailyNote } from '../../src-shared/ipc/daily-calls.ts'
 import type { Creation } from '../../src-shared/notes/editing/opening.ts'
@@ -33,7 +33,6 @@ export interface OpenedDay extends DailyNote {
 }
 
 export const dailyNotebook = 'Daily'
-const dailyTemplateTitle = /^daily(?: notes?)?(?: template)?$/i
 
 /** Every device derives the same id, so this must never change. `attempt` counts the ids of that date that were purged. */
 export function dailyNoteId(date: string, attempt: number): NoteId {
@@ -56,9 +55,7 @@ export async function openDailyNote(
   // An imported vault has daily notes with other ids.
   const named = first(notes.filter((note) => isNamedAfter(note, date)))
   if (named !== undefined) return ok({ id: named.id, date, state: 'found', written: null })
-  const template = first(
-    notes.filter((note) => isTemplate(note) && dailyTemplateTitle.test(note.title)),
-  )
+  const template = first(notes.filter(isDailyTemplate))
   const text = own !== null || template === undefined ? null : await ports.text(template.id)
   const body = fillTemplate(text ?? '', { ...now, title: date })
   const state = own !== null ? 'restored' : ports.isGiven(id) ? 'found' : 'created'

@@ -1,40 +1,42 @@
 import { ChevronLeft, List, PanelLeftOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { BackupDialog } from '../backup/backup-dialog.tsx'
-import { MirrorDialog } from '../backup/mirror-dialog.tsx'
 import type { WindowBridge } from '../bridge.ts'
 import { DevicesScreen } from '../devices/devices-screen.tsx'
 import { type Devices, DevicesContext } from '../devices/devices-store.ts'
 import { type FilePickers, ImportDrop } from '../notes/import/import-drop.tsx'
+import { ImportStart } from '../notes/import/import-start.tsx'
 import { ListPane } from '../notes/list/list-pane.tsx'
 import { Switcher } from '../notes/list/switcher.tsx'
 import { NoteDialogs } from '../notes/note-dialogs.tsx'
 import { type Notes, NotesContext } from '../notes/notes.ts'
 import { WorkspaceView } from '../notes/workspace/workspace-view.tsx'
+import type { Looks } from '../settings/appearance.ts'
+import { isBackFromLanguageChange } from '../settings/language-change.ts'
 import { Details } from '../status/details.tsx'
 import { Locked } from '../status/locked.tsx'
-import {
-  StatusContext,
-  type StatusModel,
-  useStatus,
-  useStatusModel,
-} from '../status/status-store.ts'
+import { StatusContext, type StatusModel, useStatusModel } from '../status/status-store.ts'
 import { TroubleStrip } from '../status/trouble-strip.tsx'
 import { IconButton } from '../ui/button.tsx'
+import { changedShortcuts } from '../ui/changed-shortcuts.ts'
+import { deferred } from '../ui/deferred.tsx'
 import { keepFocus } from '../ui/keep-focus.ts'
 import { NoticeBar } from '../ui/notice.tsx'
 import { createStore, useSelected, useStore } from '../ui/store.ts'
-import type { Looks } from './appearance.ts'
-import { AppearanceDialog } from './appearance-dialog.tsx'
 import { createActs, type Over, whyNot } from './command-acts.ts'
 import { ContextMenu } from './context-menu.tsx'
+import { FirstRun } from './first-run.tsx'
 import { keysIn, listenForBackAndForward, listenForKeys } from './keys.ts'
 import { Panes } from './layout.tsx'
 import { type Layout, panesShown } from './layout-store.ts'
 import { Palette } from './palette.tsx'
 import { Sidebar } from './sidebar.tsx'
 import { followTitle } from './window-title.ts'
+
+const SettingsDialog = deferred(
+  async () => (await import('../settings/settings-dialog.tsx')).SettingsDialog,
+)
 
 export interface Models {
   readonly bridge: WindowBridge
@@ -62,7 +64,10 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
   useMeasuredFace(looks, notes)
   const filePickers = useRef<FilePickers | null>(null)
   const searchField = useRef<HTMLInputElement | null>(null)
-  const over = useMemo(() => createStore<Over>(null), [])
+  const over = useMemo(
+    () => createStore<Over>(isBackFromLanguageChange() ? { settings: 'language' } : null),
+    [],
+  )
   const parts = useMemo(
     () => ({ bridge, notes, layout, over, filePickers, searchField }),
     [bridge, notes, layout, over],
@@ -75,7 +80,8 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
       else notes.notices.say(reason)
     }
   }, [parts, notes])
-  const keysOf = useMemo(() => keysIn(bridge.shell), [bridge])
+  const changes = useStore(changedShortcuts)
+  const keysOf = useMemo(() => keysIn(bridge.shell, changes), [bridge, changes])
   useEffect(
     () => listenForKeys(bridge.shell, run, (command) => whyNot(command, parts) === null),
     [bridge, run, parts],
@@ -120,7 +126,10 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
               {screen === 'devices' ? (
                 <DevicesScreen before={<BeforeMain layout={layout} keysOf={keysOf} />} />
               ) : (
-                <Note layout={layout} keysOf={keysOf} />
+                <>
+                  <Note layout={layout} keysOf={keysOf} />
+                  <FirstRun run={run} />
+                </>
               )}
               <TroubleStrip unsent={notes.sessions.unsent} strangers={notes.keeping.strangers} />
             </>
@@ -146,14 +155,21 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
           onNote={showNote}
         />
       ) : null}
-      {what === 'backups' ? <Backups bridge={bridge} onClose={close} /> : null}
-      {what === 'mirror' ? <Mirror bridge={bridge} onClose={close} /> : null}
+      {what === 'import' ? (
+        <ImportStart
+          onFiles={() => run('files.import-files')}
+          onFolder={() => run('files.import-folder')}
+          onClose={close}
+        />
+      ) : null}
       {what === 'details' ? <Details onClose={close} /> : null}
-      {what === 'appearance' ? (
-        <AppearanceDialog
+      {typeof what === 'object' && what !== null ? (
+        <SettingsDialog
+          bridge={bridge}
           looks={looks}
-          presence={notes.presence}
-          usesVimKeys={notes.usesVimKeys}
+          page={what.settings}
+          onPage={(settings) => over.set({ settings })}
+          onNote={showNote}
           onClose={close}
         />
       ) : null}
@@ -185,7 +201,7 @@ function Note({ layout, keysOf }: BarProps) {
   return (
     <WorkspaceView
       before={<BeforeMain layout={layout} keysOf={keysOf} />}
-      closed={isRemoved ? 'This device was removed from the group.' : null}
+      closed={isRemoved ? t('This device was removed from the group.') : null}
       nameOf={(author) => names.get(author) ?? null}
       keysOf={keysOf}
     />
@@ -195,7 +211,7 @@ function Note({ layout, keysOf }: BarProps) {
 /** Buttons before a pane's title that reveal the hidden panes to its left. */
 function BeforeList({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
-  if (state.mode === 'narrow') return <Back label="Devices and places" layout={layout} />
+  if (state.mode === 'narrow') return <Back label={t('Back to the sidebar')} layout={layout} />
   return panesShown(state).includes('sidebar') ? null : (
     <ShowSidebar layout={layout} keysOf={keysOf} />
   )
@@ -205,7 +221,12 @@ function BeforeMain({ layout, keysOf }: BarProps) {
   const state = useStore(layout)
   const { mode, screen } = state
   if (mode === 'narrow') {
-    return <Back label={screen === 'notes' ? 'Notes' : 'Devices and places'} layout={layout} />
+    return (
+      <Back
+        label={screen === 'notes' ? t('Back to notes') : t('Back to the sidebar')}
+        layout={layout}
+      />
+    )
   }
   const shown = panesShown(state)
   if (shown.includes('list')) return null
@@ -214,7 +235,7 @@ function BeforeMain({ layout, keysOf }: BarProps) {
       {shown.includes('sidebar') ? null : <ShowSidebar layout={layout} keysOf={keysOf} />}
       {screen === 'notes' ? (
         <IconButton
-          label="Show the list"
+          label={t('Show the list')}
           keys={keysOf('view.list')}
           onClick={() => layout.reveal('list')}
         >
@@ -228,7 +249,7 @@ function BeforeMain({ layout, keysOf }: BarProps) {
 function ShowSidebar({ layout, keysOf }: BarProps) {
   return (
     <IconButton
-      label="Show the sidebar"
+      label={t('Show the sidebar')}
       keys={keysOf('view.sidebar')}
       onClick={() => layout.reveal('sidebar')}
     >
@@ -239,17 +260,8 @@ function ShowSidebar({ layout, keysOf }: BarProps) {
 
 function Back({ label, layout }: { readonly label: string; readonly layout: Layout }) {
   return (
-    <IconButton label={`Back: ${label}`} onClick={() => layout.back()}>
+    <IconButton label={label} onClick={() => layout.back()}>
       <ChevronLeft size={20} aria-hidden />
     </IconButton>
   )
-}
-
-function Backups(props: { readonly bridge: WindowBridge; readonly onClose: () => void }) {
-  const status = useStatus()?.backup
-  return status === undefined ? null : <BackupDialog {...props} status={status} />
-}
-
-function Mirror(props: { readonly bridge: WindowBridge; readonly onClose: () => void }) {
-  return <MirrorDialog {...props} status={useStatus()?.mirror ?? null} />
 }

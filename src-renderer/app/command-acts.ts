@@ -2,6 +2,7 @@ import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkAskMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
@@ -14,7 +15,8 @@ import type { FilePickers } from '../notes/import/import-drop.tsx'
 import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
 import { expectExtraWindow } from '../notes/workspace/stored-tabs.ts'
-import { count } from '../ui/number-format.ts'
+import type { SettingsPage } from '../settings/pages.ts'
+import { listed } from '../ui/number-format.ts'
 import type { Store } from '../ui/store.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
@@ -22,7 +24,13 @@ import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
 import { writingActs } from './writing-acts.ts'
 
 /** The overlay that is open above the panes. */
-export type Over = 'switcher' | 'palette' | 'details' | 'appearance' | 'backups' | 'mirror' | null
+export type Over =
+  | 'switcher'
+  | 'palette'
+  | 'details'
+  | 'import'
+  | { readonly settings: SettingsPage }
+  | null
 
 export interface WindowParts {
   readonly bridge: WindowBridge
@@ -69,6 +77,7 @@ export function createActs(parts: WindowParts): Acts {
     },
     'note.switch': () => over.set('switcher'),
     'app.commands': () => over.set('palette'),
+    'files.import': () => over.set('import'),
     'files.import-files': () => filePickers.current?.files(),
     'files.import-folder': () => filePickers.current?.folder(),
     'files.undo-import': () => notes.imports.askUndo(),
@@ -142,13 +151,16 @@ export function createActs(parts: WindowParts): Acts {
     'show.all': show('all'),
     'show.pinned': show('pinned'),
     'show.trash': show('trash'),
-    'backups.open': () => over.set('backups'),
-    'mirror.open': () => over.set('mirror'),
-    'look.appearance': () => over.set('appearance'),
+    'backups.open': () => over.set({ settings: 'backups' }),
+    'mirror.open': () => over.set({ settings: 'mirror' }),
+    'look.appearance': () => over.set({ settings: 'appearance' }),
+    'settings.open': () => over.set({ settings: 'appearance' }),
+    'settings.language': () => over.set({ settings: 'language' }),
+    'settings.shortcuts': () => over.set({ settings: 'shortcuts' }),
     'devices.open': () => layout.show('devices'),
     'devices.add': () => {
       layout.show('devices')
-      requestAnimationFrame(() => document.getElementById('address')?.focus())
+      requestAnimationFrame(() => document.querySelector<HTMLElement>('.by-address input')?.focus())
     },
     'status.details': () => over.set('details'),
   }
@@ -161,25 +173,27 @@ export function whyNot(command: CommandId, { notes, layout }: WindowParts): stri
   const note = byId.get(notes.session.get()?.id ?? '')
   const needs = neededBy(command)
   if (needs === 'note') {
-    if (layout.get().screen !== 'notes') return 'No note is on the screen.'
-    if (phase === 'loading') return 'Quire is still reading your notes.'
-    if (note === undefined) return 'There is no note open.'
+    if (layout.get().screen !== 'notes') return t('Open a note first.')
+    if (phase === 'loading') return t('Your notes are still loading.')
+    if (note === undefined) return t('Open a note first.')
   }
-  if (command === 'note.review' && note?.reviews === 0) return 'Nothing here waits for a review.'
+  if (command === 'note.review' && note?.reviews === 0) return t('This note has no conflicts.')
   const { filter } = notes.browse.get()
   if ((needs === 'notebook' || needs === 'tag') && filter.kind !== needs) {
-    return `Choose a ${needs} in the sidebar first.`
+    return needs === 'tag'
+      ? t('Select a tag in the sidebar first.')
+      : t('Select a notebook in the sidebar first.')
   }
   if (command === 'list.trash') {
-    if (layout.get().screen !== 'notes') return 'No list is on the screen.'
-    if (notes.shown().length === 0) return 'There is nothing in this list to move.'
+    if (layout.get().screen !== 'notes') return t('Open a list of notes first.')
+    if (notes.shown().length === 0) return t('There are no notes to move.')
   }
-  if (command === 'list.export' && notes.listed().length === 0) return 'This list is empty.'
-  if (command === 'trash.empty' && placesOf(byId).trash === 0) return 'The trash is empty.'
-  if (command === 'note.attach' && note?.trashed === true) return 'The note is in the trash.'
+  if (command === 'list.export' && notes.listed().length === 0) return t('This list is empty.')
+  if (command === 'trash.empty' && placesOf(byId).trash === 0) return t('Trash is empty.')
+  if (command === 'note.attach' && note?.trashed === true) return t('This note is in Trash.')
   const needsTrashed = command === 'note.restore' || command === 'note.purge'
-  if (needsTrashed && note?.trashed === false) return 'The note is not in the trash.'
-  if (command === 'note.trash' && note?.trashed === true) return 'The note is in the trash already.'
+  if (needsTrashed && note?.trashed === false) return t('This note isn’t in Trash.')
+  if (command === 'note.trash' && note?.trashed === true) return t('This note is already in Trash.')
   return whyNoNavigation(command, notes, layout)
 }
 
@@ -202,31 +216,48 @@ async function trashList(notes: Notes): Promise<void> {
 
 async function copyLink(id: NoteId, { notices }: Notes): Promise<void> {
   await navigator.clipboard.writeText(noteLink(id))
-  notices.say('Copied. The link opens this note on each of your devices that has the Quire app.')
+  notices.say(t('Link copied. It opens this note on any of your devices with the Quire app.'))
 }
 
 async function exportNotes(
   { bridge, notes }: WindowParts,
   ids: readonly NoteId[] | null,
 ): Promise<void> {
-  notes.notices.say('Exporting…')
+  notes.notices.say(t('Exporting…'))
   const missing = await bridge.call('files/missing', { ids }).catch(inWords)
   if (typeof missing === 'string') return notes.notices.say(missing)
   const exported = await bridge.exportNotes(ids)
-  const verb = exported.kind === 'begun' ? 'Downloading' : 'Exported'
-  const what = ids === null ? verb : `${verb} ${count(ids.length, 'note')}`
-  if ('name' in exported) notes.notices.say(`${what} as ${exported.name}.${leftOut(missing)}`)
-  else if (exported.kind === 'failed') notes.notices.say(exported.message)
+  if ('name' in exported) {
+    const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
+    notes.notices.say([result, ...missingText(missing)].join(' '))
+  } else if (exported.kind === 'failed') notes.notices.say(exported.message)
   else notes.notices.clear()
+}
+
+function exportedText(kind: 'begun' | 'saved', name: string, count: number | null): string {
+  if (count === null) {
+    return kind === 'begun'
+      ? t('Downloading as {name}.', { name })
+      : t('Exported as {name}.', { name })
+  }
+  return kind === 'begun'
+    ? t('Downloading {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
+    : t('Exported {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
 }
 
 const namedMax = 5
 
-function leftOut(paths: readonly string[]): string {
-  if (paths.length === 0) return ''
-  const more = paths.length > namedMax ? ` and ${paths.length - namedMax} more` : ''
-  const names = paths.slice(0, namedMax).join(', ') + more
-  return ` It lacks ${count(paths.length, 'file')} that this device does not have: ${names}.`
+function missingText(paths: readonly string[]): readonly string[] {
+  const count = paths.length
+  if (count === 0) return []
+  const more = count > namedMax ? [t('{count, number} more', { count: count - namedMax })] : []
+  const names = listed([...paths.slice(0, namedMax), ...more])
+  return [
+    t(
+      '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',
+      { count, names },
+    ),
+  ]
 }
 
 function isInField(): boolean {

@@ -2,7 +2,6 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 import type { MenuAsked, Notes } from '../notes/notes.ts'
 import { Menu } from '../ui/menu.tsx'
-import { count } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
 
 /** The commands offered for each kind of target. The palette has the same commands and labels. */
@@ -55,7 +54,11 @@ export function ContextMenu({ notes, keysOf, blockedOf, run }: ContextMenuProps)
     .map(({ id, label }) => ({ key: id, label: t(label), keys: keysOf(id) }))
   return (
     <Menu
-      label={isSeveral ? count(picked.size, 'note') : null}
+      label={
+        isSeveral
+          ? t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
+          : null
+      }
       at={asked}
       items={items}
       onChoose={(key) => run(key as CommandId)}

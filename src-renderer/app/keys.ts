@@ -1,35 +1,96 @@
-import { type CommandEntry, type CommandId, commands } from '../../src-shared/ipc/commands.ts'
-import { isApple, matches, shownKeys } from '../ui/keys.ts'
+import { EditorView, runScopeHandlers } from '@codemirror/view'
+import { type CommandId, isCommandId } from '../../src-shared/ipc/commands.ts'
+import { activeCell } from '../notes/editor/tables/find-table.ts'
+import { type Shortcut, shortcutTable } from '../settings/shortcut-table.ts'
+import { changedShortcuts, currentKeys, type ShortcutChanges } from '../ui/changed-shortcuts.ts'
+import { acceleratorOf, isApple, matches, pressOf, shownKeys } from '../ui/keys.ts'
 
-/** Shortcut labels for this shell. Some differ in a browser, which reserves keys for itself. */
-export function keysIn(shell: 'desktop' | 'browser'): (command: CommandId) => string | null {
+type Shell = 'desktop' | 'browser'
+
+/** The shortcut of each command, as menus and tooltips show it. */
+export function keysIn(
+  shell: Shell,
+  changes: ShortcutChanges,
+): (command: CommandId) => string | null {
   const shown = new Map<string, string>()
-  for (const command of commands as readonly CommandEntry[]) {
-    const accelerator = acceleratorIn(shell, command)
-    if (accelerator !== null) shown.set(command.id, shownKeys(accelerator))
+  for (const shortcut of shortcutTable(shell, isApple())) {
+    const keys = currentKeys(shortcut, changes)
+    if (keys !== null) shown.set(shortcut.id, shownKeys(keys))
   }
   return (command) => shown.get(command) ?? null
 }
 
-function acceleratorIn(shell: 'desktop' | 'browser', command: CommandEntry): string | null {
-  return shell === 'browser' ? (command.inBrowser ?? command.accelerator) : command.accelerator
-}
-
-/** Handles shortcuts wherever the focus is. The editor's bindings take priority by calling preventDefault. */
+/**
+ * Handles shortcuts wherever the focus is. The editor's keymaps know only the default keys, and take priority for those by calling
+ * preventDefault. Keys that the user has changed are handled before the editor sees them.
+ */
 export function listenForKeys(
-  shell: 'desktop' | 'browser',
+  shell: Shell,
   run: (command: CommandId) => void,
   canRun: (command: CommandId) => boolean,
 ): () => void {
-  const listener = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.isComposing) return
-    const command = commands.find((candidate) => isMeant(candidate, shell, event))
-    if (command === undefined || (command.keys === 'if-possible' && !canRun(command.id))) return
+  const table = shortcutTable(shell, isApple())
+  const isChanged = (shortcut: Shortcut): boolean => currentKeys(shortcut) !== shortcut.keys
+
+  const runCommand = (event: KeyboardEvent): void => {
+    const pressed = acceleratorOf(event)
+    if (pressed === null || event.isComposing) return
+    const shortcut = table.find((each) => !isOfEditor(each) && currentKeys(each) === pressed)
+    if (shortcut === undefined || !isCommandId(shortcut.id)) return
+    if (shortcut.scope === 'not-typing' && !isChanged(shortcut) && isTyping(event.target)) return
+    if (shortcut.scope === 'if-possible' && !canRun(shortcut.id)) return
     event.preventDefault() // even if no command runs: the browser's default action would surprise the user
-    if (document.querySelector('dialog[open]') === null) run(command.id)
+    if (document.querySelector('dialog[open]') === null) run(shortcut.id)
   }
-  window.addEventListener('keydown', listener)
-  return () => window.removeEventListener('keydown', listener)
+
+  const runInEditor = ({ id, keys, runInTable }: Shortcut, view: EditorView): void => {
+    if (runInTable !== undefined) return void runInTable(view)
+    // As if the default keys were pressed, so that tables and properties keep their own meaning for them.
+    const isHandled = runScopeHandlers(
+      view,
+      new KeyboardEvent('keydown', pressOf(keys ?? '')),
+      'editor',
+    )
+    if (!isHandled && isCommandId(id)) run(id)
+  }
+
+  const beforeEditor = (event: KeyboardEvent): void => {
+    if (Object.keys(changedShortcuts.get()).length === 0 || event.isComposing) return
+    const [view, pressed] = [editorOf(event.target), acceleratorOf(event)]
+    if (view === null || pressed === null) return
+    const here = table.filter(({ scope }) => scope !== 'table' || activeCell(view.state) !== null)
+    const active = here.filter((each) => currentKeys(each) === pressed)
+    const assigned = active.find(isChanged)
+    const isGivenUp = here.some(
+      (each) => each.keys === pressed && isChanged(each) && isBoundInEditor(each),
+    )
+    if (assigned === undefined && !isGivenUp) return
+    event.preventDefault()
+    event.stopPropagation()
+    const shortcut = assigned ?? active.find(({ scope }) => scope === 'table')
+    if (shortcut !== undefined && isOfEditor(shortcut)) runInEditor(shortcut, view)
+    else runCommand(event)
+  }
+
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('keydown', beforeEditor, { capture: true, signal })
+  addEventListener('keydown', (event) => event.defaultPrevented || runCommand(event), { signal })
+  return () => listening.abort()
+}
+
+function isOfEditor({ scope }: Shortcut): boolean {
+  return scope === 'editor' || scope === 'table'
+}
+
+function isBoundInEditor(shortcut: Shortcut): boolean {
+  return isOfEditor(shortcut) || shortcut.id === 'find.here'
+}
+
+/** Null also for a field inside the editor, such as a property's. */
+function editorOf(target: EventTarget | null): EditorView | null {
+  const isText = target instanceof HTMLElement && target.classList.contains('cm-content')
+  return isText ? EditorView.findFromDOM(target) : null
 }
 
 const byButton: Readonly<Record<number, CommandId>> = { 3: 'go.back', 4: 'go.forward' }
@@ -52,17 +113,6 @@ export function listenForBackAndForward(run: (command: CommandId) => void): () =
   addEventListener('mouseup', buttons, { capture: true, signal: listening.signal })
   addEventListener('keydown', keys, { capture: true, signal: listening.signal })
   return () => listening.abort()
-}
-
-function isMeant(
-  command: CommandEntry,
-  shell: 'desktop' | 'browser',
-  event: KeyboardEvent,
-): boolean {
-  if (command.keys === 'editor') return false
-  if (command.keys === 'not-typing' && isTyping(event.target)) return false
-  const accelerator = acceleratorIn(shell, command)
-  return accelerator !== null && matches(accelerator, event)
 }
 
 function isTyping(target: EventTarget | null): boolean {

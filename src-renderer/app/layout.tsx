@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { classes } from '../ui/button.tsx'
 import { Splitter } from '../ui/splitter.tsx'
 import { useStore } from '../ui/store.ts'
@@ -41,13 +42,13 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
         className={classes('pane', 'sidebar', isOver && 'is-over')}
         data-pane="sidebar"
         hidden={!shown.includes('sidebar')}
-        aria-label="Sidebar"
+        aria-label={t('Sidebar')}
       >
         {sidebar}
       </section>
       {mode === 'wide' && shown.includes('sidebar') ? (
         <Splitter
-          label="Width of the sidebar"
+          label={t('Sidebar width')}
           width={sidebarWidth}
           {...widths.sidebar}
           onResize={(width) => layout.resize('sidebar', width)}
@@ -59,13 +60,13 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
         data-pane="list"
         hidden={!shown.includes('list')}
         inert={isOver}
-        aria-label="List of notes"
+        aria-label={t('List of notes')}
       >
         {list}
       </section>
       {mode !== 'narrow' && shown.includes('list') ? (
         <Splitter
-          label="Width of the list"
+          label={t('List width')}
           width={listWidth}
           {...widths.list}
           onResize={(width) => layout.resize('list', width)}
@@ -74,7 +75,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       ) : null}
       <section
         className="pane main"
-        aria-label="Note or devices"
+        aria-label={t('Note or devices')}
         data-pane="main"
         hidden={!shown.includes('main')}
         inert={isOver}

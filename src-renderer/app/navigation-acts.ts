@@ -1,4 +1,5 @@
 import { flushSync } from 'react-dom'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { openToday } from '../notes/daily/daily-acts.ts'
 import type { Notes } from '../notes/notes.ts'
@@ -88,28 +89,28 @@ export function whyNoNavigation(command: CommandId, notes: Notes, layout: Layout
   switch (command) {
     case 'go.back': {
       const canGo = layout.get().screen !== 'notes' || workspace.canGo(tab, -1)
-      return canGo ? null : 'There is nothing to go back to.'
+      return canGo ? null : t('There is nothing to go back to.')
     }
     case 'go.forward':
-      return workspace.canGo(tab, 1) ? null : 'There is nothing to go forward to.'
+      return workspace.canGo(tab, 1) ? null : t('There is nothing to go forward to.')
     case 'tab.close':
     case 'tab.close-others':
     case 'tab.next':
     case 'tab.previous':
     case 'tab.move':
-      return allTabs(workspace.get()).length > 1 ? null : 'Only one tab is open.'
+      return allTabs(workspace.get()).length > 1 ? null : t('Only one tab is open.')
     case 'tab.reopen':
-      return workspace.canReopen() ? null : 'No tab was closed.'
+      return workspace.canReopen() ? null : t('There are no closed tabs.')
     case 'search.save':
-      if (notes.browse.get().query.trim() === '') return 'Type a search first.'
-      return notes.searches.shown() === undefined ? null : 'This search is saved already.'
+      if (notes.browse.get().query.trim() === '') return t('Type a search first.')
+      return notes.searches.shown() === undefined ? null : t('This search is already saved.')
     case 'search.rename':
     case 'search.remove':
-      return notes.searches.shown() ? null : 'Choose a saved search in the sidebar first.'
+      return notes.searches.shown() ? null : t('Select a saved search in the sidebar first.')
     case 'template.insert': {
       const view = layout.get().screen === 'notes' ? notes.editor.get() : null
-      if (view === null) return 'There is no note open.'
-      return view.state.readOnly ? 'This note cannot be edited now.' : null
+      if (view === null) return t('Open a note first.')
+      return view.state.readOnly ? t('This note is read-only.') : null
     }
     default:
       return null

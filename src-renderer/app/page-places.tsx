@@ -1,4 +1,5 @@
 import { CalendarDays, ListChecks, Waypoints } from 'lucide-react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { Place } from '../notes/list/place.tsx'
 
@@ -6,9 +7,9 @@ import { Place } from '../notes/list/place.tsx'
 export function PagePlaces({ run }: { readonly run: (command: CommandId) => void }) {
   return (
     <>
-      <Place label="Today" icon={CalendarDays} onShow={() => run('go.today')} />
-      <Place label="Tasks" icon={ListChecks} onShow={() => run('go.tasks')} />
-      <Place label="Graph" icon={Waypoints} onShow={() => run('go.graph')} />
+      <Place label={t('Today')} icon={CalendarDays} onShow={() => run('go.today')} />
+      <Place label={t('Tasks')} icon={ListChecks} onShow={() => run('go.tasks')} />
+      <Place label={t('Graph')} icon={Waypoints} onShow={() => run('go.graph')} />
     </>
   )
 }

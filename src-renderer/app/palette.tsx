@@ -33,7 +33,9 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
         blocked: blockedOf(id),
         ...(keysOf(id) === null ? {} : { aside: <kbd>{keysOf(id)}</kbd> }),
       }))
-    return typed.trim() === '' ? found : [...found, ...named(typed)]
+    if (typed.trim() === '') return found
+    const available = found.filter(({ blocked }) => blocked === null)
+    return [...available, ...found.filter(({ blocked }) => blocked !== null), ...named(typed)]
   }
   const choose = (key: string, _typed: string, event: Parameters<typeof whereFor>[0]): void => {
     const command = commands.find(({ id }) => id === key)
@@ -43,10 +45,10 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
   }
   return (
     <Picker
-      title="Commands"
-      placeholder="What would you like to do?"
+      title={t('Commands')}
+      placeholder={t('Type a command or a note’s title…')}
       choices={choices}
-      nothing={(typed) => `No command and no note is called “${typed.trim()}”.`}
+      nothing={(typed) => t('No results for “{query}”', { query: typed.trim() })}
       onChoose={choose}
       onClose={onClose}
     />

@@ -1,21 +1,13 @@
-import {
-  Archive,
-  Download,
-  FileInput,
-  FolderInput,
-  Palette,
-  PanelLeftClose,
-  Undo2,
-  Upload,
-} from 'lucide-react'
-import { useId, useRef } from 'react'
-import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { Archive, Download, PanelLeftClose, Settings, Upload } from 'lucide-react'
+import { t } from '../../src-shared/i18n/translate.ts'
+import { type CommandId, labelOf } from '../../src-shared/ipc/commands.ts'
 import { BackupLine, MirrorLine } from '../backup/backup-line.tsx'
 import { PlacesNav } from '../notes/list/places-nav.tsx'
 import { useNotes } from '../notes/notes.ts'
 import { GroupPanel } from '../status/group-panel.tsx'
 import { useStatus } from '../status/status-store.ts'
 import { IconButton } from '../ui/button.tsx'
+import { MenuButton } from '../ui/menu-button.tsx'
 import { useStore } from '../ui/store.ts'
 import type { Layout } from './layout-store.ts'
 import { PagePlaces } from './page-places.tsx'
@@ -36,7 +28,7 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
         <p className="brand">Quire</p>
         {mode === 'narrow' ? null : (
           <IconButton
-            label="Hide the sidebar"
+            label={t('Hide the sidebar')}
             keys={keysOf('view.sidebar')}
             onClick={() => layout.toggleSidebar()}
           >
@@ -44,8 +36,12 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
           </IconButton>
         )}
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <section className="sidebar-scroll" tabIndex={0} aria-label="Devices and places">
+      <section
+        className="sidebar-scroll"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
+        tabIndex={0}
+        aria-label={t('Devices, notebooks and tags')}
+      >
         <GroupPanel
           isDevicesShown={screen === 'devices'}
           onDevices={() => run('devices.open')}
@@ -64,48 +60,37 @@ export function Sidebar({ layout, run, keysOf }: SidebarProps) {
       </section>
       <SidebarBackup run={run} />
       <footer className="sidebar-foot">
-        <ImportButton run={run} />
-        <IconButton label="Export all notes" onClick={() => run('files.export')}>
+        <ImportButton run={run} keysOf={keysOf} />
+        <IconButton label={t('Export all notes')} onClick={() => run('files.export')}>
           <Download size={17} aria-hidden />
         </IconButton>
-        <IconButton label="Backups" onClick={() => run('backups.open')}>
+        <IconButton label={t('Backups')} onClick={() => run('backups.open')}>
           <Archive size={17} aria-hidden />
         </IconButton>
-        <IconButton label="Appearance" onClick={() => run('look.appearance')}>
-          <Palette size={17} aria-hidden />
+        <IconButton
+          label={t('Settings')}
+          keys={keysOf('settings.open')}
+          onClick={() => run('settings.open')}
+        >
+          <Settings size={17} aria-hidden />
         </IconButton>
         <button type="button" className="foot-commands" onClick={() => run('app.commands')}>
-          Commands <kbd>{keysOf('app.commands')}</kbd>
+          <span>{t('Commands')}</span>{' '}
+          {keysOf('app.commands') === null ? null : <kbd>{keysOf('app.commands')}</kbd>}
         </button>
       </footer>
     </>
   )
 }
 
-function ImportButton({ run }: { readonly run: (command: CommandId) => void }) {
-  const id = useId()
-  const menu = useRef<HTMLDivElement>(null)
-  const choose = (command: CommandId): void => {
-    menu.current?.hidePopover()
-    run(command)
-  }
+const importCommands = ['files.import-folder', 'files.import-files', 'files.undo-import'] as const
+
+function ImportButton({ run, keysOf }: Omit<SidebarProps, 'layout'>) {
+  const items = importCommands.map((id) => ({ key: id, label: t(labelOf(id)), keys: keysOf(id) }))
   return (
-    <>
-      <IconButton label="Import" popoverTarget={id} className="import-button">
-        <Upload size={17} aria-hidden />
-      </IconButton>
-      <div id={id} popover="auto" ref={menu} className="import-menu">
-        <button type="button" onClick={() => choose('files.import-folder')}>
-          <FolderInput size={16} aria-hidden /> Import a folder…
-        </button>
-        <button type="button" onClick={() => choose('files.import-files')}>
-          <FileInput size={16} aria-hidden /> Import files…
-        </button>
-        <button type="button" onClick={() => choose('files.undo-import')}>
-          <Undo2 size={16} aria-hidden /> Undo last import…
-        </button>
-      </div>
-    </>
+    <MenuButton label={t('Import')} items={items} onChoose={(id) => run(id as CommandId)}>
+      <Upload size={17} aria-hidden />
+    </MenuButton>
   )
 }
 

@@ -1,5 +1,6 @@
 import { unfoldAll } from '@codemirror/language'
 import type { Command } from '@codemirror/view'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { inWords, type WindowBridge } from '../bridge.ts'
 import { foldAll, toggleFold } from '../notes/editor/folding/fold-ranges.ts'
@@ -24,7 +25,7 @@ export function writingActs(bridge: WindowBridge, notes: Notes) {
     const source = { id: note.id, text: session.state.doc.toString() }
     import('../notes/paper/paper.ts')
       .then(({ putOnPaper }) =>
-        putOnPaper(source, note.title || 'Untitled', format, { bridge, notices }),
+        putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
       )
       .catch((error) => notices.say(inWords(error)))
   }

@@ -1,4 +1,5 @@
 import { CircleAlert, ShieldCheck } from 'lucide-react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { BackupStatus, MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
 import { classes } from '../ui/button.tsx'
 import { useNow } from '../ui/time.ts'
@@ -13,7 +14,9 @@ interface BackupLineProps {
 /** One line for the sidebar, once backups are in use. */
 export function BackupLine({ status, onOpen }: BackupLineProps) {
   const now = useNow()
-  if (status === undefined || (status.folder === null && status.error === null)) return null
+  if (status === undefined) return null
+  const { folder, error, verifiedAt, isRunning } = status
+  if (folder === null && error === null && verifiedAt === null && !isRunning) return null
   const { text, needsAttention } = summaryOf(status, now)
   const Icon = needsAttention ? CircleAlert : ShieldCheck
   return (
@@ -40,7 +43,7 @@ export function MirrorLine({ status, onOpen }: MirrorLineProps) {
     <button type="button" className="backup-line attention" onClick={onOpen}>
       <CircleAlert size={15} aria-hidden />
       <span>
-        {status.error === null ? 'The mirror skipped some files' : 'The mirror is paused'}
+        {status.error === null ? t('The mirror skipped some files') : t('The mirror is paused')}
       </span>
     </button>
   )

@@ -1,16 +1,16 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { BackupStatus } from '../../src-shared/ipc/backup-calls.ts'
+import { calendarDate, clockTime, sameDay } from '../ui/time.ts'
 
 const dayMs = 86_400_000
-const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' })
-const date = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' })
 
-/** "today at 04:10", "yesterday at 04:10" or "on 3 May 2026 at 04:10". */
-export function backupTime(time: string, now: number): string {
-  const at = new Date(time)
-  if (Number.isNaN(at.getTime())) return 'at an unknown time'
-  const isOn = (ms: number) => new Date(ms).toDateString() === at.toDateString()
-  const day = isOn(now) ? 'today' : isOn(now - dayMs) ? 'yesterday' : `on ${date.format(at)}`
-  return `${day} at ${clock.format(at)}`
+/** "today at 04:10", "yesterday at 04:10" or "3 May 2026 at 04:10". */
+export function backupTime(iso: string, now: number): string {
+  const [at, time] = [Date.parse(iso), clockTime(iso)]
+  if (Number.isNaN(at)) return t('unknown date')
+  if (sameDay(at, now)) return t('today at {time}', { time })
+  if (sameDay(at, now - dayMs)) return t('yesterday at {time}', { time })
+  return t('{date} at {time}', { date: calendarDate(iso), time })
 }
 
 export interface BackupSummary {
@@ -22,10 +22,12 @@ export function summaryOf(
   { isRunning, error, isOverdue, verifiedAt }: BackupStatus,
   now: number,
 ): BackupSummary {
-  if (isRunning) return { text: 'Backing up…', needsAttention: false }
-  if (error !== null) return { text: 'The last backup failed', needsAttention: true }
-  if (isOverdue) return { text: 'Backup is overdue', needsAttention: true }
+  if (isRunning) return { text: t('Backing up…'), needsAttention: false }
+  if (error !== null) return { text: t('The last backup failed'), needsAttention: true }
+  if (isOverdue) return { text: t('Backup is overdue'), needsAttention: true }
   const text =
-    verifiedAt === null ? 'No backup yet' : `Backed up and verified ${backupTime(verifiedAt, now)}`
+    verifiedAt === null
+      ? t('No backup yet')
+      : t('Backed up and verified {time}', { time: backupTime(verifiedAt, now) })
   return { text, needsAttention: false }
 }

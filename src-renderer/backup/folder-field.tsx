@@ -1,4 +1,5 @@
 import { useId } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
 
@@ -23,7 +24,7 @@ export function FolderField({
       <input
         id={id}
         value={value}
-        placeholder="Full path of a folder"
+        placeholder={t('Full path of a folder')}
         spellCheck={false}
         onChange={(event) => onChange(event.target.value)}
       />
@@ -31,7 +32,7 @@ export function FolderField({
         <Button
           onClick={() => void chooseFolder().then((folder) => folder !== null && onChange(folder))}
         >
-          Choose…
+          {t('Choose…')}
         </Button>
       )}
     </div>

@@ -1,31 +1,32 @@
 import { useEffect, useState } from 'react'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { BackedUpNote } from '../../src-shared/ipc/backup-calls.ts'
+import { errorText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { BackedUpNote, BackupInfo } from '../../src-shared/ipc/backup-calls.ts'
 import { unlessLost, type WindowBridge } from '../bridge.ts'
 import { Button } from '../ui/button.tsx'
-import { DialogActions } from '../ui/dialog.tsx'
+import { useNow } from '../ui/time.ts'
+import { backupTime } from './backup-time.ts'
 
 /** More are found by typing. */
 const shownMax = 200
 
 interface RestoreNotesProps {
   readonly bridge: WindowBridge
-  readonly path: string
+  readonly backup: BackupInfo
   readonly onBack: () => void
 }
 
-export function countOf(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
-}
-
-export function RestoreNotes({ bridge, path, onBack }: RestoreNotesProps) {
+export function RestoreNotes({ bridge, backup, onBack }: RestoreNotesProps) {
+  const { path, createdAt } = backup
+  const now = useNow()
   const [notes, setNotes] = useState<readonly BackedUpNote[]>([])
   const [filter, setFilter] = useState('')
   const [chosen, setChosen] = useState<ReadonlySet<NoteId>>(new Set())
-  const [message, setMessage] = useState('Reading the backup…')
+  const [message, setMessage] = useState(t('Reading the backup…'))
   useEffect(() => {
     bridge.call('backups/notes', { path }).then((read) => {
-      setMessage(read.ok ? '' : read.error.message)
+      setMessage(read.ok ? '' : errorText(read.error))
       if (read.ok) setNotes(read.value)
     }, unlessLost)
   }, [bridge, path])
@@ -41,24 +42,31 @@ export function RestoreNotes({ bridge, path, onBack }: RestoreNotesProps) {
   const restore = (): void => {
     const ids = [...chosen]
     setChosen(new Set())
-    setMessage('Restoring…')
+    setMessage(t('Restoring…'))
     bridge.call('backups/restore', { path, ids }).then((restored) => {
       setMessage(
         restored.ok
-          ? `${countOf(restored.value.length, 'note')} restored.`
-          : restored.error.message,
+          ? t('{count, plural, one {# note} other {# notes}} restored.', {
+              count: restored.value.length,
+            })
+          : errorText(restored.error),
       )
     }, unlessLost)
   }
   return (
     <>
-      <div className="dialog-body backups">
-        <p>A restored note gets a new version. What you wrote since stays in its history.</p>
+      <div className="backups">
+        <p className="backup-summary">
+          {t('Backup from {time}', { time: backupTime(createdAt, now) })}
+        </p>
+        <p>
+          {t('Restoring replaces a note’s text. Your later edits stay in its version history.')}
+        </p>
         <div className="folder-field">
           <input
             type="search"
-            aria-label="Filter by title"
-            placeholder="Filter by title"
+            aria-label={t('Filter by title')}
+            placeholder={t('Filter by title')}
             value={filter}
             onChange={(event) => setFilter(event.target.value)}
           />
@@ -67,37 +75,46 @@ export function RestoreNotes({ bridge, path, onBack }: RestoreNotesProps) {
               setChosen(new Set(found.filter(({ trashed }) => !trashed).map(({ id }) => id)))
             }
           >
-            Select all
+            {t('Select all')}
           </Button>
         </div>
         <p className="backup-message" role="status">
           {message}
         </p>
-        <ul className="backup-list" aria-label="Notes in this backup">
+        <ul className="backup-list" aria-label={t('Notes in this backup')}>
           {found.slice(0, shownMax).map(({ id, title, trashed }) => (
             <li key={id}>
               <label>
                 <input type="checkbox" checked={chosen.has(id)} onChange={() => toggle(id)} />
-                <bdi>{title || 'Untitled'}</bdi>
-                {trashed ? <span className="backup-detail">In the trash</span> : null}
+                <bdi>{title || t('Untitled')}</bdi>
+                {trashed ? <span className="backup-detail">{t('In Trash')}</span> : null}
               </label>
             </li>
           ))}
         </ul>
         {found.length > shownMax ? (
-          <p>And {countOf(found.length - shownMax, 'more note')}. Type to find one.</p>
+          <p>
+            {t(
+              '{count, plural, one {# more note} other {# more notes}}. Filter by title to narrow the list.',
+              { count: found.length - shownMax },
+            )}
+          </p>
         ) : null}
       </div>
-      <DialogActions>
-        <Button onClick={onBack}>Back</Button>
+      <div className="restore-actions">
+        <Button autoFocus onClick={onBack}>
+          {t('Back')}
+        </Button>
         <Button
           look="main"
-          blocked={chosen.size === 0 ? 'Select the notes to restore.' : null}
+          blocked={chosen.size === 0 ? t('Select the notes to restore.') : null}
           onClick={restore}
         >
-          {chosen.size === 0 ? 'Restore' : `Restore ${countOf(chosen.size, 'note')}`}
+          {chosen.size === 0
+            ? t('Restore')
+            : t('Restore {count, plural, one {# note} other {# notes}}', { count: chosen.size })}
         </Button>
-      </DialogActions>
+      </div>
     </>
   )
 }

@@ -37,6 +37,8 @@ export function Dialog({ title, place = 'middle', onClose, children, bare = fals
       className={classes('dialog', place)}
       aria-labelledby={heading}
       onCancel={(event) => {
+        // React passes it on from a dialog or a file picker inside this one.
+        if (event.target !== event.currentTarget) return
         event.preventDefault()
         onClose()
       }}

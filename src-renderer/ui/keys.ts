@@ -10,6 +10,7 @@ export interface Pressed {
   readonly metaKey: boolean
   readonly altKey: boolean
   readonly shiftKey: boolean
+  getModifierState?(key: 'AltGraph'): boolean
 }
 
 /** The physical keys of punctuation, as on a US keyboard. */
@@ -33,7 +34,8 @@ const namedKey =
 /** The event as an accelerator; null for a modifier alone or a key without a name. */
 export function acceleratorOf(event: Pressed, apple = isApple()): string | null {
   const key = keyOf(event)
-  if (key === null) return null
+  // Windows reports AltGr, which types characters, as Ctrl and Alt.
+  if (key === null || (!apple && event.getModifierState?.('AltGraph'))) return null
   const held = [
     (apple ? event.metaKey : event.ctrlKey) && 'CmdOrCtrl',
     apple ? event.ctrlKey && 'Ctrl' : event.metaKey && 'Super',
@@ -65,14 +67,16 @@ export function isAccelerator(text: string): boolean {
 }
 
 /** The key press that an accelerator stands for. */
-export function pressOf(accelerator: string, apple = isApple()): Pressed {
+export function pressOf(accelerator: string, apple = isApple()): KeyboardEventInit {
   const parts = accelerator.split('+')
   const name = parts.at(-1) ?? ''
   const isMain = parts.includes('CmdOrCtrl')
-  const character = name.length === 1 ? name.toLowerCase() : name
+  const isLetter = /^[A-Z]$/.test(name)
+  const character = isLetter && !parts.includes('Shift') ? name.toLowerCase() : name
   return {
     key: /^(?:Up|Down|Left|Right)$/.test(name) ? `Arrow${name}` : character,
-    code: Object.keys(punctuation).find((code) => punctuation[code] === name) ?? '',
+    // The editor finds a shifted letter by its key code.
+    keyCode: isLetter ? name.charCodeAt(0) : 0,
     ctrlKey: apple ? parts.includes('Ctrl') : isMain,
     metaKey: apple ? isMain : parts.includes('Super'),
     altKey: parts.includes('Alt'),

@@ -19,6 +19,13 @@ export function storeLanguageSetting(setting: LanguageSetting): void {
   tryToStore(localStorage, key, setting)
 }
 
+/** Calls the listener when another window changes the setting. */
+export function onLanguageStored(listener: () => void): void {
+  addEventListener('storage', (event) => {
+    if (event.key === key) listener()
+  })
+}
+
 export async function applyLanguage(): Promise<void> {
   const language = chooseLanguage(languageSetting(), navigator.languages)
   setLanguage(language, await loadCatalogue(language))

@@ -54,7 +54,7 @@ function goInTime(notices: Notices): () => void {
 /** Ctrl/Cmd-Z runs the notice's Undo until the user types again; after that it applies to the text. */
 function listenForUndo(notices: Notices, notice: Notice | null): (() => void) | undefined {
   const act = notice?.act
-  if (!act || !(act.isUndo || act.label === t('Undo'))) return undefined
+  if (act?.isUndo !== true) return undefined
   let isTyping = false
   const listener = (event: KeyboardEvent): void => {
     if (document.querySelector('dialog[open]') !== null) return

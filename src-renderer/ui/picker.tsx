@@ -34,11 +34,15 @@ interface PickerProps {
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
 export function Picker({ title, placeholder, choices, nothing, onChoose, onClose }: PickerProps) {
   const [typed, setTyped] = useState('')
-  const [active, setActive] = useState(0)
+  const [active, setActive] = useState<number | null>(null)
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   const shown = choices(typed)
-  const at = Math.min(active, Math.max(0, shown.length - 1))
+  // Until the user moves, the first choice that can be taken is selected; -1: there is none.
+  const at =
+    active === null
+      ? shown.findIndex(({ blocked }) => !blocked)
+      : Math.min(active, shown.length - 1)
   useEffect(() => {
     list.current?.children[at]?.scrollIntoView({ block: 'nearest' })
   }, [at])
@@ -54,7 +58,7 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
     const step = steps[event.key]
     if (step !== undefined) {
       event.preventDefault()
-      setActive(wrap(at + step, shown.length))
+      setActive(wrap(at < 0 && step < 0 ? step : at + step, shown.length))
     } else if (event.key === 'Enter') {
       event.preventDefault()
       choose(shown[at], event)
@@ -69,14 +73,14 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
         aria-expanded="true"
         aria-controls={`${id}-list`}
         aria-autocomplete="list"
-        aria-activedescendant={shown.length === 0 ? undefined : `${id}-${at}`}
+        aria-activedescendant={at < 0 ? undefined : `${id}-${at}`}
         placeholder={placeholder}
         value={typed}
         spellCheck={false}
         {...first}
         onChange={(event) => {
           setTyped(event.target.value)
-          setActive(0)
+          setActive(null)
         }}
         onKeyDown={keys}
       />
@@ -96,9 +100,9 @@ export function Picker({ title, placeholder, choices, nothing, onChoose, onClose
             onClick={(event) => choose(choice, event)}
           >
             <span className="picker-label">{choice.label}</span>
-            {choice.aside === undefined ? null : (
-              <span className="picker-aside">{choice.aside}</span>
-            )}
+            {choice.blocked || choice.aside !== undefined ? (
+              <span className="picker-aside">{choice.blocked || choice.aside}</span>
+            ) : null}
           </div>
         ))}
       </div>

@@ -14,6 +14,10 @@ export function isTemplate({ notebook, trashed }: Filed): boolean {
   return !trashed && notebook !== null && folded(notebook).split('/').includes('templates')
 }
 
+export function isDailyTemplate(note: Filed & { readonly title: string }): boolean {
+  return isTemplate(note) && /^daily(?: notes?)?(?: template)?$/i.test(note.title)
+}
+
 export interface TemplateValues extends LocalTime {
   readonly title: string
 }

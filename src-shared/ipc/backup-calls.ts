@@ -25,6 +25,8 @@ export interface BackupInfo {
 export interface BackupStatus extends Translatable<'error'> {
   /** Where the daily backup goes; null: there is none. */
   readonly folder: string | null
+  /** Where the last backup went, daily or not. */
+  readonly lastFolder: string | null
   readonly isRunning: boolean
   /** When the last verified backup was made. */
   readonly verifiedAt: string | null

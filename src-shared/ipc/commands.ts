@@ -6,7 +6,7 @@ import { msg } from '../i18n/translate.ts'
 
 export interface CommandEntry {
   readonly id: string
-  /** In English: show `t(label)`. */
+  /** In English: the reader translates it. */
   readonly label: string
   readonly menu: 'file' | 'edit' | 'note' | 'format' | 'view' | 'devices'
   readonly accelerator: string | null
@@ -60,19 +60,21 @@ export const commands = [
     inBrowser: 'Alt+Shift+T',
   }),
   entry('file', 'note.switch', msg('Go to note…'), 'CmdOrCtrl+P'),
-  entry('file', 'app.commands', msg('Commands…'), 'CmdOrCtrl+K'),
+  entry('file', 'app.commands', msg('Command palette…'), 'CmdOrCtrl+K'),
+  entry('file', 'files.import', msg('Import notes…')),
   entry('file', 'files.import-files', msg('Import files…')),
   entry('file', 'files.import-folder', msg('Import a folder…')),
   entry('file', 'files.undo-import', msg('Undo last import…')),
   entry('file', 'files.export', msg('Export all notes…')),
-  entry('file', 'list.export', msg('Export the notes of this list…')),
-  ofNote('file', 'note.export', msg('Export only this…')),
+  entry('file', 'list.export', msg('Export notes in this list…')),
+  ofNote('file', 'note.export', msg('Export as Markdown…')),
   ofNote('file', 'note.pdf', msg('Save as PDF…')),
   ofNote('file', 'note.html', msg('Save as HTML…')),
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
-  entry('file', 'files.list', msg('Pictures and files…')),
+  entry('file', 'files.list', msg('Attachments…')),
+  entry('file', 'settings.open', msg('Settings…'), 'CmdOrCtrl+,'),
 
   ofNote('edit', 'edit.undo', msg('Undo'), 'CmdOrCtrl+Z', { keys: 'editor' }),
   ofNote('edit', 'edit.redo', msg('Redo'), 'CmdOrCtrl+Shift+Z', { keys: 'editor' }),
@@ -82,30 +84,30 @@ export const commands = [
   entry('edit', 'search.rename', msg('Rename this saved search…')),
   entry('edit', 'search.remove', msg('Remove this saved search')),
 
-  ofNote('note', 'note.saved', msg('Where is this note saved?'), 'CmdOrCtrl+S'),
-  ofNote('note', 'note.history', msg('History…'), 'CmdOrCtrl+Shift+H'),
-  ofNote('note', 'note.review', msg('Review what was edited on both…')),
+  ofNote('note', 'note.saved', msg('Show sync status'), 'CmdOrCtrl+S'),
+  ofNote('note', 'note.history', msg('Version history…'), 'CmdOrCtrl+Shift+H'),
+  ofNote('note', 'note.review', msg('Review conflicts…')),
   ofNote('note', 'note.title', msg('Rename this note')),
   ofNote('note', 'note.tags', msg('Edit tags')),
   ofNote('note', 'note.property', msg('Add property'), 'CmdOrCtrl+;'),
   ofNote('note', 'note.notebook', msg('Move to a notebook…')),
   entry('note', 'template.insert', msg('Insert a template…')),
-  ofNote('note', 'note.attach', msg('Add files to this note…')),
+  ofNote('note', 'note.attach', msg('Attach files…')),
   ofNote('note', 'note.link', msg('Copy link to this note')),
   ofNote('note', 'tab.detach', msg('Open in a new tab')),
   ofNote('note', 'tab.detach-beside', msg('Open to the side')),
-  ofNote('note', 'note.window', msg('Open in a window of its own')),
+  ofNote('note', 'note.window', msg('Open in a new window')),
   entry('note', 'notebook.new', msg('New notebook…')),
   entry('note', 'notebook.rename', msg('Rename this notebook…'), null, { needs: 'notebook' }),
   entry('note', 'notebook.remove', msg('Remove this notebook'), null, { needs: 'notebook' }),
   entry('note', 'tag.rename', msg('Rename this tag…'), null, { needs: 'tag' }),
-  entry('note', 'tag.remove', msg('Take this tag off all notes'), null, { needs: 'tag' }),
+  entry('note', 'tag.remove', msg('Remove this tag from all notes'), null, { needs: 'tag' }),
   ofNote('note', 'note.pin', msg('Pin or unpin'), 'CmdOrCtrl+D'),
-  ofNote('note', 'note.trash', msg('Move to trash'), 'CmdOrCtrl+Backspace', { keys: 'not-typing' }),
-  ofNote('note', 'note.restore', msg('Restore from trash')),
-  ofNote('note', 'note.purge', msg('Delete for ever…')),
-  entry('note', 'list.trash', msg('Move all notes of this list to the trash…')),
-  entry('note', 'trash.empty', msg('Empty the trash…')),
+  ofNote('note', 'note.trash', msg('Move to Trash'), 'CmdOrCtrl+Backspace', { keys: 'not-typing' }),
+  ofNote('note', 'note.restore', msg('Restore from Trash')),
+  ofNote('note', 'note.purge', msg('Delete permanently…')),
+  entry('note', 'list.trash', msg('Move all notes in this list to Trash…')),
+  entry('note', 'trash.empty', msg('Empty Trash…')),
 
   ofNote('format', 'format.bold', msg('Bold'), 'CmdOrCtrl+B', { keys: 'editor' }),
   ofNote('format', 'format.italic', msg('Italic'), 'CmdOrCtrl+I', { keys: 'editor' }),
@@ -121,7 +123,7 @@ export const commands = [
   ofNote('format', 'format.checklist', msg('Checklist')),
   ofNote('format', 'format.quote', msg('Quote')),
   ofNote('format', 'format.table', msg('Insert table')),
-  ofNote('format', 'format.task', msg('Tick or untick'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
+  ofNote('format', 'format.task', msg('Toggle checkbox'), 'CmdOrCtrl+Enter', { keys: 'editor' }),
   ofNote('format', 'link.follow', msg('Open the link at the cursor'), 'Alt+Enter', {
     keys: 'editor',
   }),
@@ -132,9 +134,9 @@ export const commands = [
   ofNote('view', 'view.source', msg('Toggle source mode'), 'CmdOrCtrl+Shift+E'),
   entry('view', 'view.sidebar', msg('Show or hide the sidebar'), 'CmdOrCtrl+1'),
   entry('view', 'view.list', msg('Show or hide the list'), 'CmdOrCtrl+2'),
-  entry('view', 'view.editor', msg('Just the note'), 'CmdOrCtrl+3'),
+  entry('view', 'view.editor', msg('Focus mode'), 'CmdOrCtrl+3'),
   entry('view', 'view.outline', msg('Show or hide the outline'), 'CmdOrCtrl+Shift+O'),
-  ofNote('view', 'fold.toggle', msg('Fold or unfold here'), 'CmdOrCtrl+.'),
+  ofNote('view', 'fold.toggle', msg('Fold or unfold section'), 'CmdOrCtrl+.'),
   ofNote('view', 'fold.all', msg('Fold all headings and lists')),
   ofNote('view', 'fold.none', msg('Unfold all headings and lists')),
   entry('view', 'pane.next', msg('Next pane'), 'F6'),
@@ -153,15 +155,17 @@ export const commands = [
   entry('view', 'go.tasks', msg('Show tasks')),
   entry('view', 'show.all', msg('Show all notes')),
   entry('view', 'show.pinned', msg('Show pinned notes')),
-  entry('view', 'show.trash', msg('Show the trash')),
+  entry('view', 'show.trash', msg('Show Trash')),
   entry('view', 'sort.edited', msg('Sort by date edited')),
   entry('view', 'sort.created', msg('Sort by date created')),
   entry('view', 'sort.title', msg('Sort by title')),
   entry('view', 'look.appearance', msg('Appearance…')),
+  entry('view', 'settings.language', msg('Language…')),
+  entry('view', 'settings.shortcuts', msg('Keyboard shortcuts…')),
 
   entry('devices', 'devices.open', msg('Devices')),
   entry('devices', 'devices.add', msg('Add a device…')),
-  entry('devices', 'status.details', msg('Details…')),
+  entry('devices', 'status.details', msg('Sync details…')),
 ] as const satisfies readonly CommandEntry[]
 
 export type CommandId = (typeof commands)[number]['id']
@@ -170,6 +174,19 @@ const byId: ReadonlyMap<string, CommandEntry> = new Map(commands.map((each) => [
 
 export function isCommandId(text: string): text is CommandId {
   return byId.has(text)
+}
+
+/** In English: the reader translates it. */
+export function labelOf(command: CommandId): string {
+  return byId.get(command)?.label ?? command
+}
+
+/** The command's default shortcut in the desktop app. */
+export function shortcutOf(id: CommandId): {
+  readonly id: CommandId
+  readonly keys: string | null
+} {
+  return { id, keys: byId.get(id)?.accelerator ?? null }
 }
 
 export function neededBy(command: CommandId): CommandEntry['needs'] {

@@ -30,7 +30,14 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
 
   await button('Backups').click()
   await page.getByLabel('Backup folder').fill(join(root, 'usb'))
+  await button('Back up now').click()
+  await expect(dialog.getByRole('listitem')).toHaveCount(1)
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: /Backed up and verified/ }).click()
+  await expect(page.getByLabel('Backup folder')).toHaveValue(join(root, 'usb'))
+  await page.getByLabel('Backup folder').fill(join(root, 'daily'))
   await button('Back up daily').click()
+  await expect(button('Turn off daily backups')).toBeVisible()
   await expect(dialog).toContainText(/Backed up and verified today at \d\d:\d\d/)
   await expect(dialog.getByRole('listitem')).toContainText('1 note · Laptop')
   await expectAccessible('backups')
@@ -49,7 +56,7 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await expect(text).toHaveText('Lentil soup')
 
   await button('Back').click()
-  renameSync(join(root, 'usb'), join(root, 'unplugged'))
+  renameSync(join(root, 'daily'), join(root, 'unplugged'))
   await button('Verify').click()
   await expect(dialog).toContainText('is not a complete Quire backup')
   await page.keyboard.press('Escape')

@@ -148,7 +148,7 @@ test('the list reaches every file, filters by name, and saves only what is here'
     ...Array.from({ length: 500 }, (_, at) => ({ ...facts, path: `${at}.pdf`, notes: [] })),
     { ...facts, isHere: false, notes: [...main.notes.all.keys()] },
   ]
-  await page.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   const rows = page.locator('.file-rows li')
   await expect(page.getByText('Show more')).toBeVisible()
   await page.getByText('Show more').click()
@@ -204,6 +204,6 @@ test('a mark that turns the reading direction is shown as a sign wherever a name
   await page.keyboard.press('Escape')
   await bring(page, 'paste', { names: [turned('slow')] })
   await shows('slow')
-  await page.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   await shows('file')
 })

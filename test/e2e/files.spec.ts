@@ -161,7 +161,7 @@ test('what is no picture is a card that can be saved, and what is nowhere is nam
 })
 
 test('all files are listed, and one that is deleted comes back', async () => {
-  await here.getByRole('navigation').getByRole('button', { name: 'Files' }).click()
+  await here.getByRole('navigation').getByRole('button', { name: 'Attachments' }).click()
   const list = here.getByRole('dialog', { name: 'Attachments' })
   const row = list.getByRole('listitem').filter({ hasText: /report\.bin\s*9 bytes/ })
   await expect(row).toContainText('9 bytes · On 2 of 2 devices')
@@ -189,7 +189,7 @@ test('with a note that goes for ever its files may go as well, and they stay if 
     await here.keyboard.press('Enter')
   }
   await choose('Move to trash')
-  await choose('Show the trash')
+  await choose('Show Trash')
   await here.getByRole('option', { name: /Soup for Sunday/ }).click()
   const purge = async (): Promise<void> => {
     await here.getByRole('button', { name: 'Delete permanently' }).click()

@@ -166,7 +166,7 @@ test('what was edited on both is said, marked in the list, shown, and settled by
   await page.goto(main.open)
   await expect(page.getByText('2 conflicts between two devices.')).toBeVisible()
   const row = page.getByRole('option', { name: /Saturday market/ })
-  await expect(row.getByLabel('Edited on both')).toBeVisible()
+  await expect(row.getByLabel('Has conflicts')).toBeVisible()
   await page.getByRole('button', { name: 'Review' }).press('Enter')
   await expect(page.getByRole('button', { name: 'Keep both' })).toBeFocused()
   await expect(page.getByText('oat milk, two bottles')).toBeVisible()
@@ -174,7 +174,7 @@ test('what was edited on both is said, marked in the list, shown, and settled by
   expect(found.violations.map((violation) => violation.id)).toEqual([])
   await page.getByRole('button', { name: 'Keep version from Desktop' }).press('Enter')
   await expect(page.getByText('2 conflicts between')).toBeHidden()
-  await expect(row.getByLabel('Edited on both')).toBeHidden()
+  await expect(row.getByLabel('Has conflicts')).toBeHidden()
   expect(asked('notes/resolve')).toEqual([
     { call: 'notes/resolve', ask: { id, review: '4', as: 'theirs' } },
   ])
@@ -187,7 +187,7 @@ test('each place has its own choice; a list leads there, and what says so stands
   main.notes.add({ body: 'Nothing happened here' })
   givePast(main, shoppingPast, mergedShopping)
   await page.goto(main.open)
-  await page.getByRole('button', { name: /^Edited on both/ }).click()
+  await page.getByRole('button', { name: /^Conflicts/ }).click()
   await expect(page.getByRole('option')).toHaveCount(1)
   await page.getByRole('option').click()
   const strip = await page.getByText('2 conflicts between two devices.').boundingBox()

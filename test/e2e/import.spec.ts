@@ -52,7 +52,7 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
 
   await choose(page, 'Trips.enex', enex)
   await press(page, 'Import')
-  await expect(dialog).toContainText('2 notes are new')
+  await expect(dialog).toContainText('2 notes added')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /Rome/ })).toBeVisible()
 
@@ -61,9 +61,9 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
   await press(page, 'Cancel')
 
   await page.getByRole('button', { name: 'Import', exact: true }).click()
-  await page.getByRole('button', { name: 'Undo last import…' }).click()
+  await page.getByRole('menuitem', { name: 'Undo last import…' }).click()
   await press(page, 'Undo import')
-  await expect(dialog).toContainText('2 notes were moved to the trash')
+  await expect(dialog).toContainText('2 notes were moved to Trash')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)
 })
@@ -75,7 +75,7 @@ test('lets the user choose the code page of a zip’s names', async ({ page }) =
     rawZip([{ name: iconv.encode('회의록.md', 'cp949'), data: 'text', flags: 0, system: 0 }]),
   )
   await page.getByRole('dialog').getByRole('combobox').selectOption({ label: 'Korean: 회의록.md' })
-  await expect(page.getByRole('dialog')).toContainText('File names are read as')
+  await expect(page.getByRole('dialog')).toContainText('File name encoding')
   await press(page, 'Import')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /회의록/ })).toBeVisible()
@@ -94,5 +94,5 @@ test('shows progress, and Cancel keeps what has arrived until it is undone', asy
   await press(page, 'Cancel')
   await expect(page.getByRole('heading', { name: 'Import cancelled' })).toBeVisible()
   await press(page, 'Undo import')
-  await expect(page.getByRole('dialog')).toContainText('moved to the trash')
+  await expect(page.getByRole('dialog')).toContainText('moved to Trash')
 })

@@ -30,7 +30,8 @@ function keyboard(page: Page): Hands {
       )
       // Tab belongs to the text; after Escape it leaves it.
       if (isInText) await page.keyboard.press('Escape')
-      await page.keyboard.press('Tab')
+      const isInMenu = await page.evaluate(() => document.activeElement?.role === 'menuitem')
+      await page.keyboard.press(isInMenu ? 'ArrowDown' : 'Tab')
     }
     throw new Error(`no key leads to ${target}`)
   }
@@ -125,13 +126,13 @@ const jobs: Readonly<Record<string, Job>> = {
     await expect(page.getByText(/^Downloading as/)).toBeVisible()
     await hands.press(page.getByRole('button', { name: 'Import', exact: true }))
     const chooser = page.waitForEvent('filechooser')
-    await hands.press(button(page, 'Import files…'))
+    await hands.press(page.getByRole('menuitem', { name: 'Import files…' }))
     await (await chooser).setFiles({
       name: 'a.md',
       mimeType: 'text/markdown',
       buffer: Buffer.from('brought in'),
     })
-    await expect(page.getByRole('heading', { name: 'Imported' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'Import complete' })).toBeVisible()
   },
   '9 find a note again': async (page, hands) => {
     for (const note of someNotes) main.notes.add(note)

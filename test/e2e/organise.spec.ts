@@ -45,7 +45,7 @@ test('a notebook is made before it holds a note, takes what is dropped on it, is
   await row(page, 'Plum cake').dragTo(food)
   await expect.poll(() => notes()[0]?.tags).toEqual(['food'])
   await row(page, 'Plum cake').dragTo(food)
-  await expect(page.getByText('It has “food” already.')).toBeVisible()
+  await expect(page.getByText('Already tagged “food”.')).toBeVisible()
   expect(notes()[0]?.tags).toEqual(['food'])
 
   await places(page)

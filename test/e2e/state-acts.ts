@@ -38,10 +38,10 @@ export async function reveal(page: Page, pane: 'sidebar' | 'list' | 'main'): Pro
     if (await show.isVisible()) return show.click()
     const places = page.getByRole('button', { name: 'All notes' })
     if (await places.isVisible()) return places.click()
-    return page.getByRole('button', { name: 'Back: Notes' }).click()
+    return page.getByRole('button', { name: 'Back to notes' }).click()
   }
   if (pane === 'main') return page.getByRole('option').first().click()
-  const back = page.getByRole('button', { name: /^Back: / })
+  const back = page.getByRole('button', { name: /^Back to / })
   while (!(await shown.isVisible())) {
     if (await back.first().isVisible()) await back.first().click()
     else await page.getByRole('button', { name: 'Show the sidebar' }).click()

@@ -1,5 +1,6 @@
 import { keyLiesOpen } from '../../src-main/shell/key-ring.ts'
 import { deviceStates } from './device-states.ts'
+import { settingsStates } from './settings-states.ts'
 import { command, fill, fillWith, openNote, reveal, type State } from './state-acts.ts'
 import { givePast } from './support/fake-past.ts'
 import {
@@ -141,7 +142,7 @@ export const states: readonly State[] = [
     pane: 'list',
     go: async (page) => {
       await page.getByLabel('Search all notes').fill('marmalade')
-      await page.getByText('No note matches').waitFor()
+      await page.getByText('No results for').waitFor()
     },
   },
   {
@@ -149,7 +150,7 @@ export const states: readonly State[] = [
     set: fill,
     go: async (page, main) => {
       main.notes.purge([...main.notes.all.keys()])
-      await page.getByText('No notes yet.').waitFor({ state: 'attached' })
+      await page.getByText('No notes yet').waitFor({ state: 'attached' })
     },
     pane: 'list',
     isEmpty: true,
@@ -231,6 +232,7 @@ export const states: readonly State[] = [
   },
   ...deviceStates,
   ...writingStates,
+  ...settingsStates,
   {
     name: 'key-open',
     group: { ...groups.allHere, caution: keyLiesOpen },
@@ -246,7 +248,6 @@ export const states: readonly State[] = [
       await page.getByRole('combobox').fill('re')
     },
   },
-  { name: 'appearance', set: fill, go: (page) => command(page, 'appearance') },
   {
     name: 'find',
     set: fill,

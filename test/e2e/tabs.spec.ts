@@ -144,7 +144,7 @@ test('a start restores tabs, panes and scroll position, but not a deleted note o
   await page.keyboard.press('Control+End')
   await expect(text(page).getByText('Line 299')).toBeInViewport()
   const opening = context.waitForEvent('page')
-  await pick(page, 'Control+k', 'window of its own')
+  await pick(page, 'Control+k', 'in a new window')
   const extra = await opening
   await expect(text(extra)).toContainText('Line')
   await expect(extra.getByRole('tab')).toHaveCount(0)
@@ -244,7 +244,7 @@ test('notebooks and tags collapse by mouse and keys, and a notebook is dragged i
   await place(page, /^Home/).dragTo(place(page, /^Q1/))
   await place(page, /^Q1/).dragTo(page.getByRole('heading', { name: 'Notebooks' }))
   await expect.poll(notebook).toBe('Q1')
-  await expect(page.getByText('“Home/Work/Q1” is called “Q1” now.')).toBeVisible()
+  await expect(page.getByText('Renamed “Home/Work/Q1” to “Q1”.')).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(notebook).toBe('Home/Work/Q1')
 })

@@ -22,7 +22,7 @@ test('files are imported by choosing them, with a report that names what was ref
     { name: 'no.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('no') },
   ])
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click()
-  await expect(page.getByText('note is new')).toBeVisible()
+  await expect(page.getByText('note added')).toBeVisible()
   await expect(page.getByText('no.jpg')).toBeVisible()
   expect([...main.notes.all.values()][0]?.text.toString()).toBe('# One\r\n')
 })

@@ -204,7 +204,9 @@ test('the notice of an export names a file that this device lacks', async ({ pag
   await page.goto(device.open)
   await expect(page.locator('.cm-content')).toBeVisible()
   await page.getByRole('button', { name: 'Export all notes' }).click()
-  await expect(page.getByText(/It lacks 1 file .*: gone\.png\./).first()).toBeVisible()
+  await expect(
+    page.getByText(/1 attachment isn’t on this device and was left out: gone\.png\./).first(),
+  ).toBeVisible()
 })
 
 test('every note shows its own pictures', async ({ page }) => {

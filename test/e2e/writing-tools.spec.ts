@@ -97,13 +97,14 @@ test('Vim keys load when they are chosen, and work in tables too', async ({ page
   const table = '| a | b |\n| - | - |\n| c | d |\n| e | f |'
   await note.open(`one two\nthree\n\n${table}`)
   expect(loaded.filter((url) => /vim|to-markdown|paper/.test(url))).toEqual([])
-  const choose = async (name: string) => {
-    await page.getByRole('button', { name: 'Appearance' }).click()
-    await page.getByLabel(name, { exact: true }).click()
+  const useVim = async (isOn: boolean) => {
+    await page.getByRole('button', { name: 'Settings' }).click()
+    await page.getByRole('tab', { name: 'Editor' }).click()
+    await page.getByLabel('Vim key bindings').setChecked(isOn)
     await press(page, 'Escape')
     await page.locator('.cm-content').focus()
   }
-  await choose('Vim')
+  await useVim(true)
   await expect(page.getByText('--NORMAL--')).toBeVisible()
   await page.keyboard.type('dwjddu')
   await page.keyboard.type('ggA!')
@@ -114,6 +115,6 @@ test('Vim keys load when they are chosen, and work in tables too', async ({ page
   await note.becomes('two!\nthree\n\n| a | b |\n| - | - |\n| xc | d |')
   await page.reload()
   await expect(page.getByText('--NORMAL--')).toBeVisible()
-  await choose('Standard')
+  await useVim(false)
   await expect(page.getByText('--NORMAL--')).toHaveCount(0)
 })

@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { inFigures, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { counted, FileList } from './import-lists.tsx'
+import { FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import type { ImportState, Imports } from './imports.ts'
 import './import.css'
@@ -23,8 +24,8 @@ export function ImportDialog() {
     case 'asking':
       return (
         <Confirm
-          title="Import all of it?"
-          act="Continue"
+          title={t('Import this large archive?')}
+          act={t('Continue')}
           onConfirm={() => void imports.reread({ confirmed: true })}
           onClose={imports.cancel}
         >
@@ -39,31 +40,58 @@ export function ImportDialog() {
       const { created, changed } = state.report.files
       return (
         <Confirm
-          title="Undo the last import?"
-          act="Undo import"
+          title={t('Undo the last import?')}
+          act={t('Undo import')}
           onConfirm={() => void imports.undo()}
           onClose={imports.cancel}
         >
           {created.length > 0 ? (
-            <p>{counted(created.length, 'new note')} will go to the trash.</p>
+            <p>
+              {t('{count, plural, one {# new note} other {# new notes}} will be moved to Trash.', {
+                count: created.length,
+              })}
+            </p>
           ) : null}
           {changed.length > 0 ? (
-            <p>{counted(changed.length, 'changed note')} will be changed back.</p>
+            <p>
+              {t(
+                '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
+                { count: changed.length },
+              )}
+            </p>
           ) : null}
-          <p>Whatever you have edited since is kept.</p>
+          <p>{t('Notes that you’ve edited since then are kept.')}</p>
         </Confirm>
       )
     }
     case 'undone': {
       const { trashed, reverted, kept } = state.undone
       return (
-        <Result title="Import undone" onClose={imports.cancel}>
+        <Result title={t('Import undone')} onClose={imports.cancel}>
           {trashed > 0 ? (
-            <p>{counted(trashed, 'note was', 'notes were')} moved to the trash.</p>
+            <p>
+              {t('{count, plural, one {# note was} other {# notes were}} moved to Trash.', {
+                count: trashed,
+              })}
+            </p>
           ) : null}
-          {reverted > 0 ? <p>{counted(reverted, 'note was', 'notes were')} changed back.</p> : null}
-          {trashed + reverted + kept.length === 0 ? <p>Its notes were deleted already.</p> : null}
-          <FileList lines={kept} one="note was kept" many="notes were kept" isOpen />
+          {reverted > 0 ? (
+            <p>
+              {t('{count, plural, one {# note was} other {# notes were}} reverted.', {
+                count: reverted,
+              })}
+            </p>
+          ) : null}
+          {trashed + reverted + kept.length === 0 ? (
+            <p>{t('The imported notes were already deleted.')}</p>
+          ) : null}
+          <FileList
+            lines={kept}
+            summary={(count) =>
+              t('{count, plural, one {# note was kept} other {# notes were kept}}', { count })
+            }
+            isOpen
+          />
         </Result>
       )
     }
@@ -77,10 +105,10 @@ export function ImportDialog() {
 }
 
 const titles = {
-  sending: 'Reading files',
-  reading: 'Reading files',
-  importing: 'Importing',
-  undoing: 'Undoing the import',
+  sending: t('Reading files'),
+  reading: t('Reading files'),
+  importing: t('Importing'),
+  undoing: t('Undoing the import'),
 }
 
 function Progress({
@@ -92,10 +120,21 @@ function Progress({
 }) {
   const { step, done, total } = state
   const words = {
-    sending: `${Math.floor((done / Math.max(1, total)) * 100)} %`,
-    reading: done === 0 ? 'Looking for notes…' : `${counted(done, 'item')} found…`,
-    importing: total === 0 ? 'Starting…' : `${inFigures(done)} of ${counted(total, 'item')}`,
-    undoing: 'One moment…',
+    sending: t('{share, number, percent}', {
+      share: Math.floor((done / Math.max(1, total)) * 100) / 100,
+    }),
+    reading:
+      done === 0
+        ? t('Looking for notes…')
+        : t('{count, plural, one {# item} other {# items}} found…', { count: done }),
+    importing:
+      total === 0
+        ? t('Starting…')
+        : t('{done, number} of {count, plural, one {# item} other {# items}}', {
+            done,
+            count: total,
+          }),
+    undoing: t('One moment…'),
   }
   return (
     <Dialog title={titles[step]} onClose={onCancel}>
@@ -108,7 +147,7 @@ function Progress({
         />
       </div>
       <DialogActions>
-        {step === 'undoing' ? null : <Button onClick={onCancel}>Cancel</Button>}
+        {step === 'undoing' ? null : <Button onClick={onCancel}>{t('Cancel')}</Button>}
       </DialogActions>
     </Dialog>
   )
@@ -117,32 +156,69 @@ function Progress({
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
   const { created, changed, unchanged, attached, trashed = [] } = report.files
   const undo =
-    report.imported > 0 ? <Button onClick={() => void imports.undo()}>Undo import</Button> : null
+    report.imported > 0 ? (
+      <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
+    ) : null
   return (
     <Result
-      title={report.isCancelled ? 'Import cancelled' : 'Imported'}
+      title={report.isCancelled ? t('Import cancelled') : t('Import complete')}
       action={undo}
       onClose={imports.cancel}
     >
       {report.isCancelled ? (
-        <p>What was imported so far stays. Import the same files again to get the rest.</p>
+        <p>
+          {t('The notes imported so far were kept. Import the same files again to add the rest.')}
+        </p>
       ) : null}
-      <FileList lines={created} one="note is new" many="notes are new" />
-      <FileList lines={changed} one="note has changed" many="notes have changed" />
-      <FileList lines={unchanged} one="note was here already" many="notes were here already" />
+      <FileList
+        lines={created}
+        summary={(count) =>
+          t('{count, plural, one {# note added} other {# notes added}}', { count })
+        }
+      />
+      <FileList
+        lines={changed}
+        summary={(count) =>
+          t('{count, plural, one {# note updated} other {# notes updated}}', { count })
+        }
+      />
+      <FileList
+        lines={unchanged}
+        summary={(count) =>
+          t('{count, plural, one {# note already in Quire} other {# notes already in Quire}}', {
+            count,
+          })
+        }
+      />
       <FileList
         lines={trashed}
-        one="deleted note is in the trash"
-        many="deleted notes are in the trash"
+        summary={(count) =>
+          t(
+            '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
+            { count },
+          )
+        }
       />
-      <FileList lines={attached} one="attachment" many="attachments" />
+      <FileList
+        lines={attached}
+        summary={(count) =>
+          t('{count, plural, one {# attachment} other {# attachments}}', { count })
+        }
+      />
       <FileList
         lines={report.refused}
-        one="item couldn’t be imported"
-        many="items couldn’t be imported"
+        summary={(count) =>
+          t(
+            '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
+            { count },
+          )
+        }
         isOpen
       />
-      <FileList lines={report.warnings ?? []} one="notice" many="notices" />
+      <FileList
+        lines={report.warnings ?? []}
+        summary={(count) => t('{count, plural, one {# warning} other {# warnings}}', { count })}
+      />
     </Result>
   )
 }
@@ -163,7 +239,7 @@ function Result({ title, action = null, children, onClose }: ResultProps) {
       <DialogActions>
         {action}
         <Button look="main" {...first} onClick={onClose}>
-          Done
+          {t('Done')}
         </Button>
       </DialogActions>
     </Dialog>

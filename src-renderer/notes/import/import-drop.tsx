@@ -1,5 +1,6 @@
 import type { EditorView } from '@codemirror/view'
 import { useEffect, useRef, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { isNoteFile, noteEndings } from '../../../src-shared/notes/file-names.ts'
 import { useNotes } from '../notes.ts'
 import { chosen, exportEndings, fromDrop, fromInput } from './chosen-files.ts'
@@ -56,7 +57,7 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
       <input
         ref={files}
         {...choice}
-        aria-label="Files to import"
+        aria-label={t('Files to import')}
         accept={[
           ...noteEndings,
           ...exportEndings,
@@ -74,21 +75,23 @@ export function ImportDrop({ pickers }: { readonly pickers: { current: FilePicke
           if (input !== null) input.webkitdirectory = true
         }}
         {...choice}
-        aria-label="Folder to import"
+        aria-label={t('Folder to import')}
       />
       <input
         ref={attached}
         type="file"
         hidden
         multiple
-        aria-label="Files to add to the note"
+        aria-label={t('Files to attach')}
         onChange={({ currentTarget }) => {
           void notes.files.attach([...(currentTarget.files ?? [])])
           currentTarget.value = ''
         }}
       />
       {isOver ? (
-        <div className="drop-here">Drop notes to import them, other files into the text</div>
+        <div className="drop-here">
+          {t('Drop notes to import them, or drop files on the text to attach them')}
+        </div>
       ) : null}
     </>
   )

@@ -1,9 +1,11 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
-import { inFigures, plainly } from '../../ui/number-format.ts'
-import { counted, FileList } from './import-lists.tsx'
+import { inFigures, listed, plainly } from '../../ui/number-format.ts'
+import { richText } from '../../ui/rich-text.tsx'
+import { FileList } from './import-lists.tsx'
 import type { Imports } from './imports.ts'
 
 /** What was found. Nothing has changed yet. */
@@ -28,54 +30,81 @@ export function PreviewDialog({
   const isEmpty = notes + trashed + attachments === 0
   const apps = formats.filter(({ format }) => format !== 'markdown').map(({ label }) => label)
   const title = isEmpty
-    ? 'Nothing to import'
+    ? t('Nothing to import')
     : apps.length === 0
-      ? 'Import Markdown'
-      : `Import from ${apps.join(', ')}`
-  const counts = [
-    [notes, 'note'],
-    [notebooks, 'notebook'],
-    [attachments, 'attachment'],
-  ] as const
+      ? t('Import Markdown')
+      : t('Import from {apps}', { apps: listed(apps) })
+  const figure = (count: number) => ({ number: <b>{inFigures(count)}</b> })
   return (
     <Dialog title={title} onClose={imports.cancel}>
       <div className="dialog-body">
         {isEmpty ? (
-          <p>No notes were found that Quire can read.</p>
+          <p>{t('Quire didn’t find any notes that it can import.')}</p>
         ) : (
-          <ul className="import-counts" aria-label="Found">
-            {counts.map(([number, word]) => (
-              <li key={word}>
-                <b>{inFigures(number)}</b> {number === 1 ? word : `${word}s`}
-              </li>
-            ))}
+          <ul className="import-counts" aria-label={t('Found')}>
+            <li>
+              {richText(
+                '{count, plural, one {{number} note} other {{number} notes}}',
+                figure(notes),
+                { count: notes },
+              )}
+            </li>
+            <li>
+              {richText(
+                '{count, plural, one {{number} notebook} other {{number} notebooks}}',
+                figure(notebooks),
+                { count: notebooks },
+              )}
+            </li>
+            <li>
+              {richText(
+                '{count, plural, one {{number} attachment} other {{number} attachments}}',
+                figure(attachments),
+                { count: attachments },
+              )}
+            </li>
           </ul>
         )}
         {unchanged > 0 ? (
           <p>
-            {counted(unchanged, 'note is', 'notes are')} already in Quire and will not be added
-            again.
+            {t(
+              '{count, plural, one {# note is} other {# notes are}} already in Quire and will be skipped.',
+              { count: unchanged },
+            )}
           </p>
         ) : null}
-        {trashed > 0 ? <p>{counted(trashed, 'deleted note')} will go to the trash.</p> : null}
+        {trashed > 0 ? (
+          <p>
+            {t(
+              '{count, plural, one {# deleted note} other {# deleted notes}} will be added to Trash.',
+              { count: trashed },
+            )}
+          </p>
+        ) : null}
         {codePage === null ? null : (
           <CodePage guess={codePage} onChoose={(name) => void imports.reread({ codePage: name })} />
         )}
         <FileList
           lines={refused}
-          one="item can’t be imported"
-          many="items can’t be imported"
+          summary={(count) =>
+            t('{count, plural, one {# item can’t be imported} other {# items can’t be imported}}', {
+              count,
+            })
+          }
           isOpen
         />
-        <FileList lines={warnings} one="notice" many="notices" />
+        <FileList
+          lines={warnings}
+          summary={(count) => t('{count, plural, one {# warning} other {# warnings}}', { count })}
+        />
       </div>
       <DialogActions>
         <Button {...(isEmpty ? first : {})} onClick={imports.cancel}>
-          {isEmpty ? 'Close' : 'Cancel'}
+          {isEmpty ? t('Close') : t('Cancel')}
         </Button>
         {isEmpty ? null : (
           <Button look="main" {...first} onClick={() => void imports.start()}>
-            Import
+            {t('Import')}
           </Button>
         )}
       </DialogActions>
@@ -93,12 +122,14 @@ function CodePage({
   return (
     <label className="import-code-page">
       {guess.isSure
-        ? 'File names are read as'
-        : 'This zip doesn’t say what language its file names are in. Choose the one that looks right:'}
+        ? t('File name encoding')
+        : t(
+            'This zip doesn’t say what language its file names are in. Choose the one that looks right:',
+          )}
       <select value={guess.used} onChange={(event) => onChoose(event.currentTarget.value)}>
         {guess.choices.map(({ name, label, sample }) => (
           <option key={name} value={name}>
-            {label}: {plainly(sample)}
+            {t(label)}: {plainly(sample)}
           </option>
         ))}
       </select>

@@ -1,5 +1,7 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
+import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportReport, Refusal } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
@@ -58,13 +60,15 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   async function answerOf<T>(
     run: Run,
     call: Promise<Outcome<T, Refusal>>,
-    title = 'Nothing was imported',
+    title = t('Nothing was imported'),
   ): Promise<{ value: T } | null> {
     const answer = await call.catch((error: unknown) => inWords(error))
     if (current !== run) return null
     if (typeof answer !== 'string' && answer.ok) return answer
     const { kind, message } =
-      typeof answer === 'string' ? { kind: null, message: answer } : answer.error
+      typeof answer === 'string'
+        ? { kind: null, message: answer }
+        : { kind: answer.error.kind, message: errorText(answer.error) }
     store.set(
       kind === 'to-confirm'
         ? { kind: 'asking', question: message }
@@ -103,7 +107,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     let [done, isFirst] = [0, true]
     store.set({ kind: 'running', step: 'sending', done, total })
     const unreadable = (path: string) =>
-      void run.refused.push({ path, reason: 'It could not be read.' })
+      void run.refused.push({ path, reason: t('This file couldn’t be read.') })
     for await (const { parts, bytes } of batchesOf(files, unreadable)) {
       if (current !== run) return false
       if (
@@ -133,7 +137,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     const answer = await answerOf(
       run,
       withProgress('importing', bridge.call('imports/start', { run: run.run })),
-      'The import stopped',
+      t('Import stopped'),
     )
     if (answer === null) return
     const report = { ...answer.value, refused: [...run.refused, ...answer.value.refused] }
@@ -180,8 +184,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       if (isBusy()) return
       const none = {
         kind: 'failed',
-        title: 'Nothing to undo',
-        message: 'No notes were imported in this window since it was opened.',
+        title: t('Nothing to undo'),
+        message: t('No notes have been imported since this window was opened.'),
       } as const
       store.set(undoable === null ? none : { kind: 'asking-undo', report: undoable })
     },
@@ -194,7 +198,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       const answer = await answerOf(
         run,
         bridge.call('imports/undo', { id }),
-        'The import was not undone',
+        t('Couldn’t undo the import'),
       )
       if (answer === null) return
       undoable = null
@@ -204,6 +208,9 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
 }
 
 function faultOf({ path, file }: ChosenFile): string | null {
-  if (path.length > pathLengthMax) return `Its path is longer than ${pathLengthMax} characters.`
-  return file.size > fileBytesMax ? `It is larger than ${fileBytesMax / 2 ** 30} GiB.` : null
+  if (path.length > pathLengthMax)
+    return t('Its path is longer than {max} characters.', { max: pathLengthMax })
+  return file.size > fileBytesMax
+    ? t('It is larger than {max} GiB.', { max: fileBytesMax / 2 ** 30 })
+    : null
 }

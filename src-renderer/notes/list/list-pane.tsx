@@ -1,11 +1,12 @@
 import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
 import { isAsked, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { count, inFigures } from '../../ui/number-format.ts'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
-import { placesOf } from './browse.ts'
+import { type Filter, placesOf } from './browse.ts'
 import { NoteList, titleOf } from './note-list.tsx'
 import { SortButton } from './sort-button.tsx'
 import './list-pane.css'
@@ -30,7 +31,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
         <h2 className="list-title">{titleOf(filter)}</h2>
         <SortButton />
         <IconButton
-          label="New note"
+          label={t('New note')}
           keys={newKeys}
           onClick={() => {
             notes.newNote()
@@ -45,7 +46,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
       {filter.kind === 'trash' && hasTrash ? (
         <div className="list-trash">
           <Button look="quiet" onClick={() => notes.asked.set('empty-trash')}>
-            <Trash2 size={14} aria-hidden /> Empty the trash…
+            <Trash2 size={14} aria-hidden /> {t('Empty Trash…')}
           </Button>
         </div>
       ) : null}
@@ -57,7 +58,10 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
 function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
   const notes = useNotes()
   const { query, filter } = useStore(notes.browse)
-  const where = filter.kind === 'all' ? '' : `, “${titleOf(filter)}” first`
+  const label =
+    filter.kind === 'all'
+      ? t('Search all notes')
+      : t('Search all notes, starting in “{place}”', { place: titleOf(filter) })
   const box = useRef<HTMLDivElement>(null)
   const openFirst = (): void => {
     const list = box.current?.parentElement?.querySelector<HTMLElement>('[role="listbox"]')
@@ -81,9 +85,9 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
         ref={field}
         type="search"
         className="search-field"
-        placeholder="Search"
+        placeholder={t('Search')}
         maxLength={queryLengthMax}
-        aria-label={`Search all notes${where}`}
+        aria-label={label}
         value={query}
         spellCheck={false}
         onChange={(event) => notes.browse.search(event.target.value)}
@@ -91,12 +95,24 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
         onFocus={notes.browse.prepare}
       />
       {query === '' ? null : (
-        <IconButton label="Clear the search" onClick={() => notes.browse.search('')}>
+        <IconButton label={t('Clear search')} onClick={() => notes.browse.search('')}>
           <X size={14} aria-hidden />
         </IconButton>
       )}
     </div>
   )
+}
+
+function foundText({ total: count, isComplete }: SearchAnswer, filter: Filter): string {
+  if (filter.kind === 'all') {
+    return isComplete
+      ? t('{count, plural, one {# note} other {# notes}}', { count })
+      : t('At least {count, plural, one {# note} other {# notes}}', { count })
+  }
+  const place = titleOf(filter)
+  return isComplete
+    ? t('{count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
+    : t('At least {count, plural, one {# note} other {# notes}} in “{place}”', { count, place })
 }
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */
@@ -105,22 +121,17 @@ function FoundWhere() {
   const { query, answered, filter, counted } = useStore(notes.browse)
   useStore(notes.searches)
   if (answered === '' || !isAsked(query)) return null
-  const { total, elsewhere, isComplete } = counted
-  const where = filter.kind === 'all' ? '' : ` in “${titleOf(filter)}”`
+  const { elsewhere } = counted
   return (
     <div className="found-where">
-      <span role="status">
-        {isComplete ? '' : 'At least '}
-        {count(total, 'note')}
-        {where}
-      </span>
+      <span role="status">{foundText(counted, filter)}</span>
       {elsewhere === 0 ? null : (
         <Button look="plain" onClick={() => notes.browse.show({ kind: 'all' })}>
-          {inFigures(elsewhere)} elsewhere: show all
+          {t('Show {count, number} more in all notes', { count: elsewhere })}
         </Button>
       )}
       {notes.searches.shown() === undefined ? (
-        <IconButton label="Save this search" onClick={() => notes.asked.set('save-search')}>
+        <IconButton label={t('Save this search')} onClick={() => notes.asked.set('save-search')}>
           <BookmarkPlus size={15} aria-hidden />
         </IconButton>
       ) : null}

@@ -1,11 +1,12 @@
 /** The orders of the list. Pinned notes come first in each. */
+import { currentLocale, msg } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { inListOrder } from '../../../src-shared/notes/list-order.ts'
 
 export const sortLabels = {
-  edited: 'Date edited',
-  created: 'Date created',
-  title: 'Title',
+  edited: msg('Date edited'),
+  created: msg('Date created'),
+  title: msg('Title'),
 } as const
 export type Sort = keyof typeof sortLabels
 
@@ -14,7 +15,8 @@ export function isSort(value: unknown): value is Sort {
 }
 
 /** Ignores case and accents, and puts "Part 2" before "Part 10". */
-export const byName = new Intl.Collator('en', { sensitivity: 'base', numeric: true }).compare
+export const byName = new Intl.Collator(currentLocale(), { sensitivity: 'base', numeric: true })
+  .compare
 
 type Compare = (a: NoteSummary, b: NoteSummary) => number
 

@@ -1,10 +1,10 @@
 import { useState } from 'react'
-import { notebookFault } from '../../../src-shared/notes/fields.ts'
-import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { useStore } from '../../ui/store.ts'
+import { notebookProblem, tagProblem } from '../name-problems.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { searchNameLengthMax } from './saved-searches.ts'
 
@@ -12,7 +12,7 @@ interface Naming {
   readonly title: string
   readonly label: string
   readonly name: string
-  readonly act: string
+  readonly act: 'save' | 'create' | 'rename'
   /** Makes the typed text a name. Absent: it is a path of a notebook or tag. */
   readonly clean?: (typed: string) => string
   readonly fault: (name: string) => string | null
@@ -32,37 +32,42 @@ function namingOf({ browse, organise, searches }: Notes, asked: string | null): 
   if (asked === 'save-search') {
     const old = searches.shown()
     return {
-      title: old === undefined ? 'Save this search' : 'Rename this saved search',
-      label: 'Name',
+      title: old === undefined ? t('Save this search') : t('Rename this saved search'),
+      label: t('Name'),
       name: old?.name ?? query.trim().slice(0, searchNameLengthMax),
-      act: old === undefined ? 'Save' : 'Rename',
+      act: old === undefined ? 'save' : 'rename',
       clean: (typed) => typed.trim(),
       fault: ({ length }) =>
         length > searchNameLengthMax
-          ? `A name has at most ${searchNameLengthMax} characters.`
+          ? t('Use {max, number} characters or fewer.', { max: searchNameLengthMax })
           : null,
       done: searches.save,
     }
   }
   const notebook = filter.kind === 'notebook' ? filter.notebook : ''
   const ofNotebook = {
-    label: 'Name, with / between notebooks in one another',
-    fault: notebookFault,
+    label: t('Name (use / to nest notebooks)'),
+    fault: notebookProblem,
   }
   if (asked === 'new-notebook') {
     const name = notebook === '' ? '' : `${notebook}/`
     const done = organise.addNotebook
-    return { title: 'New notebook', ...ofNotebook, name, act: 'Create', done }
+    return { title: t('New notebook'), ...ofNotebook, name, act: 'create', done }
   }
   if (asked === 'rename-notebook' && notebook !== '') {
     const done = (name: string) => void organise.renameNotebook(notebook, name)
-    return { title: 'Rename this notebook', ...ofNotebook, name: notebook, act: 'Rename', done }
+    return { title: t('Rename this notebook'), ...ofNotebook, name: notebook, act: 'rename', done }
   }
   if (asked === 'rename-tag' && filter.kind === 'tag') {
     const { tag } = filter
     const done = (name: string) => void organise.renameTag(tag, name)
-    const named = { title: 'Rename this tag', label: 'Name', name: tag, act: 'Rename' }
-    return { ...named, fault: tagFault, done }
+    const named = {
+      title: t('Rename this tag'),
+      label: t('Name'),
+      name: tag,
+      act: 'rename',
+    } as const
+    return { ...named, fault: tagProblem, done }
   }
   return null
 }
@@ -82,7 +87,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
   const [typed, setTyped] = useState(naming.name)
   const close = () => notes.asked.set(null)
   const name = (naming.clean ?? cleanPath)(typed)
-  const wrong = name === '' ? 'It needs a name.' : fault(name)
+  const wrong = name === '' ? t('Enter a name.') : fault(name)
   return (
     <Dialog title={title} onClose={close}>
       <form
@@ -90,7 +95,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
           event.preventDefault()
           if (wrong !== null) return
           close()
-          if (name !== naming.name || act !== 'Rename') done(name)
+          if (name !== naming.name || act !== 'rename') done(name)
         }}
       >
         <div className="dialog-body">
@@ -113,9 +118,9 @@ export function NameField({ naming }: { readonly naming: Naming }) {
           {typed === '' || wrong === null ? null : <p role="alert">{wrong}</p>}
         </div>
         <DialogActions>
-          <Button onClick={close}>Cancel</Button>
+          <Button onClick={close}>{t('Cancel')}</Button>
           <Button look="main" type="submit" blocked={wrong}>
-            {act}
+            {{ save: t('Save'), create: t('Create'), rename: t('Rename') }[act]}
           </Button>
         </DialogActions>
       </form>

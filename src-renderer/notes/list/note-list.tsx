@@ -1,8 +1,9 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
 import { isAsked, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
-import { count, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { useNotes } from '../notes.ts'
@@ -99,7 +100,14 @@ export function NoteList({ onChosen }: NoteListProps) {
       role="listbox"
       aria-multiselectable="true"
       tabIndex={0}
-      aria-label={isEarly ? titleOf(filter) : `${titleOf(filter)}, ${count(rows.length, 'note')}`}
+      aria-label={
+        isEarly
+          ? titleOf(filter)
+          : t('{place}, {count, plural, one {# note} other {# notes}}', {
+              place: titleOf(filter),
+              count: rows.length,
+            })
+      }
       aria-busy={isEarly}
       aria-activedescendant={at >= 0 ? rowId(current) : undefined}
       onKeyDown={move}
@@ -169,13 +177,13 @@ function target(key: string, at: number, rows: number): number | 'in' | null {
 export function titleOf(filter: Filter): string {
   switch (filter.kind) {
     case 'all':
-      return 'All notes'
+      return t('All notes')
     case 'pinned':
-      return 'Pinned'
+      return t('Pinned')
     case 'trash':
-      return 'Trash'
+      return t('Trash')
     case 'review':
-      return 'Edited on both'
+      return t('Conflicts')
     case 'notebook':
       return plainly(filter.notebook)
     case 'tag':
@@ -187,9 +195,9 @@ function FreshRow() {
   return (
     <div className="note-row is-current is-fresh" role="option" aria-selected="true" tabIndex={-1}>
       <span className="note-row-head">
-        <span className="note-row-title">New note</span>
+        <span className="note-row-title">{t('New note')}</span>
       </span>
-      <span className="note-row-preview">It is kept from the first letter on.</span>
+      <span className="note-row-preview">{t('No additional text')}</span>
     </div>
   )
 }
@@ -197,7 +205,7 @@ function FreshRow() {
 function Loading() {
   return (
     <div className="note-list is-loading" aria-busy="true">
-      <p className="unseen">Reading your notes.</p>
+      <p className="unseen">{t('Loading notes…')}</p>
       {['a', 'b', 'c', 'd', 'e'].map((key) => (
         <div key={key} className="note-row-ghost" />
       ))}
@@ -225,39 +233,50 @@ function Nothing({ filter, query, isSearching, found }: NothingProps) {
 }
 
 function foundNothing(
-  query: string,
+  typed: string,
   filter: Filter,
   found: SearchAnswer,
 ): readonly [string, string] {
-  const where = filter.kind === 'all' ? '' : ` in “${titleOf(filter)}”`
-  const what = 'Titles, texts, tags and notebooks were searched'
+  const query = typed.trim()
   if (!found.isComplete) {
     return [
-      `Nothing is found yet for “${query.trim()}”.`,
-      'It took too long to look at every note.',
+      t('No results yet for “{query}”', { query }),
+      t('The search took too long. Try a more specific search.'),
     ]
   }
-  if (found.elsewhere > 0) return [`No note${where} matches “${query.trim()}”.`, `${what}${where}.`]
-  const left = filter.kind === 'trash' ? '' : ' The trash was left out.'
-  return [`No note matches “${query.trim()}”.`, `${what}, of every note.${left}`]
+  if (found.elsewhere > 0) {
+    return [
+      t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
+      t('There are results in other notes.'),
+    ]
+  }
+  return [
+    t('No results for “{query}”', { query }),
+    filter.kind === 'trash'
+      ? t('Check the spelling or try other words.')
+      : t('Check the spelling or try other words. Notes in Trash aren’t searched.'),
+  ]
 }
 
 function emptyWords(filter: Filter): readonly [string, string] {
   switch (filter.kind) {
     case 'all':
-      return ['No notes yet.', 'Press New note, or drop a folder of Markdown here.']
+      return [t('No notes yet'), t('Create a note, or drop files here to import them.')]
     case 'pinned':
-      return ['Nothing is pinned.', 'Pin a note, and it stays at the top.']
+      return [t('No pinned notes'), t('Pin a note to keep it at the top of the list.')]
     case 'trash':
-      return ['The trash is empty.', 'What you throw away waits here until you say so.']
+      return [t('Trash is empty'), t('Deleted notes stay here until you empty Trash.')]
     case 'review':
-      return ['Nothing waits for a review.', 'What was edited on two devices apart is listed here.']
+      return [t('No conflicts'), t('Notes with conflicting edits from two devices appear here.')]
     case 'notebook':
       return [
-        `Nothing is in “${plainly(filter.notebook)}”.`,
-        'A new note that is begun here lies in it.',
+        t('No notes in “{notebook}”', { notebook: plainly(filter.notebook) }),
+        t('Create a note, or drag notes to this notebook.'),
       ]
     case 'tag':
-      return [`No note has the tag “${plainly(filter.tag)}”.`, 'Tags stand under a note’s title.']
+      return [
+        t('No notes tagged “{tag}”', { tag: plainly(filter.tag) }),
+        t('Add tags below a note’s title.'),
+      ]
   }
 }

@@ -1,6 +1,7 @@
 import { GitMerge, Pin } from 'lucide-react'
 import { type DragEvent, type MouseEvent, memo, type ReactNode } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { classes } from '../../ui/button.tsx'
 import { plainly } from '../../ui/number-format.ts'
@@ -66,12 +67,12 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
-          <Marked text={note.title === '' ? 'Empty note' : plainly(note.title)} words={words} />
+          <Marked text={note.title === '' ? t('Empty note') : plainly(note.title)} words={words} />
         </span>
         {note.reviews === 0 ? null : (
-          <GitMerge size={13} aria-label="Edited on both" className="note-row-pin" />
+          <GitMerge size={13} aria-label={t('Has conflicts')} className="note-row-pin" />
         )}
-        {note.pinned ? <Pin size={13} aria-label="Pinned" className="note-row-pin" /> : null}
+        {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
       </span>
       <span className="note-row-preview" dir="auto">
         <Marked text={plainly(hit?.excerpt || note.preview)} words={words} />
@@ -81,8 +82,8 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
           {relativeTime(time, now)}
         </time>
         {openOn === null ? null : (
-          <span className="note-row-open" title={`Open on ${openOn}`}>
-            Open on {openOn}
+          <span className="note-row-open" title={t('Open on {device}', { device: openOn })}>
+            {t('Open on {device}', { device: openOn })}
           </span>
         )}
         {'durability' in note ? <Badge note={note} now={now} /> : null}

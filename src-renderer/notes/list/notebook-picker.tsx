@@ -1,5 +1,6 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { count, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -26,22 +27,29 @@ export function NotebookPicker() {
     const known: PickerItem[] = found.map(({ name, notes: number }) => ({
       key: `${named}${name}`,
       label: plainly(name),
-      aside: lieIn.size === 1 && lieIn.has(name) ? 'It is here' : count(number, 'note'),
+      aside:
+        lieIn.size === 1 && lieIn.has(name)
+          ? t('Current notebook')
+          : t('{count, plural, one {# note} other {# notes}}', { count: number }),
     }))
     const out: PickerItem[] =
       (lieIn.size === 1 && lieIn.has(null)) || wanted !== ''
         ? []
-        : [{ key: noneKey, label: 'No notebook' }]
+        : [{ key: noneKey, label: t('No notebook') }]
     const isNew = wanted !== '' && !all.some(({ name }) => isSameName(name, wanted))
-    const made = { key: makeKey, label: `New notebook “${wanted}”`, aside: 'Create' }
+    const made = {
+      key: makeKey,
+      label: t('New notebook “{name}”', { name: wanted }),
+      aside: t('Create'),
+    }
     return [...known, ...out, ...(isNew ? [made] : [])]
   }
   return (
     <Picker
-      title="Move to a notebook"
-      placeholder="Notebook…"
+      title={t('Move to a notebook')}
+      placeholder={t('Notebook…')}
       choices={choices}
-      nothing={() => 'There is no notebook yet. Type a name for one.'}
+      nothing={() => t('No notebooks yet. Type a name to create one.')}
       onChoose={(key, typed) => void notes.organise.file(ids, chosen(key, typed))}
       onClose={() => notes.asked.set(null)}
     />

@@ -1,10 +1,10 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
-import type { Notices } from '../../ui/announce.ts'
-import { count } from '../../ui/number-format.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { NotesStore } from '../notes-store.ts'
@@ -51,15 +51,15 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const refused = edits.length === 0 ? null : await store.editAll(edits)
     if (refused !== null) return notices.say(refused)
     if (place !== undefined) browse.show(place)
-    notices.say(done, {
-      label: 'Undo',
-      run: () => {
+    notices.say(
+      done,
+      undoAction(() => {
         keep(names)
         if (place !== undefined) browse.show(was)
         if (before.length === 0) return
         void store.editAll(before).then((again) => again !== null && notices.say(again))
-      },
-    })
+      }),
+    )
   }
 
   const rename = async (change: NameChange): Promise<void> => {
@@ -80,7 +80,10 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         : await store.renameAll({ what, from: to, to: from })
       if (again !== null) notices.say(again)
     }
-    notices.say(`“${from}” is called “${to}” now.`, { label: 'Undo', run: () => void undo() })
+    notices.say(
+      t('Renamed “{from}” to “{to}”.', { from, to }),
+      undoAction(() => void undo()),
+    )
   }
 
   const moveNotebook = (from: string, to: string | null, done: string): Promise<void> => {
@@ -108,22 +111,34 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     pin: (ids) => {
       const notes = notesOf(ids)
       const pinned = !notes.every((note) => note.pinned)
-      const words = pinned ? 'Pinned to the top.' : 'Unpinned.'
+      const words = pinned ? t('Pinned to the top.') : t('Unpinned.')
       return act(
         notes.map(({ id }) => ({ id, pinned })),
         words,
       )
     },
     file: (ids, notebook) => {
-      const what = ids.length === 1 ? '' : ` ${count(ids.length, 'note')}`
-      const where = notebook === null ? 'out of the notebook' : `to “${notebook}”`
+      const count = ids.length
+      const done =
+        notebook === null
+          ? t(
+              '{count, plural, =1 {Moved out of the notebook.} other {Moved # notes out of the notebook.}}',
+              { count },
+            )
+          : t(
+              '{count, plural, =1 {Moved to “{notebook}”.} other {Moved # notes to “{notebook}”.}}',
+              { count, notebook },
+            )
       return act(
         ids.map((id) => ({ id, notebook })),
-        `Moved${what} ${where}.`,
+        done,
       )
     },
     setIcon: (id, icon) =>
-      act([{ id, icon }], icon === null ? 'Removed the icon.' : `Changed the icon to ${icon}.`),
+      act(
+        [{ id, icon }],
+        icon === null ? t('Removed the icon.') : t('Changed the icon to {icon}.', { icon }),
+      ),
     tag: (ids, tag, toggles) => {
       const notes = notesOf(ids)
       const has = (note: NoteSummary) => note.tags.some((other) => isSameName(other, tag))
@@ -131,9 +146,14 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       const edits = notes
         .filter((note) => isOff || !has(note))
         .map(({ id, tags }) => ({ id, tags: retagging(tags, tag, isOff ? null : tag) }))
-      const what = count(edits.length, 'note')
-      if (edits.length === 0) return Promise.resolve(notices.say(`It has “${tag}” already.`))
-      return act(edits, isOff ? `Took “${tag}” off ${what}.` : `Tagged ${what} with “${tag}”.`)
+      const count = edits.length
+      if (count === 0) return Promise.resolve(notices.say(t('Already tagged “{tag}”.', { tag })))
+      return act(
+        edits,
+        isOff
+          ? t('Removed “{tag}” from {count, plural, one {# note} other {# notes}}.', { tag, count })
+          : t('Tagged {count, plural, one {# note} other {# notes}} with “{tag}”.', { tag, count }),
+      )
     },
     addNotebook: (name) => {
       keep([...empty.get(), name])
@@ -142,7 +162,11 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     renameNotebook: (from, to) => rename({ what: 'notebook', from, to }),
     removeNotebook: (name) => {
       const above = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : null
-      return moveNotebook(name, above, `“${name}” is gone; its notes are where they can be found.`)
+      return moveNotebook(
+        name,
+        above,
+        t('Removed the notebook “{name}”. Its notes were kept.', { name }),
+      )
     },
     renameTag: (from, to) => rename({ what: 'tag', from, to }),
     removeTag: (tag) => {
@@ -152,8 +176,11 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
       )
       const done =
         inText.length === 0
-          ? `The tag “${tag}” is gone.`
-          : `“#${tag}” stays in the text of ${count(inText.length, 'note')}.`
+          ? t('Removed the tag “{tag}”.', { tag })
+          : t('“#{tag}” stays in the text of {count, plural, one {# note} other {# notes}}.', {
+              tag,
+              count: inText.length,
+            })
       return act(untagged(every(), tag), done, { kind: 'all' })
     },
   }

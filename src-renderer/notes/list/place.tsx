@@ -1,5 +1,6 @@
 import { ChevronRight, type LucideIcon } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useState } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { inFigures } from '../../ui/number-format.ts'
 
@@ -120,7 +121,7 @@ const PlaceLabel = memo(function PlaceLabel(props: PlaceLabelProps) {
       {isOpen === undefined ? (
         <Icon size={15} aria-hidden />
       ) : (
-        <span className="place-toggle" title={isOpen ? 'Collapse' : 'Expand'} aria-hidden>
+        <span className="place-toggle" title={isOpen ? t('Collapse') : t('Expand')} aria-hidden>
           <ChevronRight size={15} />
         </span>
       )}

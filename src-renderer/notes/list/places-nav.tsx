@@ -11,6 +11,7 @@ import {
 } from 'lucide-react'
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { notebookFault } from '../../../src-shared/notes/fields.ts'
 import { folded, isSameName } from '../../../src-shared/notes/scope.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
@@ -74,26 +75,26 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
   }
   const trash = forNotes((ids) => notes.trashAll(ids))
   return (
-    <nav className="places" aria-label="Notes">
+    <nav className="places" aria-label={t('Notes')}>
       <ul>
-        {item({ kind: 'all' }, { label: 'All notes', icon: NotebookText, number: places.all })}
-        {item({ kind: 'pinned' }, { label: 'Pinned', icon: Pin, number: places.pinned })}
+        {item({ kind: 'all' }, { label: t('All notes'), icon: NotebookText, number: places.all })}
+        {item({ kind: 'pinned' }, { label: t('Pinned'), icon: Pin, number: places.pinned })}
         {children}
-        <Place label="Files" icon={Paperclip} opensDialog onShow={showFiles} />
+        <Place label={t('Attachments')} icon={Paperclip} opensDialog onShow={showFiles} />
         {item(
           { kind: 'trash' },
-          { label: 'Trash', icon: Trash2, number: places.trash, target: trash },
+          { label: t('Trash'), icon: Trash2, number: places.trash, target: trash },
         )}
         {places.review === 0 && filter.kind !== 'review'
           ? null
           : item(
               { kind: 'review' },
-              { label: 'Edited on both', icon: GitMerge, number: places.review },
+              { label: t('Conflicts'), icon: GitMerge, number: places.review },
             )}
       </ul>
       {saved.length === 0 ? null : (
         <>
-          <Heading words="Saved searches" />
+          <Heading words={t('Saved searches')} />
           <ul>
             {saved.map((search) => (
               <Place
@@ -115,8 +116,8 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
           </ul>
         </>
       )}
-      <Heading words="Notebooks" target={into(null)}>
-        <IconButton label="Add a notebook" onClick={() => notes.asked.set('new-notebook')}>
+      <Heading words={t('Notebooks')} target={into(null)}>
+        <IconButton label={t('Add a notebook')} onClick={() => notes.asked.set('new-notebook')}>
           <Plus size={14} aria-hidden />
         </IconButton>
       </Heading>
@@ -131,11 +132,11 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
         })}
       </ul>
       {notebooks.length > 0 || phase === 'loading' ? null : (
-        <p className="places-none">None yet.</p>
+        <p className="places-none">{t('No notebooks yet')}</p>
       )}
       {places.tags.length === 0 ? null : (
         <>
-          <Heading words="Tags" />
+          <Heading words={t('Tags')} />
           <ul>
             {branches('tag', tagRowsOf(places)).map(({ path, ...row }) => {
               const target = forNotes((ids) => organise.tag(ids, path))
@@ -183,9 +184,11 @@ function useNotebookDrag(notebooks: readonly TreeRow[]) {
       const to = movedPath(from, parent)
       if (to === null) return
       const isTaken = notebooks.some(({ path }) => isSameName(path, to))
-      const wrong = isTaken ? `there is already a notebook “${to}”` : notebookFault(to)
-      if (wrong === null) void organise.renameNotebook(from, to)
-      else notices.say(`Not moved: ${wrong}.`)
+      if (isTaken)
+        return notices.say(t('Couldn’t move the notebook. “{name}” already exists.', { name: to }))
+      if (notebookFault(to) !== null)
+        return notices.say(t('Couldn’t move the notebook. Its full name would be too long.'))
+      void organise.renameNotebook(from, to)
     },
   })
   return { onDrag, into }

@@ -1,4 +1,5 @@
-import type { Notices } from '../../ui/announce.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { type Notices, undoAction } from '../../ui/announce.ts'
 import type { Readable } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored-list.ts'
 import { type Filter, sameFilter } from './browse.ts'
@@ -47,8 +48,8 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       const search = shown()
       if (search === undefined) return
       list.set(list.get().filter((each) => each !== search))
-      const undo = { label: 'Undo', run: () => list.set([...list.get(), search]) }
-      notices.say(`Removed the saved search “${search.name}”.`, undo)
+      const undo = undoAction(() => list.set([...list.get(), search]))
+      notices.say(t('Removed the saved search “{name}”.', { name: search.name }), undo)
     },
   }
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { pathRank } from '../../../src-shared/links/name-ranking.ts'
 import { unlessLost } from '../../bridge.ts'
@@ -81,14 +82,21 @@ export function Switcher({ onClose, onChosen }: SwitcherProps) {
   const choices = (typed: string): readonly PickerItem[] => {
     const found = named(typed)
     if (typed.trim() === '') return found
-    return [...found, { key: createKey, label: `New note “${typed.trim()}”`, aside: 'Create' }]
+    return [
+      ...found,
+      {
+        key: createKey,
+        label: t('New note “{title}”', { title: typed.trim() }),
+        aside: t('Create'),
+      },
+    ]
   }
   return (
     <Picker
-      title="Go to note"
-      placeholder="Go to note…"
+      title={t('Go to note')}
+      placeholder={t('Go to note…')}
       choices={choices}
-      nothing={() => 'No notes yet.'}
+      nothing={() => t('No notes yet')}
       onChoose={(key, typed, event) => {
         onChosen()
         if (key === createKey) notes.newNote(`# ${typed.trim()}\n\n`, whereFor(event))

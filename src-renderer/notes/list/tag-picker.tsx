@@ -1,8 +1,9 @@
-import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
-import { count, plainly } from '../../ui/number-format.ts'
+import { plainly } from '../../ui/number-format.ts'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
+import { tagProblem } from '../name-problems.ts'
 import { useNotes } from '../notes.ts'
 import { placesOf } from './browse.ts'
 
@@ -18,22 +19,26 @@ export function TagPicker() {
     const hasAll = (tag: string) =>
       ids.every((id) => byId.get(id)?.tags.some((other) => isSameName(other, tag)))
     const isNew = wanted !== '' && !known.some(({ tag }) => isSameName(tag, wanted))
-    const made = { key: wanted, label: `New tag “${wanted}”`, blocked: tagFault(wanted) }
+    const made = {
+      key: wanted,
+      label: t('New tag “{name}”', { name: wanted }),
+      blocked: tagProblem(wanted),
+    }
     return [
       ...found.map(({ tag }) => ({
         key: tag,
         label: `#${plainly(tag)}`,
-        aside: hasAll(tag) ? 'Take off' : '',
+        aside: hasAll(tag) ? t('Remove') : '',
       })),
       ...(isNew ? [made] : []),
     ]
   }
   return (
     <Picker
-      title={`Tag ${count(ids.length, 'note')}`}
-      placeholder="Tag…"
+      title={t('Tag {count, plural, one {# note} other {# notes}}', { count: ids.length })}
+      placeholder={t('Tag…')}
       choices={choices}
-      nothing={() => 'There is no tag yet. Type a name for one.'}
+      nothing={() => t('No tags yet. Type a name to create one.')}
       onChoose={(tag) => void notes.organise.tag(ids, tag, 'toggles')}
       onClose={() => notes.asked.set(null)}
     />

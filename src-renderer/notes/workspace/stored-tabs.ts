@@ -35,6 +35,13 @@ export function expectExtraWindow(id: NoteId): void {
   tryToStore(localStorage, expectedKey, id)
 }
 
+let wasPlainStart = false
+
+/** Whether this is the main window, newly opened and not for a certain note. */
+export function isPlainStart(): boolean {
+  return wasPlainStart
+}
+
 export function loadTabs(): Tabs {
   const named = noteInHash(location.hash)
   const isExpected = named !== null && localStorage.getItem(expectedKey) === named
@@ -50,6 +57,7 @@ export function loadTabs(): Tabs {
   watchMainWindow()
   if (own !== null) return own
   if (roleOfWindow() !== 'main') return singleTab(emptyPage)
+  wasPlainStart = named === null || named === openNoteOf(last)
   return last ?? singleTab(parsePage({ kind: 'note', id: localStorage.getItem(lastNoteKey) }))
 }
 

@@ -304,6 +304,7 @@ function usualAnswers(main: FakeMain): {
     'devices/consequences': () => main.consequences,
     'devices/remove': () => ok(null),
     'devices/recovering': () => main.drastic,
+    'backups/list': () => [],
     'devices/recover': () => ok({ backup: '/home/ann/.config/Quire/old/before-recovery-11' }),
     'devices/erasing': () => main.drastic,
     'devices/erase': () => ok(null),

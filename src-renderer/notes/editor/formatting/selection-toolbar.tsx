@@ -6,6 +6,7 @@ import { createRoot, type Root } from 'react-dom/client'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isWithin } from './context.ts'
 import { ToolbarButtons } from './toolbar-buttons.tsx'
+import { hidesToolbar } from './toolbar-setting.ts'
 import './selection-toolbar.css'
 
 const restMs = 280
@@ -72,7 +73,7 @@ class SelectionToolbar {
   #show(): void {
     const view = this.#view
     const { from, to } = view.state.selection.main
-    const isWanted = this.#isChosen && !this.#isPressed && view.hasFocus
+    const isWanted = this.#isChosen && !this.#isPressed && view.hasFocus && !hidesToolbar.get()
     const isVisualMode = view.scrollDOM.classList.contains('cm-vimMode')
     if (!isWanted || isVisualMode || isWithin(view.state, from, unformatted)) return this.#hide()
     const [start, end] = [view.coordsAtPos(from, 1), view.coordsAtPos(to, -1)]

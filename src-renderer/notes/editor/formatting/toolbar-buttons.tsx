@@ -15,8 +15,9 @@ import {
   TextQuote,
 } from 'lucide-react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { type CommandId, shortcutOf } from '../../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../../ui/button.tsx'
-import { shownKeys } from '../../../ui/keys.ts'
+import { type DefaultShortcut, shownShortcut } from '../../../ui/changed-shortcuts.ts'
 import { makeLink, toggleMark } from '../markdown-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
@@ -25,12 +26,18 @@ import { isWithin } from './context.ts'
 interface Tool {
   readonly label: string
   readonly Icon: LucideIcon
-  readonly keys?: string
+  readonly keys: DefaultShortcut
   readonly run: StateCommand
   readonly isOn?: (state: EditorState) => boolean
 }
 
-function span(label: string, Icon: LucideIcon, mark: string, node: string, keys?: string): Tool {
+function span(
+  label: string,
+  Icon: LucideIcon,
+  mark: string,
+  node: string,
+  keys: DefaultShortcut,
+): Tool {
   const name = new RegExp(`^${node}$`)
   const isOn = (state: EditorState) => {
     const { from, to } = state.selection.main
@@ -39,27 +46,38 @@ function span(label: string, Icon: LucideIcon, mark: string, node: string, keys?
   return { label, Icon, keys, run: toggleMark(mark), isOn }
 }
 
-function line(label: string, Icon: LucideIcon, kind: LineKind): Tool {
+function line(label: string, Icon: LucideIcon, kind: LineKind, command: CommandId): Tool {
   const isOn = ({ doc, selection }: EditorState) =>
     isLineKind(doc.lineAt(selection.main.from), kind)
-  return { label, Icon, run: setLineKind(kind), isOn }
+  return { label, Icon, keys: shortcutOf(command), run: setLineKind(kind), isOn }
 }
 
 const spanTools: readonly Tool[] = [
-  span(t('Bold'), Bold, '**', 'StrongEmphasis', 'CmdOrCtrl+B'),
-  span(t('Italic'), Italic, '*', 'Emphasis', 'CmdOrCtrl+I'),
-  span(t('Strikethrough'), Strikethrough, '~~', 'Strikethrough'),
-  span(t('Highlight'), Highlighter, '==', 'Highlight'),
-  span(t('Code'), Code, '`', 'InlineCode'),
-  { label: t('Link'), Icon: Link, keys: 'CmdOrCtrl+K', run: makeLink },
+  span(t('Bold'), Bold, '**', 'StrongEmphasis', shortcutOf('format.bold')),
+  span(t('Italic'), Italic, '*', 'Emphasis', shortcutOf('format.italic')),
+  span(
+    t('Strikethrough'),
+    Strikethrough,
+    '~~',
+    'Strikethrough',
+    shortcutOf('format.strikethrough'),
+  ),
+  span(t('Highlight'), Highlighter, '==', 'Highlight', shortcutOf('format.highlight')),
+  span(t('Code'), Code, '`', 'InlineCode', shortcutOf('format.code')),
+  {
+    label: t('Link'),
+    Icon: Link,
+    keys: { id: 'editor.link-selection', keys: 'CmdOrCtrl+K' },
+    run: makeLink,
+  },
 ]
 
 const lineTools: readonly Tool[] = [
-  line(t('Heading 1'), Heading1, 'h1'),
-  line(t('Heading 2'), Heading2, 'h2'),
-  line(t('Bulleted list'), List, 'bullet'),
-  line(t('Checklist'), ListChecks, 'task'),
-  line(t('Quote'), TextQuote, 'quote'),
+  line(t('Heading 1'), Heading1, 'h1', 'format.h1'),
+  line(t('Heading 2'), Heading2, 'h2', 'format.h2'),
+  line(t('Bulleted list'), List, 'bullet', 'format.bullets'),
+  line(t('Checklist'), ListChecks, 'task', 'format.checklist'),
+  line(t('Quote'), TextQuote, 'quote', 'format.quote'),
 ]
 
 /** Not in the tab order: each button is also a command of the palette and the menu. */
@@ -69,7 +87,7 @@ export function ToolbarButtons({ view }: { readonly view: EditorView }) {
     <IconButton
       key={label}
       label={label}
-      keys={keys === undefined ? null : shownKeys(keys)}
+      keys={shownShortcut(keys)}
       pressed={isOn?.(state)}
       tabIndex={-1}
       onClick={() => run(view)}

@@ -10,6 +10,9 @@ const editingKey = 'quire.editing'
 /** In `sessionStorage`, so that a new window is ready for typing. */
 const readingKey = 'quire.reading'
 
+/** In `localStorage`: a new window starts in the reading view. */
+const readingFirstKey = 'quire.reading-first'
+
 /** Fired at the editor's element. */
 export const modeChangeEvent = 'modechange'
 
@@ -25,10 +28,25 @@ function show(view: EditorView, mode: EditorMode): void {
   view.dom.dispatchEvent(new Event(modeChangeEvent))
 }
 
-function choose(view: EditorView, mode: EditorMode): void {
+function remember(mode: EditorMode): void {
   tryToStore(sessionStorage, readingKey, String(mode === 'reading'))
   if (mode !== 'reading') tryToStore(localStorage, editingKey, mode)
+}
+
+function choose(view: EditorView, mode: EditorMode): void {
+  remember(mode)
   show(view, mode)
+}
+
+export function defaultMode(): EditorMode {
+  return localStorage.getItem(readingFirstKey) === 'true' ? 'reading' : editingMode()
+}
+
+/** Also switches the editors that are open, except an empty one to reading. */
+export function setDefaultMode(mode: EditorMode, views: readonly EditorView[]): void {
+  tryToStore(localStorage, readingFirstKey, String(mode === 'reading'))
+  remember(mode)
+  for (const view of views) if (mode !== 'reading' || view.state.doc.length > 0) show(view, mode)
 }
 
 export function toggleReading(view: EditorView): void {
@@ -44,7 +62,8 @@ const rememberedMode = ViewPlugin.define((view) => {
     if (!view.dom.isConnected) return
     // There is nothing to read in a new note.
     const isNew = noteOf(view.state) === null || view.state.doc.length === 0
-    const isReading = !isNew && sessionStorage.getItem(readingKey) === 'true'
+    const reading = sessionStorage.getItem(readingKey) ?? localStorage.getItem(readingFirstKey)
+    const isReading = !isNew && reading === 'true'
     show(view, isReading ? 'reading' : editingMode())
   })
   return {}

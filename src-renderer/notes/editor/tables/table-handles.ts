@@ -2,28 +2,24 @@
 
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { isApple, shownKeys } from '../../../ui/keys.ts'
+import { shownShortcut } from '../../../ui/changed-shortcuts.ts'
+import { isApple } from '../../../ui/keys.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
 import { cellElement } from './cell-geometry.ts'
 import { activeCell } from './find-table.ts'
-import { keyOn, type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
+import { type TableCommand, tableCommand, tableCommands } from './table-commands.ts'
 import { addColumn, addRowBelow } from './table-edits.ts'
 import { pointAtCell } from './table-pointer.ts'
+import { tableShortcut } from './table-shortcuts.ts'
 
 type Point = { readonly x: number; readonly y: number }
-
-function keysOf({ key }: TableCommand): string | null {
-  if (key === null) return null
-  const parts = keyOn(key, isApple()).replace('Arrow', '').split('-')
-  return shownKeys(parts.map((part) => (part.length === 1 ? part.toUpperCase() : part)).join('+'))
-}
 
 function openMenu(view: EditorView, at: Point, ...groups: TableCommand['group'][]): void {
   const listed = tableCommands.filter(({ group }) => groups.length === 0 || groups.includes(group))
   const items = listed.map((command, index) => ({
     key: command.label,
     label: command.label,
-    keys: keysOf(command),
+    keys: shownShortcut(tableShortcut(command, isApple())),
     startsGroup: index > 0 && listed[index - 1]?.group !== command.group,
   }))
   // The frame stays, to show which cell the menu is about.

@@ -1,0 +1,25 @@
+import { MonitorSmartphone, Upload } from 'lucide-react'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { CommandId } from '../../src-shared/ipc/commands.ts'
+import { useNotes } from '../notes/notes.ts'
+import { Button } from '../ui/button.tsx'
+import { useSelected } from '../ui/store.ts'
+import './first-run.css'
+
+/** Two ways to bring notes in, offered until there is a first note. */
+export function FirstRun({ run }: { readonly run: (command: CommandId) => void }) {
+  const { store } = useNotes()
+  const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
+  if (!isEmpty) return null
+  return (
+    <div className="first-run">
+      <p>{t('Already have notes somewhere else?')}</p>
+      <Button look="quiet" onClick={() => run('files.import')}>
+        <Upload size={15} aria-hidden /> {t('Import notes')}
+      </Button>
+      <Button look="quiet" onClick={() => run('devices.add')}>
+        <MonitorSmartphone size={15} aria-hidden /> {t('Add a device')}
+      </Button>
+    </div>
+  )
+}

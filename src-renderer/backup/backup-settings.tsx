@@ -1,0 +1,139 @@
+import { useEffect, useState } from 'react'
+import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { errorText, fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { BackupInfo, BackupStatus } from '../../src-shared/ipc/backup-calls.ts'
+import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import { unlessLost, type WindowBridge } from '../bridge.ts'
+import { Button, classes } from '../ui/button.tsx'
+import { useNow } from '../ui/time.ts'
+import { backupTime, summaryOf } from './backup-time.ts'
+import { FolderField } from './folder-field.tsx'
+import { RestoreNotes } from './restore-notes.tsx'
+import './backup.css'
+
+interface BackupSettingsProps {
+  readonly bridge: WindowBridge
+  readonly status: BackupStatus
+}
+
+export function BackupSettings({ bridge, status }: BackupSettingsProps) {
+  const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
+  const [backups, setBackups] = useState<readonly BackupInfo[]>([])
+  const [restoring, setRestoring] = useState<BackupInfo | null>(null)
+  const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
+  const now = useNow()
+  const path = folder.trim()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each backup or verification changes the list.
+  useEffect(() => {
+    let isCurrent = true
+    bridge
+      .call('backups/list', { folder: path === '' ? null : path })
+      .then((found) => isCurrent && setBackups(found), unlessLost)
+    return () => {
+      isCurrent = false
+    }
+  }, [bridge, path, status.verifiedAt, result])
+
+  const run = (
+    call: Promise<Outcome<unknown, Refusal>>,
+    busy: string | null,
+    done: string | null,
+  ): void => {
+    const say = (text: string | null) => setResult(text === null ? null : { text, isError: false })
+    say(busy)
+    call.then(
+      (outcome) =>
+        outcome.ok ? say(done) : setResult({ text: errorText(outcome.error), isError: true }),
+      unlessLost,
+    )
+  }
+
+  if (restoring !== null) {
+    return <RestoreNotes bridge={bridge} backup={restoring} onBack={() => setRestoring(null)} />
+  }
+  const summary = summaryOf(status, now)
+  const noFolder = path === '' ? t('Choose a folder first.') : null
+  const isScheduled = status.folder !== null && (status.folder === path || path === '')
+  const message =
+    result ?? (status.error === null ? null : { text: fieldText(status, 'error'), isError: true })
+  return (
+    <div className="backups">
+      <p className={classes('backup-summary', summary.needsAttention && 'attention')} role="status">
+        {summary.text}
+      </p>
+      <p>
+        {t(
+          'A backup contains your notes, their version history and attachments. Quire verifies each backup with a test restore.',
+        )}
+      </p>
+      <FolderField label={t('Backup folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <div className="backup-actions">
+        <Button
+          look={isScheduled ? 'plain' : 'main'}
+          blocked={isScheduled ? null : noFolder}
+          onClick={() =>
+            run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }), null, null)
+          }
+        >
+          {isScheduled ? t('Turn off daily backups') : t('Back up daily')}
+        </Button>
+        <Button
+          blocked={status.isRunning ? t('A backup is running.') : noFolder}
+          onClick={() => run(bridge.call('backups/create', { folder: path }), null, null)}
+        >
+          {t('Back up now')}
+        </Button>
+      </div>
+      <p className={classes('backup-message', message?.isError && 'attention')} role="status">
+        {message?.text}
+      </p>
+      {backups.length === 0 ? null : (
+        <ul className="backup-list" aria-label={t('Backups')}>
+          {backups.map((backup) => (
+            <li key={backup.path}>
+              <div>
+                <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
+                <span className={classes('backup-detail', !backup.verified && 'attention')}>
+                  {detailOf(backup)}
+                </span>
+              </div>
+              <Button
+                look="quiet"
+                onClick={() =>
+                  run(
+                    bridge.call('backups/verify', { path: backup.path }),
+                    t('Verifying…'),
+                    t('This backup is intact.'),
+                  )
+                }
+              >
+                {t('Verify')}
+              </Button>
+              <Button look="quiet" onClick={() => setRestoring(backup)}>
+                {t('Restore…')}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  )
+}
+
+function detailOf({ verified, notes, device, missingFiles }: BackupInfo): string {
+  if (!verified) return t('Damaged')
+  const missing =
+    missingFiles === 0
+      ? []
+      : [
+          t('{count, plural, one {# attachment} other {# attachments}} missing', {
+            count: missingFiles,
+          }),
+        ]
+  return [
+    t('{count, plural, one {# note} other {# notes}}', { count: notes }),
+    ...missing,
+    device,
+  ].join(' · ')
+}

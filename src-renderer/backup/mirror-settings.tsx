@@ -1,0 +1,71 @@
+import { useState } from 'react'
+import { errorText, fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
+import { unlessLost, type WindowBridge } from '../bridge.ts'
+import { Button, classes } from '../ui/button.tsx'
+import { FolderField } from './folder-field.tsx'
+import './backup.css'
+
+interface MirrorSettingsProps {
+  readonly bridge: WindowBridge
+  readonly status: MirrorStatus | null
+}
+
+export function MirrorSettings({ bridge, status }: MirrorSettingsProps) {
+  const [folder, setFolder] = useState(status?.folder ?? '')
+  const [rejection, setRejection] = useState<string | null>(null)
+  const path = folder.trim()
+  const isOn = status !== null && (path === status.folder || path === '')
+  const error = rejection ?? (status && fieldText(status, 'error'))
+  const choose = (): void => {
+    bridge
+      .call('mirror/choose', { folder: isOn ? null : path })
+      .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
+  }
+  return (
+    <div className="backups">
+      <p className={classes('backup-summary', Boolean(status?.error) && 'attention')} role="status">
+        {summaryOf(status)}
+      </p>
+      <p>
+        {t(
+          'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
+        )}
+      </p>
+      <FolderField label={t('Mirror folder')} value={folder} bridge={bridge} onChange={setFolder} />
+      <div className="backup-actions">
+        <Button
+          look={isOn ? 'plain' : 'main'}
+          blocked={isOn || path !== '' ? null : t('Choose a folder first.')}
+          onClick={choose}
+        >
+          {isOn ? t('Stop mirroring') : t('Start mirroring')}
+        </Button>
+      </div>
+      <p className="backup-message attention" role="status">
+        {error}
+      </p>
+      {status === null || status.skipped.length === 0 ? null : (
+        <ul className="backup-list" aria-label={t('Skipped files')}>
+          {status.skipped.map((file) => (
+            <li key={file.path}>
+              <div>
+                <bdi>{file.path}</bdi>
+                <span className="backup-detail">
+                  {t('Skipped: {reason}', { reason: fieldText(file, 'reason') })}
+                </span>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  )
+}
+
+function summaryOf(status: MirrorStatus | null): string {
+  if (status === null) return t('Mirroring is off')
+  if (status.error !== null) return t('The mirror is paused')
+  return status.isUpToDate ? t('The mirror is up to date') : t('Updating the mirror…')
+}

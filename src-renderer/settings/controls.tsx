@@ -1,0 +1,61 @@
+import { useId } from 'react'
+
+interface ChoicesProps<T extends string> {
+  readonly legend: string
+  /** The label of each value. */
+  readonly options: Readonly<Record<T, string>>
+  readonly value: T
+  readonly onChange: (value: T) => void
+}
+
+/** Radio buttons drawn as a row of tiles. */
+export function Choices<T extends string>({ legend, options, value, onChange }: ChoicesProps<T>) {
+  const name = useId()
+  return (
+    <fieldset className="choices">
+      <legend>{legend}</legend>
+      <div className="choices-line">
+        {(Object.keys(options) as T[]).map((key) => (
+          <label key={key} className={`choice choice-${key}`}>
+            <input
+              type="radio"
+              name={name}
+              checked={key === value}
+              onChange={() => onChange(key)}
+            />
+            <span>{options[key]}</span>
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  )
+}
+
+interface ToggleProps {
+  readonly label: string
+  readonly hint?: string
+  readonly isOn: boolean
+  readonly onChange: (isOn: boolean) => void
+}
+
+export function Toggle({ label, hint, isOn, onChange }: ToggleProps) {
+  const id = useId()
+  return (
+    <div className="setting">
+      <div>
+        <label htmlFor={id}>{label}</label>
+        {hint === undefined ? null : <p id={`${id}-hint`}>{hint}</p>}
+      </div>
+      <input
+        id={id}
+        className="toggle"
+        type="checkbox"
+        role="switch"
+        checked={isOn}
+        aria-checked={isOn}
+        aria-describedby={hint === undefined ? undefined : `${id}-hint`}
+        onChange={(event) => onChange(event.target.checked)}
+      />
+    </div>
+  )
+}

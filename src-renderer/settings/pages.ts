@@ -1,0 +1,8 @@
+export type SettingsPage =
+  | 'appearance'
+  | 'editor'
+  | 'language'
+  | 'shortcuts'
+  | 'backups'
+  | 'mirror'
+  | 'desktop'

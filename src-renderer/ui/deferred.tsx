@@ -1,0 +1,24 @@
+import { type ComponentType, useEffect } from 'react'
+import { createStore, useStore } from './store.ts'
+
+const loaders: (() => void)[] = []
+
+/** A component whose code is not part of the start. Unlike `lazy`, it renders at once when loaded, and retries a failed load. */
+export function deferred<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): ComponentType<Props> {
+  const loaded = createStore<ComponentType<Props> | null>(null)
+  // Only a lost connection makes it fail, and the window already shows that.
+  const start = (): void => void load().then(loaded.set, () => undefined)
+  loaders.push(start)
+  return function Deferred(props) {
+    const Loaded = useStore(loaded)
+    useEffect(start, [])
+    return Loaded === null ? null : <Loaded {...props} />
+  }
+}
+
+/** Call after the first render, so that the components are there before they are needed. */
+export function loadDeferred(): void {
+  for (const start of loaders) start()
+}

@@ -1,0 +1,35 @@
+import { type ReactNode, useState } from 'react'
+import { IconButton } from './button.tsx'
+import { Menu, type MenuProps } from './menu.tsx'
+
+interface MenuButtonProps extends Pick<MenuProps, 'items' | 'onChoose'> {
+  readonly label: string
+  readonly heading?: string
+  /** The icon. */
+  readonly children: ReactNode
+}
+
+export function MenuButton({ label, heading, items, onChoose, children }: MenuButtonProps) {
+  const [at, setAt] = useState<DOMRect | null>(null)
+  return (
+    <>
+      <IconButton
+        label={label}
+        aria-haspopup="menu"
+        aria-expanded={at !== null}
+        onClick={({ currentTarget }) => setAt(currentTarget.getBoundingClientRect())}
+      >
+        {children}
+      </IconButton>
+      {at === null ? null : (
+        <Menu
+          label={heading ?? null}
+          at={at}
+          items={items}
+          onChoose={onChoose}
+          onClose={() => setAt(null)}
+        />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,74 @@
+import { Menu } from '@base-ui/react/menu'
+import { Check } from 'lucide-react'
+import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
+import type { MenuProps } from './menu.tsx'
+
+function focusFirstItem(popup: HTMLElement | null): void {
+  popup?.querySelector<HTMLElement>('.menu-item')?.focus({ preventScroll: true })
+}
+
+export function MenuPopup({ label, at, items, onChoose, onClose }: MenuProps) {
+  const [container, setContainer] = useState<HTMLElement | null>(null)
+  const anchor = useMemo(() => ({ getBoundingClientRect: () => DOMRect.fromRect(at) }), [at])
+  // The focus moves in and out at once, not a frame later, so that the next key is never lost.
+  useLayoutEffect(() => {
+    const before = document.activeElement
+    return () => {
+      if (before instanceof HTMLElement && before.isConnected) before.focus()
+    }
+  }, [])
+  return (
+    <div ref={setContainer} className="menu-host">
+      <Menu.Root open modal={false} onOpenChange={(isOpen) => isOpen || onClose()}>
+        <Menu.Portal container={container}>
+          <Menu.Positioner
+            className="menu-place"
+            anchor={anchor}
+            align="start"
+            positionMethod="fixed"
+          >
+            <Menu.Popup
+              ref={focusFirstItem}
+              className="menu"
+              aria-label={label ?? t('Actions')}
+              finalFocus={false}
+              onKeyDown={(event) => {
+                if (event.key !== 'Tab' && event.key !== 'Escape') return
+                event.preventDefault()
+                event.stopPropagation()
+                onClose()
+              }}
+            >
+              {label === null ? null : (
+                <p className="menu-label" aria-hidden="true">
+                  {label}
+                </p>
+              )}
+              {items.map((item) => (
+                <Fragment key={item.key}>
+                  {item.startsGroup ? <Menu.Separator className="menu-separator" /> : null}
+                  <Menu.Item
+                    className="menu-item"
+                    closeOnClick={false}
+                    {...(item.isChecked === undefined
+                      ? {}
+                      : { role: 'menuitemradio', 'aria-checked': item.isChecked })}
+                    onClick={() => {
+                      onClose()
+                      onChoose(item.key)
+                    }}
+                  >
+                    {item.label}
+                    {item.isChecked ? <Check size={15} aria-hidden /> : null}
+                    {item.keys === null ? null : <kbd>{item.keys}</kbd>}
+                  </Menu.Item>
+                </Fragment>
+              ))}
+            </Menu.Popup>
+          </Menu.Positioner>
+        </Menu.Portal>
+      </Menu.Root>
+    </div>
+  )
+}

@@ -1,0 +1,57 @@
+import type { Page } from '@playwright/test'
+import { fill, reveal, type State } from './state-acts.ts'
+import { groups } from './support/worlds.ts'
+
+/** By position, so that it works in every language. */
+const pages = ['appearance', 'editor', 'language', 'shortcuts', 'backups', 'mirror'] as const
+
+export async function openSettings(page: Page, name: (typeof pages)[number]): Promise<void> {
+  await page.keyboard.press('Control+,')
+  await page.getByRole('dialog').getByRole('tab').nth(pages.indexOf(name)).click()
+}
+
+const backup = {
+  folder: '/media/ann/USB/Quire',
+  lastFolder: null,
+  isRunning: false,
+  verifiedAt: new Date().toISOString(),
+  error: null,
+  isOverdue: false,
+}
+
+export const settingsStates: readonly State[] = [
+  ...pages.map((name) => ({
+    name: `settings-${name}`,
+    set: fill,
+    group: { ...groups.allHere, backup },
+    go: (page: Page) => openSettings(page, name),
+  })),
+  {
+    name: 'settings-shortcut-conflict',
+    set: fill,
+    go: async (page) => {
+      await openSettings(page, 'shortcuts')
+      await page.locator('.shortcut-keys').first().click()
+      await page.keyboard.press('Control+k')
+      await page.locator('.shortcut-problem').waitFor()
+    },
+  },
+  {
+    name: 'import-start',
+    group: groups.firstRun,
+    isEmpty: true,
+    go: async (page) => {
+      await page.locator('.first-run button').first().click()
+      await page.getByRole('dialog').waitFor()
+    },
+  },
+  {
+    name: 'import-menu',
+    set: fill,
+    go: async (page) => {
+      await reveal(page, 'sidebar')
+      await page.locator('.sidebar-foot [aria-haspopup="menu"]').click()
+      await page.getByRole('menu').waitFor()
+    },
+  },
+]

@@ -1,0 +1,227 @@
+import AxeBuilder from '@axe-core/playwright'
+import { expect, type Page, test } from '@playwright/test'
+import { openSettings } from './settings-states.ts'
+import { command } from './state-acts.ts'
+import { type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { Devices } from './support/real-members.ts'
+import { groups } from './support/worlds.ts'
+
+let main: FakeMain
+let errors: string[] = []
+const devices = new Devices()
+
+test.beforeEach(async ({ page }) => {
+  main = await startFakeMain(groups.allHere)
+  errors = []
+  page.on('pageerror', (error) => errors.push(String(error)))
+  page.on('console', (message) => {
+    if (message.text().includes('Content Security Policy')) errors.push(message.text())
+  })
+})
+
+test.afterEach(async () => {
+  await main.close()
+  await devices.end()
+  expect(errors).toEqual([])
+})
+
+const text = (page: Page) => page.locator('.cm-content')
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const noteText = () => [...main.notes.all.values()][0]?.text.toString()
+
+async function press(page: Page, ...keys: string[]) {
+  for (const key of keys) await page.keyboard.press(key)
+}
+
+async function openWith(page: Page, body: string) {
+  main.notes.add({ body })
+  await page.goto(main.open)
+  await text(page).click()
+}
+
+async function record(page: Page, name: string, keys: string) {
+  await page.getByRole('button', { name: `Change shortcut for “${name}”` }).click()
+  await press(page, keys)
+}
+
+test('the first screen offers import and devices until there is a note', async ({ page }) => {
+  main.setStatus(groups.firstRun)
+  await page.goto(main.open)
+  await expect(text(page)).toBeFocused()
+  const offer = page.locator('.first-run')
+  await offer.getByRole('button', { name: 'Import notes' }).click()
+  const chooser = page.waitForEvent('filechooser')
+  await button(page, 'Choose a folder…').click()
+  expect(await (await chooser).element().getAttribute('aria-label')).toBe('Folder to import')
+  await offer.getByRole('button', { name: 'Add a device' }).click()
+  await expect(page.locator('.by-address input')).toBeFocused()
+  await press(page, 'Alt+n')
+  await expect(text(page)).toBeFocused()
+  await page.keyboard.type('Milk')
+  await expect.poll(noteText).toBe('Milk')
+  await expect(offer).toBeHidden()
+})
+
+test('commands open their page of Settings, and the palette skips disabled ones', async ({
+  page,
+}) => {
+  await openWith(page, 'Milk')
+  for (const name of ['Appearance', 'Language', 'Keyboard shortcuts', 'Backups', 'Mirror']) {
+    await command(page, name)
+    await expect(page.getByRole('tab', { name, selected: true })).toBeFocused()
+    await press(page, 'Escape')
+    await expect(text(page)).toBeFocused()
+  }
+  await press(page, 'Control+k')
+  const selected = page.getByRole('dialog').getByRole('option', { selected: true })
+  await page.keyboard.type('tab')
+  await expect(selected).toContainText('New tab')
+  await page.getByRole('combobox').fill('close tab')
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(
+    'Only one tab is open.',
+  )
+  await expect(selected).toHaveCount(0)
+})
+
+test('changed, removed and reset shortcuts apply in the window and the editor', async ({
+  page,
+}) => {
+  await openWith(page, 'Milk')
+  await openSettings(page, 'shortcuts')
+  await record(page, 'Bold', 'j')
+  await expect(page.getByRole('alert')).toContainText('Include Ctrl or Alt')
+  await press(page, 'Control+c')
+  await expect(page.getByRole('alert')).toHaveText('Ctrl+C is reserved for “Copy”. Try other keys.')
+  await press(page, 'Control+i')
+  await expect(page.getByRole('alert')).toHaveText('Ctrl+I is already used by “Italic”.')
+  await button(page, 'Reassign').click()
+  await expect(button(page, 'Change shortcut for “Italic”: Not set')).toBeVisible()
+  await record(page, 'Redo', 'F4')
+  await record(page, 'Pin or unpin', 'Control+Alt+j')
+  await record(page, 'Add row below', 'F8')
+  await record(page, 'Undo', 'Escape')
+  await button(page, 'Remove shortcut for “Find in this note”').click()
+  await page.getByRole('searchbox', { name: 'Search shortcuts' }).fill('ctrl+alt+j')
+  await expect(page.locator('.shortcut-name')).toHaveText(['Pin or unpin'])
+
+  await page.reload()
+  await text(page).click()
+  await press(page, 'Control+a', 'Control+b', 'Control+f', 'Control+d', 'Control+i')
+  await expect.poll(noteText).toBe('**Milk**')
+  await expect(page.locator('.cm-panels')).toHaveCount(0)
+  await expect(button(page, 'Bold')).toHaveAttribute('title', /Ctrl\+I$/)
+  await press(page, 'Control+z')
+  await expect.poll(noteText).toBe('Milk')
+  await press(page, 'F4')
+  await expect.poll(noteText).toBe('**Milk**')
+  await press(page, 'Control+Alt+j')
+  await expect(button(page, 'Unpin')).toHaveAttribute('title', /Ctrl\+Alt\+J$/)
+  await page.getByRole('option').click({ button: 'right' })
+  await expect(page.getByRole('menuitem', { name: 'Pin or unpin' })).toContainText('Ctrl+Alt+J')
+  await press(page, 'Escape', 'Control+k')
+  await expect(page.getByRole('option', { name: 'Pin or unpin' })).toContainText('Ctrl+Alt+J')
+  await press(page, 'Escape')
+  await text(page).click()
+  await press(page, 'End', 'Enter', 'Enter')
+  await command(page, 'Insert table')
+  const rows = () => noteText()?.match(/^\|/gm)?.length ?? 0
+  await expect.poll(rows).toBeGreaterThan(1)
+  const before = rows()
+  await press(page, 'Alt+Shift+ArrowDown', 'F8')
+  await page.keyboard.type('x')
+  await expect.poll(noteText).toContain('x')
+  expect(rows()).toBe(before + 1)
+
+  await openSettings(page, 'shortcuts')
+  await button(page, 'Reset shortcut for “Redo”').click()
+  await expect(button(page, 'Change shortcut for “Redo”: Ctrl+Shift+Z')).toBeFocused()
+  await button(page, 'Reset all…').click()
+  await press(page, 'Escape')
+  await button(page, 'Reset all…').click()
+  await button(page, 'Reset all').click()
+  await expect(button(page, 'Change shortcut for “Italic”: Ctrl+I')).toBeVisible()
+  await press(page, 'Escape', 'Control+d')
+  await expect(page.getByRole('button', { name: 'Unpin', exact: true })).toBeHidden()
+})
+
+test('editor settings apply at once and at the next start', async ({ page, context }) => {
+  const { open } = await devices.start('Laptop')
+  await page.goto(open)
+  await text(page).click()
+  await page.keyboard.type('**Milk** and eggs')
+  await expect(text(page)).toHaveText('Milk and eggs')
+  await openSettings(page, 'editor')
+  await page.getByLabel('Source mode').check()
+  await expect(text(page)).toHaveText('**Milk** and eggs')
+  await page.getByLabel('Open today’s note at startup').check()
+  await button(page, 'Edit template').click()
+  await expect(text(page)).toHaveText('# {{date}}')
+  await expect(text(page)).toBeFocused()
+  await page.keyboard.type('Plans')
+  await expect(page.getByRole('option', { name: /Plans/ })).toBeVisible()
+  await openSettings(page, 'editor')
+  await button(page, 'Edit template').click()
+  await expect(page.getByRole('option')).toHaveCount(2)
+  await openSettings(page, 'editor')
+  await page.getByLabel('Reading view').check()
+  await page.close()
+
+  const next = await context.newPage()
+  await next.goto(open)
+  await expect(text(next)).toHaveText(/^\s*\d{4}-\d\d-\d\d\s*Plans$/)
+  await expect(text(next)).toHaveAttribute('contenteditable', 'false')
+})
+
+test('the formatting toolbar can be turned off', async ({ page }) => {
+  await page.clock.install()
+  await openWith(page, 'Milk')
+  await press(page, 'Control+a')
+  await expect(page.getByRole('toolbar')).toBeVisible()
+  await openSettings(page, 'editor')
+  await page.getByLabel('Formatting toolbar').uncheck()
+  await press(page, 'Escape', 'End', 'Control+a')
+  await expect(text(page)).toBeFocused()
+  await page.clock.runFor(1_000)
+  await expect(page.getByRole('toolbar')).toBeHidden()
+})
+
+test('a change of language keeps what was typed and returns to Settings, but waits for the device', async ({
+  page,
+}) => {
+  await openWith(page, 'Milk')
+  await page.keyboard.type(' and eggs')
+  await openSettings(page, 'language')
+  await page.getByRole('radio', { name: 'Deutsch Machine-translated' }).click()
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de')
+  await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
+  expect(noteText()).toBe('Milk and eggs')
+
+  await press(page, 'Escape')
+  await main.close()
+  await text(page).click()
+  await page.keyboard.type('!')
+  await openSettings(page, 'language')
+  await page.getByRole('radio', { name: 'English', exact: true }).click()
+  await expect(page.locator('.settings-error')).not.toBeEmpty()
+  await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
+  await expect(text(page)).toHaveText('Milk and eggs!')
+  main = await startFakeMain(groups.allHere)
+})
+
+test('every page is accessible and fits a narrow window with longer texts', async ({
+  page,
+}, info) => {
+  await page.addInitScript(() => localStorage.setItem('quire.language', 'en-XA'))
+  await page.setViewportSize({ width: 420, height: 800 })
+  await page.goto(main.open)
+  await text(page).waitFor()
+  await openSettings(page, 'appearance')
+  for (const [at, tab] of (await page.getByRole('dialog').getByRole('tab').all()).entries()) {
+    await tab.click()
+    const panel = page.getByRole('dialog').getByRole('tabpanel')
+    await expect(panel).toHaveCount(1)
+    await page.screenshot({ path: info.outputPath(`${at}.png`) })
+    expect(await panel.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
+    expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  }
+})
