@@ -192,6 +192,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/serve': {
     modules: [
       'src-main/import/limits.ts',
+      'src-shared/notes/query.ts',
       ...base,
       'src-shared/files',
       'src-shared/ipc',
@@ -217,11 +218,34 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/serve/file-answer.ts',
       'src-main/serve/inbox.ts',
       'src-main/serve/options.ts',
+      'src-main/serve/private-channel.ts',
     ],
     packages: ['electron', 'node:*'],
   },
+  // Every command loads these files, so they reach a device only through the API or `loadEngine`.
+  'src-main/cli': {
+    modules: [
+      'src-shared',
+      'src-main/app/version.ts',
+      'src-main/import/archive-names.ts',
+      'src-main/import/limits.ts',
+      'src-main/serve/api-client.ts',
+      'src-main/serve/note-lookup.ts',
+      'src-main/serve/options.ts',
+    ],
+    packages: ['commander', 'tar-stream', 'yauzl', 'node:*'],
+  },
+  'src-main/cli/engine': {
+    modules: [
+      ...base,
+      ...device,
+      ...['cli', 'serve', 'disk', 'journal', 'host'].map((name) => `src-main/${name}`),
+    ],
+    packages: ['node:*'],
+  },
   'src-main/launch': {
     modules: [
+      'src-main/cli',
       'src-main/serve',
       'src-main/disk',
       'src-main/journal',

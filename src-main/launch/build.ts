@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { cp, mkdir, rename, rm } from 'node:fs/promises'
+import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
@@ -16,6 +16,8 @@ const root = resolve(import.meta.dirname, '../..')
 const dist = join(root, 'dist')
 const lock = join(root, '.build.lock')
 const waitMsMax = 180_000
+const refusalsMax = 20
+let refusals = 0
 const modulesFile = 'modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
@@ -44,11 +46,26 @@ function takeLock(): boolean {
   try {
     writeFileSync(lock, String(process.pid), { flag: 'wx' })
     return true
-  } catch {
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    // Windows refuses to create a file that is still being deleted.
+    if (
+      code !== 'EEXIST' &&
+      !(code === 'EPERM' && process.platform === 'win32' && ++refusals < refusalsMax)
+    ) {
+      exitWith(
+        `Couldn’t build Quire, because ${root} can’t be written to (${code}). Build it in a writable folder, or install the package.`,
+      )
+    }
     const owner = Number(readOwner())
     if (owner > 0 && !isAlive(owner)) rmSync(lock, { force: true })
     return false
   }
+}
+
+function exitWith(message: string): never {
+  process.stderr.write(`${message}\n`)
+  process.exit(1)
 }
 
 function readOwner(): string {
@@ -100,34 +117,45 @@ async function build(into: string): Promise<void> {
       output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
     },
   })
-  await forNode({
-    outDir: join(into, 'headless'),
-    sourcemap: true,
-    license,
-    rolldownOptions: {
-      // As an entry of its own, a thread loads only the code that it shares with the main program.
-      input: {
-        main: join(root, 'src-main/serve/main.ts'),
-        worker: join(root, 'src-main/threads/worker.ts'),
-      },
-      output: {
-        format: 'cjs',
-        comments: false,
-        // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
-        minify: {
-          compress: false,
-          mangle: false,
-          codegen: { removeWhitespace: false, asciiOnly: true },
+  const cached = async (folder: string, input: Record<string, string>): Promise<void> => {
+    await forNode({
+      outDir: join(into, folder),
+      sourcemap: true,
+      license,
+      rolldownOptions: {
+        input,
+        output: {
+          format: 'cjs',
+          comments: false,
+          // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
+          minify: {
+            compress: false,
+            mangle: false,
+            codegen: { removeWhitespace: false, asciiOnly: true },
+          },
+          strict: true,
+          // With a fixed name, a running device would start the worker of a later build.
+          entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
+          chunkFileNames: '[name]-[hash].cjs',
         },
-        strict: true,
-        // With a fixed name, a running device would start the worker of a later build.
-        entryFileNames: ({ name }) => (name === 'main' ? 'main.cjs' : '[name]-[hash].cjs'),
-        chunkFileNames: '[name]-[hash].cjs',
       },
+    })
+    loadCached(join(into, folder, 'main.cjs'))
+  }
+  await cached('headless', {
+    main: join(root, 'src-main/cli/engine/entry.ts'),
+    // As an entry of its own, a thread loads only the code that it shares with the main program.
+    worker: join(root, 'src-main/threads/worker.ts'),
+  })
+  await cached('cli', { main: join(root, 'src-main/cli/process-main.ts') })
+  writeCaches()
+  await forNode({
+    rolldownOptions: {
+      input: { quire: launch('quire') },
+      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
     },
   })
-  loadCached(join(into, 'headless/main.cjs'))
-  writeCaches()
+  await chmod(join(into, 'quire.cjs'), 0o755)
   await forNode({
     rolldownOptions: {
       input: { preload: join(root, 'src-main/shell/preload.ts') },
@@ -145,7 +173,7 @@ interface BuiltIn {
 
 /** Collects the licences of all bundled third-party code and fonts, each text once. */
 async function writeLicences(into: string): Promise<void> {
-  const lists = ['', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
+  const lists = ['', 'cli', 'headless', 'renderer'].map((part) => join(into, part, modulesFile))
   const modules = lists.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as BuiltIn[])
   const byText = new Map<string, Set<string>>()
   for (const { name, version, text } of modules) {
@@ -165,7 +193,8 @@ async function writeLicences(into: string): Promise<void> {
 const deadline = Date.now() + waitMsMax
 while (!isFresh(fingerprint())) {
   if (!takeLock()) {
-    if (Date.now() > deadline) throw new Error(`another build holds ${lock} for too long`)
+    if (Date.now() > deadline)
+      exitWith(`Another build is still running. If it isn’t, delete ${lock}.`)
     await wait(100)
     continue
   }

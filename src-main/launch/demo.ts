@@ -64,9 +64,9 @@ await startAll().catch((error: Error) => {
 })
 const say = speaker()
 say(
-  'Three devices of one group. Type in one, read in the others; stop one (its process is named) and go on.\n',
+  'Three devices in one group. Type in one and watch the others, or stop one by its process id.\n',
 )
 for (const [at, { ready, process: child }] of devices.entries()) {
   say(`${(names[at] ?? '').padEnd(8)} ${ready.open}   (process ${child.pid})`)
 }
-say('\nCtrl-C ends them and removes what they wrote.')
+say('\nPress Ctrl+C to stop them and delete their data.')

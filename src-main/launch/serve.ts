@@ -1,12 +1,6 @@
-import { join } from 'node:path'
-import type * as Main from '../serve/main.ts'
-import { loadCached } from './cached-code.ts'
+/** `npm run serve` is `quire serve`. */
+import { runBuiltCli } from './built-cli.ts'
 
-const { serveMain } = loadCached(join(import.meta.dirname, 'headless/main.cjs')) as typeof Main
-
-await serveMain({
-  args: process.argv.slice(2),
-  // npm runs scripts in the project's folder; INIT_CWD is the user's working directory.
-  from: process.env.INIT_CWD ?? process.cwd(),
-  assets: join(import.meta.dirname, 'renderer'),
-})
+// npm runs scripts in the project's folder; INIT_CWD is the user's working directory.
+const cwd = process.env.INIT_CWD ?? process.cwd()
+await runBuiltCli(import.meta.dirname, ['serve', ...process.argv.slice(2)], cwd)

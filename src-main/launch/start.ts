@@ -4,10 +4,10 @@ import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, resolve } from 'node:path'
+import { openBrowser } from '../cli/open-browser.ts'
 import { findElectron } from './desktop-runtime.ts'
 import { fetchRuntime } from './fetch-runtime.ts'
 import { headlessProgram, startHeadless } from './headless.ts'
-import { openBrowser } from './open-browser.ts'
 import { speaker } from './say.ts'
 
 const require = createRequire(import.meta.url)
@@ -33,9 +33,9 @@ async function build(): Promise<void> {
 
 async function fetched(): Promise<string | null> {
   if (packageDir === null || env.ELECTRON_OVERRIDE_DIST_PATH) return null
-  say('Fetching Electron’s runtime, once. Ctrl-C ends it.')
+  say('Downloading Electron (first start only). Press Ctrl+C to cancel.')
   const outcome = await fetchRuntime({ packageDir, env, say })
-  if (!outcome.ok) say(`It could not be fetched: ${outcome.error}.`)
+  if (!outcome.ok) say(`Couldn’t download Electron: ${outcome.error}.`)
   return findElectron(look)
 }
 
@@ -64,15 +64,15 @@ function hasScreen(): boolean {
 }
 
 async function openInBrowser(): Promise<void> {
-  say('Quire opens in your browser instead.')
+  say('Opening Quire in your browser instead.')
   const program = join(project, 'dist', headlessProgram)
   const { ready, process: child } = await startHeadless(program, process.argv.slice(2)).catch(
     () => {
       process.exit(1) // the device has printed its error
     },
   )
-  say(`Open ${ready.open}\nCtrl-C ends it.`)
-  openBrowser(ready.open)
+  say(`Open ${ready.open}\nPress Ctrl+C to stop.`)
+  void openBrowser(ready.open)
   child.once('exit', (code) => process.exit(code ?? 1))
   endWith(child, 'SIGTERM')
 }
@@ -87,7 +87,7 @@ function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
     })
   }
   child.once('error', (error) => {
-    say(`It could not be started: ${error.message}`)
+    say(`Couldn’t start Quire: ${error.message}`)
     process.exit(1)
   })
   return () => isTold

@@ -1,24 +1,23 @@
 import { timingSafeEqual } from 'node:crypto'
 
-/** The values that every request is checked against before routing. */
 export interface Gate {
-  /** Allowed values of the Host header: "127.0.0.1:PORT". */
-  readonly hosts: readonly string[]
   readonly token: string
 }
+
+/** Any port is allowed, because an ssh tunnel arrives with the port of its other end. */
+const loopbackHost = /^(127\.0\.0\.1|localhost):[1-9]\d{0,4}$/i
+const portMax = 65_535
 
 export type GateVerdict = 'pass' | 'foreign-host' | 'foreign-origin' | 'no-token'
 
 /**
- * Any website can make the local browser send us requests (CSRF, DNS rebinding). So Host must be our literal address, and
- * Origin, if present, must be our own. The token additionally keeps out other local users.
+ * Any website can make the local browser send us requests (CSRF, DNS rebinding). So Host must be a name that no website can have,
+ * and Origin, if present, must be that very host and port. The token additionally keeps out other local users.
  */
-export function checkOrigin(gate: Gate, host: string | null, origin: string | null): GateVerdict {
-  if (host === null || !gate.hosts.includes(host)) return 'foreign-host'
-  if (origin !== null && !gate.hosts.some((own) => origin === `http://${own}`)) {
-    return 'foreign-origin'
-  }
-  return 'pass'
+export function checkOrigin(host: string | null, origin: string | null): GateVerdict {
+  if (host === null || !loopbackHost.test(host)) return 'foreign-host'
+  if (Number(host.split(':')[1]) > portMax) return 'foreign-host'
+  return origin === null || origin === `http://${host}` ? 'pass' : 'foreign-origin'
 }
 
 export function checkBearer(gate: Gate, authorization: string | null): GateVerdict {

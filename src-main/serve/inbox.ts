@@ -12,7 +12,7 @@ import { makeDurableDir, replaceFile } from '../disk/durable.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { withDisk } from '../host/node-disk.ts'
 import { systemRandom } from '../host/system-random.ts'
-import { reach } from './api-call.ts'
+import { findRunningDevice } from './api-client.ts'
 
 /** How long `quire add` waits for a running Quire, and its poll interval, in ms. */
 const takenMsMax = 5_000
@@ -37,26 +37,32 @@ export async function addFromTerminal(
   text: string,
   isAppRunning: () => boolean,
 ): Promise<Outcome<string, string>> {
-  if (text.trim() === '') return fail('There is no text to add: quire add TEXT, or from a pipe.')
-  if (!fitsInBytes(text, bodyBytesMax)) return fail('The text is larger than a note can be.')
+  if (text.trim() === '')
+    return fail('There’s no text to add. Give it as an argument or on standard input.')
+  if (!fitsInBytes(text, bodyBytesMax)) return fail('The text is too large for a note.')
   const id = newNoteId(systemRandom)
   let file: string
   try {
     file = await leaveText(notes, id, text)
   } catch (error) {
-    return fail(`The text could not be kept: ${error instanceof Error ? error.message : error}`)
+    return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
   }
   const isAdded = isAppRunning()
     ? await isTaken(file, takenMsMax)
     : await Promise.race([isHandedOver(notes, id, text), wait(takenMsMax, false)])
   if (isAdded) rmSync(file, { force: true })
-  return ok(isAdded ? 'Added.' : 'Kept. It becomes a note when Quire starts next.')
+  return ok(isAdded ? 'Added.' : 'Saved. It becomes a note when Quire starts next.')
 }
 
 /** Sends the text to a running headless device, if there is one. True if that device created the note. */
 async function isHandedOver(notes: string, id: NoteId, body: string): Promise<boolean> {
-  const call = await reach(notes).catch(() => null) // a device of another version reads the inbox at its next start
-  return call !== null && (await call('POST', '/v1/notes?wait=0', { id, body })).ok
+  try {
+    const api = await findRunningDevice(notes)
+    await api?.call('POST', '/v1/notes?wait=0', { id, body })
+    return api !== null
+  } catch {
+    return false // it reads the inbox at its next start
+  }
 }
 
 /** Waits for the running app to turn the file into a note and delete it. False on timeout. */

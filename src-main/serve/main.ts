@@ -6,8 +6,7 @@ import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
 import { takeInbox } from './inbox.ts'
-import { lockedWords } from './new-key.ts'
-import { parseServeOptions, type ServeOptions } from './options.ts'
+import type { ServeOptions } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
 import { startServer } from './server.ts'
 
@@ -17,24 +16,22 @@ const tokenBytes = 32
 const retellMs = 1_000
 
 export interface ServeMain {
-  readonly args: readonly string[]
-  /** Base directory for relative paths on the command line. */
-  readonly from: string
+  readonly options: ServeOptions
   /** The built window's folder. */
   readonly assets: string
+  /** Gets the page's address, with the token. Default: print the ready line. */
+  readonly onReady?: (url: string) => void
 }
 
-/** Runs a headless device. Exit codes: 0 clean shutdown, 1 failed to start or had to stop, 2 bad options. */
-export async function serveMain({ args, from, assets }: ServeMain): Promise<void> {
-  const options = parseServeOptions(args, from, process.env)
-  if (!options.ok) return leave(2, options.error)
-  const { dataDir, name, peerPort, peerHost, discovery } = options.value
+/** Runs a headless device. Exit codes: 0 clean shutdown, 1 failed to start or had to stop. */
+export async function serveMain(main: ServeMain): Promise<void> {
+  const { dataDir, name, peerPort, peerHost, discovery, restoreFrom, mirror } = main.options
   process.umask(0o077)
   // The parent process may close our output pipes. That must not end this process, especially during shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined)
   let serving: Promise<void> | null = null
   const serve = (device: Device): Promise<void> => {
-    serving ??= serveDevice(device, options.value, assets)
+    serving ??= serveDevice(device, main)
     return serving
   }
   const opened = await openDevice({
@@ -43,8 +40,8 @@ export async function serveMain({ args, from, assets }: ServeMain): Promise<void
     defaultName: hostname(),
     listen: { host: peerHost, port: peerPort },
     discovery,
-    restoreFrom: options.value.restoreFrom,
-    mirror: options.value.mirror,
+    restoreFrom,
+    mirror,
     early: (device) => void serve(device),
   })
   if (!opened.ok) {
@@ -53,18 +50,15 @@ export async function serveMain({ args, from, assets }: ServeMain): Promise<void
       await serving
       await removeApiFile(dataDir)
     }
-    return leave(1, kind === 'locked' ? lockedWords(dataDir) : message)
+    return leave(1, kind === 'locked' ? keyLockedText(dataDir) : message)
   }
   await takeInbox(dataDir, opened.value)
   await serve(opened.value)
 }
 
 /** Resolves after the ready line is printed. */
-async function serveDevice(
-  device: Device,
-  { dataDir, apiPort, quietToken }: ServeOptions,
-  assets: string,
-): Promise<void> {
+async function serveDevice(device: Device, { options, assets, onReady }: ServeMain): Promise<void> {
+  const { dataDir, apiPort, quietToken } = options
   const token = randomBytes(tokenBytes).toString('hex')
   const beforeAnswer = (): void => device.checkOwner()
   const start = { device, token, assets, log: device.log, beforeAnswer }
@@ -105,6 +99,7 @@ async function serveDevice(
   })
   process.on('SIGTERM', end)
   process.on('SIGINT', end)
+  process.on('SIGHUP', end)
   // Treat resuming like waking from sleep: this device may have missed changes.
   process.on('SIGCONT', () => device.woke())
   const ready = {
@@ -114,8 +109,13 @@ async function serveDevice(
     deviceId: device.id,
     open: quietToken ? `${server.url}/` : `${server.url}/#token=${token}`,
   }
-  process.stdout.write(`${JSON.stringify(ready)}\n`)
+  if (onReady === undefined) process.stdout.write(`${JSON.stringify(ready)}\n`)
+  else onReady(`${server.url}/#token=${token}`)
   device.hear(keepMemorySmall(systemClock), ['applied'])
+}
+
+function keyLockedText(dataDir: string): string {
+  return `This device’s key is in the system keychain, which only the desktop app can open. Start the desktop app, or get a new key with: quire device --data-dir ${JSON.stringify(dataDir)} recover`
 }
 
 function once(end: () => Promise<void>): () => void {

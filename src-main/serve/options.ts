@@ -1,10 +1,9 @@
 import { isIP } from 'node:net'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { parseArgs } from 'node:util'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
-/** Options of `npm run serve`. Port 0 means any free port. */
+/** Options of `quire serve` and the desktop app. Port 0 means any free port. */
 export interface ServeOptions {
   readonly dataDir: string
   /** Null: the name that the device already has, or this machine's. */
@@ -22,36 +21,31 @@ export interface ServeOptions {
   readonly mirror?: string
 }
 
-export const usage = [
-  'npm run serve -- [--data-dir DIR] [--name NAME] [--api-port N] [--peer-port N]',
-  '                 [--peer-host ADDRESS] [--no-discovery] [--quiet-token]',
-  '                 [--mirror DIR] [--restore BACKUP]',
-].join('\n')
+/** The options as they were typed. */
+export type ServeFlags = {
+  readonly [Name in keyof typeof serveFlags]?: (typeof serveFlags)[Name]['type'] extends 'string'
+    ? string
+    : boolean
+}
 
-/** `from`: base directory for relative paths. */
-export function parseServeOptions(
-  args: readonly string[],
+/** Checks the options and fills in the defaults. `from`: base directory for relative paths. */
+export function serveOptionsOf(
+  values: ServeFlags,
   from: string,
   env: Readonly<Record<string, string | undefined>>,
 ): Outcome<ServeOptions, string> {
-  let values: ReturnType<typeof parse>
-  try {
-    values = parse(args)
-  } catch (error) {
-    return fail(`${error instanceof Error ? error.message : String(error)}\n${usage}`)
-  }
   const apiPort = port(values['api-port'])
   const peerPort = port(values['peer-port'])
-  if (apiPort === null) return fail(`--api-port takes a number from 0 to 65535\n${usage}`)
-  if (peerPort === null) return fail(`--peer-port takes a number from 0 to 65535\n${usage}`)
+  if (apiPort === null) return fail('--api-port needs a number from 0 to 65535.')
+  if (peerPort === null) return fail('--peer-port needs a number from 0 to 65535.')
   const wantedHost = values['peer-host'] ?? null
   if (wantedHost !== null && isIP(wantedHost) === 0) {
-    return fail(`--peer-host takes an address of this machine, in digits\n${usage}`)
+    return fail('--peer-host needs an IP address of this machine.')
   }
   const dataDir = values['data-dir']
   // An unset shell variable must not turn the working directory into a data directory.
-  if (dataDir === '') return fail(`--data-dir takes a folder\n${usage}`)
-  if (values.mirror === '') return fail(`--mirror takes a folder\n${usage}`)
+  if (dataDir === '') return fail('--data-dir needs a folder.')
+  if (values.mirror === '') return fail('--mirror needs a folder.')
   return ok({
     dataDir:
       dataDir === undefined ? platformDataDir(process.platform, env) : resolve(from, dataDir),
@@ -60,7 +54,7 @@ export function parseServeOptions(
     peerPort,
     peerHost: wantedHost === null || everywhere.has(wantedHost) ? null : wantedHost,
     discovery: !values['no-discovery'],
-    quietToken: values['quiet-token'],
+    quietToken: values['quiet-token'] ?? false,
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
     ...(values.mirror === undefined ? {} : { mirror: resolve(from, values.mirror) }),
   })
@@ -89,10 +83,6 @@ export const serveFlags = {
   'no-discovery': { type: 'boolean', default: false },
   'quiet-token': { type: 'boolean', default: false },
 } as const
-
-function parse(args: readonly string[]) {
-  return parseArgs({ args: [...args], options: serveFlags }).values
-}
 
 function port(text: string | undefined): number | null {
   if (text === undefined) return 0

@@ -22,6 +22,7 @@ import { historyRoutes } from './routes/history.ts'
 import { linkRoutes } from './routes/links.ts'
 import { nameRoutes } from './routes/names.ts'
 import { noteRoutes } from './routes/notes.ts'
+import { textRoutes } from './routes/text.ts'
 import { transferRoutes } from './routes/transfer.ts'
 import { windowSockets } from './window-socket.ts'
 
@@ -53,15 +54,18 @@ interface Options {
   readonly beforeAnswer: () => void
 }
 
+type RouteOptions = Pick<Options, 'device' | 'log' | 'beforeAnswer'> & {
+  readonly assets: string | null
+}
+
 /** The local API and the window's files, on loopback only. */
 export async function startServer(options: Options): Promise<ApiServer> {
-  const gate = { hosts: [] as string[], token: options.token }
+  const gate = { token: options.token }
   const connections = boundedConnections()
   const keys = new PageKeys()
   const app = routes(options, { gate, keys, connections })
   const server = await listen(app, options, connections)
   const { port } = server.address() as AddressInfo
-  gate.hosts.push(`127.0.0.1:${port}`)
   const windows = windowSockets({
     gate,
     keys,
@@ -81,6 +85,17 @@ export async function startServer(options: Options): Promise<ApiServer> {
         server.closeAllConnections()
       }),
   }
+}
+
+/** The same calls for the private channel, without the window. The server does not listen yet. */
+export function createChannelServer(device: Device, token: string): Server {
+  const connections = boundedConnections()
+  const options = { device, assets: null, log: device.log, beforeAnswer: () => device.checkOwner() }
+  const app = routes(options, { gate: { token }, keys: new PageKeys(), connections })
+  // Electron's protocol handlers need the real Request and Response.
+  const answer = getRequestListener(app.fetch, { overrideGlobalObjects: false })
+  // Only this user can connect, and an import from a slow disk may take hours.
+  return createServer({ requestTimeout: 0 }, answer)
 }
 
 interface Guards {
@@ -113,11 +128,11 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   })
 }
 
-function routes(options: Options, { gate, keys, connections }: Guards): Api {
+function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api {
   const app: Api = new Hono()
   app.use('*', async (c, next) => {
     options.beforeAnswer()
-    const verdict = checkOrigin(gate, c.req.header('host') ?? null, c.req.header('origin') ?? null)
+    const verdict = checkOrigin(c.req.header('host') ?? null, c.req.header('origin') ?? null)
     return verdict === 'pass' ? next() : refused(verdict)
   })
   app.use('/v1/*', async (c, next) => {
@@ -130,6 +145,7 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   noteRoutes(app, options.device)
   linkRoutes(app, options.device)
   dailyRoutes(app, options.device)
+  textRoutes(app, options.device)
   nameRoutes(app, options.device)
   historyRoutes(app, options.device)
   deviceRoutes(app, options.device)
@@ -145,11 +161,12 @@ function routes(options: Options, { gate, keys, connections }: Guards): Api {
   })
   refuseOtherMethods(app)
   app.all('/v1/*', () => problemResponse('no-such-call', 'see the list of calls'))
-  app.get('*', (c) => serveAsset(options.assets, pathOf(c.req.url) ?? ''))
+  const { assets } = options
+  if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
   app.all('*', () => problemResponse('wrong-method', 'pages are only read'))
   app.onError((error) => {
     options.log.error(`serve: a request broke: ${error.stack ?? error.message}`)
-    return problemResponse('broken', 'Something broke here. Nothing that was saved is lost.')
+    return problemResponse('broken', 'Something went wrong. Your saved notes are safe.')
   })
   return app
 }
@@ -172,9 +189,9 @@ function refuseOtherMethods(app: Api): void {
 }
 
 const reasons: Readonly<Record<Exclude<GateVerdict, 'pass'>, string>> = {
-  'foreign-host': 'the Host header must be the address of this API',
-  'foreign-origin': 'pages of other origins may not use this API',
-  'no-token': 'send "Authorization: Bearer TOKEN"; the token stands in api.json',
+  'foreign-host': 'The Host header must be 127.0.0.1:PORT or localhost:PORT.',
+  'foreign-origin': 'Pages from other origins can’t use this API.',
+  'no-token': 'Send "Authorization: Bearer TOKEN". The token is in api.json.',
 }
 
 function refused(verdict: Exclude<GateVerdict, 'pass'>): Response {

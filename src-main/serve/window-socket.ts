@@ -78,7 +78,7 @@ export function windowSockets(options: Options): WindowSockets {
 
 function refuse(gate: Gate, request: IncomingMessage, open: number): string | null {
   const { host, origin } = request.headers
-  const verdict = checkOrigin(gate, host ?? null, origin ?? null)
+  const verdict = checkOrigin(host ?? null, origin ?? null)
   if (verdict !== 'pass') return '403 Forbidden'
   if (pathOf(request.url ?? '') !== windowPath) return '404 Not Found'
   const token = given(request, tokenProtocolPrefix)
@@ -166,5 +166,5 @@ function parseFrame(text: string): Frame | null {
 function problemOf(error: unknown, log: Log): { kind: string; message: string } {
   if (error instanceof MalformedAsk) return { kind: 'malformed', message: error.message }
   log.error(`serve: a call broke: ${error instanceof Error ? error.stack : String(error)}`)
-  return { kind: 'broken', message: 'Something broke here. Nothing that was saved is lost.' }
+  return { kind: 'broken', message: 'Something went wrong. Your saved notes are safe.' }
 }

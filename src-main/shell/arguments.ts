@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import { noteInLink } from '../../src-shared/ipc/note-link.ts'
-import { parseServeOptions, type ServeOptions, serveFlags } from '../serve/options.ts'
+import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.ts'
 
 /** What the command line requests, from this process or from the instance that is already running. */
 export interface StartRequest {
@@ -51,7 +51,12 @@ export function deviceOptions(
   args: readonly string[],
   { from, dataDir }: { readonly from: string; readonly dataDir: string },
 ): Outcome<ServeOptions, string> {
-  return parseServeOptions([`--data-dir=${dataDir}`, ...givenOptions(args, from)], from, {})
+  const given = [`--data-dir=${dataDir}`, ...givenOptions(args, from)]
+  try {
+    return serveOptionsOf(parseArgs({ args: given, options: serveFlags }).values, from, {})
+  } catch (error) {
+    return fail(error instanceof Error ? error.message : String(error))
+  }
 }
 
 /** The serve options on the command line, with `--data-dir` made absolute. */

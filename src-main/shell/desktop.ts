@@ -4,6 +4,7 @@ import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
 import type { Device } from '../app/device/open-device.ts'
 import { leavingWords } from '../cluster/status-sentence.ts'
 import { takeInbox } from '../serve/inbox.ts'
+import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
 import { closingOf, isKeepAsked, quitQuestion } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
@@ -44,6 +45,7 @@ export class DesktopApp {
   #isLeaving = false
   #ending: Promise<void> | null = null
   #hasLeft = false
+  #closeChannel: (() => Promise<void>) | null = null
 
   constructor(ports: DesktopPorts) {
     this.#ports = ports
@@ -93,6 +95,7 @@ export class DesktopApp {
   async begin(wanted: StartRequest): Promise<void> {
     const { device, notes } = this.#ports
     await this.#openFirst(wanted)
+    if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
     // The device may still be reading its log; a window shows the list meanwhile.
     this.#tray.say((await device.status()).sentence)
     await takeInbox(notes, device)
@@ -169,6 +172,7 @@ export class DesktopApp {
 
   async #closeDevice(): Promise<void> {
     const { device } = this.#ports
+    await this.#closeChannel?.()
     await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
   }
 

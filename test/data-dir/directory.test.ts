@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
 import type { DeviceRefused } from '../../src-main/app/device/open-errors.ts'
-import { consult } from '../../src-main/launch/doctor-command.ts'
 import { applied, Household, refusal, wait } from '../app/support/devices.ts'
+import { quire } from '../cli/support.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -41,9 +41,9 @@ test('a directory of release 7101224 with a damaged identity is refused, and sta
   const { kind, message } = await refused(dir)
   expect(kind).toBe('damaged')
   expect(message).toContain('identity/identity.json: it does not match its checksum')
-  const said: string[] = []
-  expect(await consult(['--data-dir', dir], (line) => said.push(line))).toBe(2)
-  expect(said.join()).toContain('it does not match its checksum')
+  const { code, stdout } = await quire(['doctor', '--data-dir', dir])
+  expect(code).toBe(2)
+  expect(stdout).toContain('it does not match its checksum')
   expect(await contents(dir)).toEqual(before)
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openerOf } from '../../src-main/launch/open-browser.ts'
+import { openerOf } from '../../src-main/cli/open-browser.ts'
 
 test('a browser is opened where there is a screen for it', () => {
   expect(openerOf('linux', {})).toBe(null)

@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
-import { exitCodes, runDeviceCommand } from '../../src-main/serve/device-command.ts'
+import { exitCodes } from '../../src-main/cli/command.ts'
 import { addFromTerminal } from '../../src-main/serve/inbox.ts'
+import { quire } from '../cli/support.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
 
 let folder: string
@@ -46,15 +47,13 @@ test('a key that the desktop app sealed is refused with the way on, and that way
   await opened.value.notes.create({ body: 'written in a window' }, { ms: 5_000 })
   await opened.value.close()
 
-  await expect(device.start()).rejects.toThrow(/desktop app.*npm run device.* recover/)
+  await expect(device.start()).rejects.toThrow(/desktop app.*quire device.* recover/)
   const recover = async (...confirm: string[]) => {
-    const said: string[] = []
-    const args = ['--data-dir', dataDir, 'recover', ...confirm]
-    const code = await runDeviceCommand({ args, from: '/', say: (line) => said.push(line) })
-    return [code, said.join('\n')]
+    const { code, text } = await quire(['device', '--data-dir', dataDir, 'recover', ...confirm])
+    return [code, text.trimEnd()]
   }
   expect(await recover()).toEqual([
-    exitCodes.refused,
+    exitCodes.failed,
     expect.stringContaining('--confirm "new key"'),
   ])
   expect(await recover('--confirm', 'new key')).toEqual([exitCodes.done, 'Done.'])

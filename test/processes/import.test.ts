@@ -4,8 +4,8 @@ import { request } from 'node:http'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { uploadBytesMax } from '../../src-main/import/limits.ts'
-import { runDeviceCommand } from '../../src-main/serve/device-command.ts'
 import { fileBytesMax } from '../../src-shared/files/file.ts'
+import { quire } from '../cli/support.ts'
 import { enexNote, enexOf, enexResource, md5, sha256 } from '../import/exports.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 
@@ -118,16 +118,16 @@ test('the command line imports a file and prints the report', async () => {
     enexOf(enexNote('One', ''), enexNote('T\u009bwo', '')).slice(0, -30),
   )
   const lines: string[] = []
-  const run = (file: string) =>
-    runDeviceCommand({
-      args: ['--data-dir', device.dataDir, 'import', file],
-      from,
-      say: (line) => lines.push(line),
-    })
+  const run = async (file: string) => {
+    const args = ['device', '--data-dir', device.dataDir, 'import', file]
+    const { code, text } = await quire(args, { cwd: from })
+    lines.push(...text.trimEnd().split('\n'))
+    return code
+  }
   expect([await run('Cut.enex'), await run('none.enex')]).toEqual([0, 1])
   expect(lines).toEqual([
-    'Evernote: 1 new, 0 changed, 0 unchanged, 0 to the trash, 0 attachments',
-    expect.stringContaining('not imported: Cut.enex: It is cut off in the note “T\ufffdwo”'),
+    'Evernote: 1 new note, 0 updated, 0 unchanged, 0 attachments',
+    expect.stringContaining('Couldn’t import Cut.enex: It is cut off in the note “T\ufffdwo”'),
     expect.stringContaining('There is no file'),
   ])
 })

@@ -273,7 +273,7 @@ test('a foreign Origin or Host is 403 on every call and on the page, whatever th
       { origin: 'http://evil.example' },
       { origin: 'null' },
       { host: 'evil.example' },
-      { host: `localhost:${new URL(device.ready.api).port}` },
+      { host: `localhost.evil.example:${new URL(device.ready.api).port}` },
     ]
     for (const foreign of foreigners) {
       const answer = await raw({ method, path, headers: authorized(foreign) })

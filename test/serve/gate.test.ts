@@ -1,31 +1,41 @@
 import { expect, test } from 'vitest'
 import { checkBearer, checkOrigin, isToken } from '../../src-main/serve/gate.ts'
 
-const gate = { hosts: ['127.0.0.1:4810'], token: 'a'.repeat(64) }
+const gate = { token: 'a'.repeat(64) }
 
-test('Host must be the literal address', () => {
-  expect(checkOrigin(gate, '127.0.0.1:4810', null)).toBe('pass')
+test('Host must be 127.0.0.1 or localhost, with any port', () => {
+  for (const host of ['127.0.0.1:4810', '127.0.0.1:1', 'localhost:65535']) {
+    expect(checkOrigin(host, null), host).toBe('pass')
+    expect(checkOrigin(host, `http://${host}`), host).toBe('pass')
+  }
   for (const host of [
     null,
     '',
-    'localhost:4810',
     '127.0.0.1',
-    '127.0.0.1:4811',
+    'localhost',
+    'localhost:0',
+    'localhost:65536',
+    'localhost.:4810',
+    'app.localhost:4810',
+    'localhost.evil.example:4810',
+    '127.0.0.1.evil.example:4810',
+    '127.0.0.2:4810',
     'evil.example:4810',
   ]) {
-    expect(checkOrigin(gate, host, null), String(host)).toBe('foreign-host')
+    expect(checkOrigin(host, null), String(host)).toBe('foreign-host')
   }
 })
 
 test('an Origin, where there is one, must be our own', () => {
-  expect(checkOrigin(gate, '127.0.0.1:4810', 'http://127.0.0.1:4810')).toBe('pass')
+  expect(checkOrigin('127.0.0.1:4810', 'http://127.0.0.1:4810')).toBe('pass')
   for (const origin of [
     'null',
     'http://evil.example',
     'https://127.0.0.1:4810',
     'http://127.0.0.1:1',
+    'http://localhost:4810',
   ]) {
-    expect(checkOrigin(gate, '127.0.0.1:4810', origin), origin).toBe('foreign-origin')
+    expect(checkOrigin('127.0.0.1:4810', origin), origin).toBe('foreign-origin')
   }
 })
 

@@ -1,7 +1,13 @@
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { parseArgs } from 'node:util'
 import { expect, test } from 'vitest'
-import { parseServeOptions, platformDataDir } from '../../src-main/serve/options.ts'
+import { platformDataDir, serveFlags, serveOptionsOf } from '../../src-main/serve/options.ts'
+import { quire } from '../cli/support.ts'
+
+function parseServeOptions(args: readonly string[], from: string, env: Record<string, string>) {
+  return serveOptionsOf(parseArgs({ args: [...args], options: serveFlags }).values, from, env)
+}
 
 test('every option is read, relative folders from where the person stands', () => {
   const args =
@@ -28,19 +34,20 @@ test('without options: the platform’s folder, free ports, every address of the
   })
 })
 
-test('what cannot be meant is refused with the reason and the usage', () => {
+test('what cannot be meant is refused with the reason and exit code 2', async () => {
   for (const [args, reason] of [
     [['--api-port', '65536'], '--api-port'],
     [['--api-port', 'x'], '--api-port'],
     [['--peer-port', '-1'], '--peer-port'],
     [['--data-dir', ''], '--data-dir'],
     [['--wrong'], '--wrong'],
-    [['stray'], 'stray'],
+    [['stray'], 'too many arguments'],
+    [['--data-dir', '--no-discovery'], '--data-dir'],
     [['--peer-host', 'nas.local'], '--peer-host'],
     [['--peer-host', '192.0.2'], '--peer-host'],
   ] as const) {
-    const parsed = parseServeOptions(args, '/', {})
-    expect(parsed).toMatchObject({ ok: false, error: expect.stringContaining(reason) })
+    const refused = await quire(['serve', ...args])
+    expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) })
   }
   for (const host of ['192.0.2.1', '::1', '2001:db8::1']) {
     const parsed = parseServeOptions(['--peer-host', host], '/', {})

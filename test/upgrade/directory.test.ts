@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { consult } from '../../src-main/launch/doctor-command.ts'
 import { Household, until } from '../app/support/devices.ts'
+import { quire } from '../cli/support.ts'
 import { readFixture, unpack } from './fixture.ts'
 
 const house = new Household()
@@ -14,7 +14,9 @@ test('doctor checks and exports a directory of 7101224 without converting it, an
   const zip = join(await house.newDir(), 'notes.zip')
   const said: string[] = []
   const doctor = (...args: string[]) =>
-    consult(['--data-dir', dir, ...args], (line) => said.push(line))
+    quire(['doctor', '--data-dir', dir, ...args], { onOutput: (text) => said.push(text) }).then(
+      ({ code }) => code,
+    )
   expect(await doctor('--export', zip)).toBeLessThan(2)
   expect(said.join('\n')).toContain('The next start converts it')
   expect(said.join('\n')).toMatch(/\d+ edits in 5 notes/)

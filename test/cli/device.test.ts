@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
+import { exitCodes } from '../../src-main/cli/command.ts'
+import { joiningLines } from '../../src-main/cli/device-lines.ts'
 import { removeApiFile, writeApiFile } from '../../src-main/serve/api-file.ts'
-import { exitCodes, runDeviceCommand } from '../../src-main/serve/device-command.ts'
-import { joiningLines } from '../../src-main/serve/joining-lines.ts'
 import { type ApiServer, startServer } from '../../src-main/serve/server.ts'
 import { applied, Household, until, wait } from '../app/support/devices.ts'
+import { quire } from './support.ts'
 
 const token = 'ab'.repeat(32)
 let house = new Household()
@@ -49,10 +50,8 @@ async function served(name: string): Promise<Served> {
 }
 
 async function run(dir: string, ...args: string[]) {
-  const said: string[] = []
-  const command = { args: ['--data-dir', dir, ...args], from: '/' }
-  const code = await runDeviceCommand({ ...command, say: (line) => said.push(line) })
-  return { code, said, text: said.join('\n') }
+  const result = await quire(['device', '--data-dir', dir, ...args])
+  return { ...result, said: result.lines }
 }
 
 test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
@@ -61,8 +60,9 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   const shown = await run(b.dir, 'code')
   const [, code = '', address = ''] = /^Code (\d{6}), address (\S+),/.exec(shown.text) ?? []
   const wrong = await run(a.dir, 'add', '--address', address, '--code', 'zzz')
-  expect(wrong.code).toBe(exitCodes.refused)
-  const added = await run(a.dir, 'add', '--address', address, '--code', code)
+  expect(wrong.code).toBe(exitCodes.failed)
+  // Options may also stand before their verb.
+  const added = await run(a.dir, '--address', address, 'add', '--code', code)
   expect(added).toMatchObject({ code: exitCodes.done })
   await house.settled([a.device, b.device])
 
@@ -71,7 +71,7 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   })
   const status = await run(b.dir, 'status')
   expect(status.said).toHaveLength(3)
-  expect(status.text).toMatch(/^A \(\d+\): counts, awake, .*holds 1 notes$/m)
+  expect(status.text).toMatch(/^A \(\d+\): online, voter, .*1 note$/m)
   expect(status.text).toMatch(/^B \(\d+\): .*this device/m)
   expect((await run(a.dir, 'rename', 'B', 'Study')).code).toBe(exitCodes.done)
   await until('it is called so', async () => (await b.device.status()).device.name === 'Study')
@@ -82,15 +82,15 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   expect((await run(a.dir, 'voters', '5')).said).toEqual(['Done.'])
   await until('both know it', async () => (await b.device.status()).voting.most === 5)
   expect((await run(b.dir, 'voters', 'all')).said).toEqual(['Done.'])
-  expect((await run(a.dir, 'outbox')).said).toEqual(['Every edit has reached the others.'])
+  expect((await run(a.dir, 'outbox')).said).toEqual(['All edits have synced.'])
   expect((await run(a.dir, 'nearby')).code).toBe(exitCodes.done)
-  expect((await run(a.dir, 'doctor')).text).toMatch(/^\[(fine|look|fails)\] /)
-  expect((await run(a.dir, 'remove', 'nobody')).text).toContain('There is no device nobody')
+  expect((await run(a.dir, 'doctor')).text).toMatch(/^\[(ok|warning|error)\] /)
+  expect((await run(a.dir, 'remove', 'nobody')).text).toContain('There is no device “nobody”')
 
-  expect((await run(b.dir, 'erase')).code).toBe(exitCodes.refused)
+  expect((await run(b.dir, 'erase')).code).toBe(exitCodes.failed)
   expect((await run(b.dir, 'leave')).said).toEqual(['Done.'])
   const asked = await run(b.dir, 'erase')
-  expect(asked.code).toBe(exitCodes.refused)
+  expect(asked.code).toBe(exitCodes.failed)
   expect(asked.text).toContain('--confirm "Study"')
   expect((await run(b.dir, 'erase', '--confirm', 'Study')).code).toBe(exitCodes.done)
   expect(await b.device.notes.all()).toEqual([])
@@ -99,13 +99,13 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
 test('a new device that waits says its code, who adds it, and when it is in', async () => {
   const [a, b] = [await served('A'), await served('B')]
   const said: string[] = []
-  const args = ['--data-dir', b.dir, 'code', '--wait']
-  const waiting = runDeviceCommand({ args, from: '/', say: (line) => said.push(line) })
+  const args = ['device', '--data-dir', b.dir, 'code', '--wait']
+  const waiting = quire(args, { onOutput: (text) => said.push(text.trimEnd()) })
   const shown = await until('a code', () => /^Code (\d{6}), address (\S+),/.exec(said[0] ?? ''))
   const [, code = '', address = ''] = shown
   const added = await run(a.dir, 'add', '--address', address, '--code', code)
   expect(added.code).toBe(exitCodes.done)
-  expect(await waiting).toBe(exitCodes.done)
+  expect((await waiting).code).toBe(exitCodes.done)
   expect(said.at(-1)).toBe('This device is in a group with A now.')
 })
 
@@ -114,14 +114,14 @@ test('waiting ends with the code: nobody typed it, and it was taken away', async
   const waiting = run(dir, 'code', '--wait')
   await until('a code', async () => (await device.pairing.state()).code)
   await device.pairing.close()
-  expect(await waiting).toMatchObject({ code: exitCodes.refused })
+  expect(await waiting).toMatchObject({ code: exitCodes.failed })
 })
 
 test('while a device is being added its status says how far it is', () => {
   const pairing = { code: null, expiresAt: null, address: null, detail: 'A is adding this device.' }
   const progress = { unit: 'bytes', done: 12_300_000, total: 23_000_000 } as const
   expect(joiningLines({ ...pairing, state: 'joining', progress })).toEqual([
-    'A is adding this device. 12.3 of 23.0 MB.',
+    'A is adding this device. 12.3 MB of 23.0 MB.',
   ])
   expect(joiningLines({ ...pairing, state: 'joining', progress: null })).toEqual([pairing.detail])
   expect(joiningLines({ ...pairing, state: 'joined', progress: null })).toEqual([])
@@ -137,9 +137,9 @@ test('recover works on a running device and on a stopped one; anything else need
   await b.stop()
   await until('nobody leads', async () => (await a.device.status()).cluster.leaderId === null)
   const asked = await run(a.dir, 'recover')
-  expect(asked.code).toBe(exitCodes.refused)
+  expect(asked.code).toBe(exitCodes.failed)
   expect(asked.text).toContain('A new group begins here')
-  expect((await run(a.dir, 'recover', '--confirm', 'x')).code).toBe(exitCodes.refused)
+  expect((await run(a.dir, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
   const recovered = await run(a.dir, 'recover', '--confirm', 'A')
   expect(recovered.code).toBe(exitCodes.done)
   expect(recovered.said[1]).toContain(join(a.dir, 'old'))
@@ -155,12 +155,16 @@ test('recover works on a running device and on a stopped one; anything else need
 test('what is not a command is answered with how to ask, and an empty folder stays empty', async () => {
   for (const args of [['fly'], ['rename', 'A'], ['add', '--code', '123456'], ['--no-such']]) {
     const { device, dir } = await served('A')
-    expect((await run(dir, ...args)).text).toMatch(/npm run device|There is no device|Unknown/)
+    expect(await run(dir, ...args)).toMatchObject({
+      code: exitCodes.usage,
+      stdout: '',
+      stderr: expect.stringMatching(/--help|--address/),
+    })
     await house.stop(device)
   }
   expect((await run('/', '--data-dir')).code).toBe(exitCodes.usage)
   const empty = await mkdtemp(join(tmpdir(), 'quire-none-'))
-  expect((await run(empty, 'recover', '--confirm', 'x')).code).toBe(exitCodes.refused)
+  expect((await run(empty, 'recover', '--confirm', 'x')).code).toBe(exitCodes.failed)
   expect((await run(empty, 'status')).code).toBe(exitCodes.notRunning)
   await rm(empty, { recursive: true })
 })

@@ -16,8 +16,8 @@ import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { systemRandom } from '../../src-main/host/system-random.ts'
 import { createIdentity, soloIdentity } from '../../src-main/identity/identity.ts'
 import { fileVault } from '../../src-main/identity/vault.ts'
-import { consult } from '../../src-main/launch/doctor-command.ts'
 import { entries, hardState, opened } from '../journal/support/opening.ts'
+import { quire } from './support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-doctor-'))
 const segment = 'wal/0000000001-0000000000000001'
@@ -40,9 +40,8 @@ async function closed(): Promise<string> {
 }
 
 async function doctor(...args: string[]): Promise<{ status: number; said: string }> {
-  const said: string[] = []
-  const status = await consult(args, (line) => said.push(line))
-  return { status, said: said.join('\n') }
+  const { code, text } = await quire(['doctor', ...args])
+  return { status: code, said: text.trimEnd() }
 }
 
 test('the command says what it found and exits with it', async () => {
@@ -64,7 +63,7 @@ function contentOf(path: string): Map<string, Buffer> {
 
 test('doctor calls a directory that was closed cleanly sound: 0', async () => {
   const { status, said } = await doctor('--data-dir', await closed())
-  expect(said).toContain('Sound')
+  expect(said).toContain('No problems found')
   expect(status).toBe(0)
 })
 
@@ -147,12 +146,12 @@ test('doctor writes the notes that can be read to a zip, and over nothing', asyn
   const path = await closed()
   const zip = join(root, `${made}.zip`)
   const { status, said } = await doctor('--data-dir', path, '--export', zip)
-  expect(said).toContain(`0 notes were written to ${zip}`)
+  expect(said).toContain(`Exported 0 notes to ${zip}`)
   expect(status).toBe(0)
   const written = readFileSync(zip)
   expect(written.toString('latin1', 0, 2)).toBe('PK')
   const again = await doctor('--data-dir', path, '--export', zip)
-  expect(again.said).toContain('That did not work')
+  expect(again.said).toContain('Couldn’t finish')
   expect(again.status).toBe(3)
   expect(readFileSync(zip)).toEqual(written)
 })
@@ -169,14 +168,20 @@ test('doctor examines nothing that is in use or not there: 3', async () => {
     status: 3,
     said: `There is no directory ${join(path, segment)}.`,
   })
-  for (const args of [[], ['--repair'], ['--data-dir'], ['--data-dir', path, '--fix']]) {
+  for (const args of [
+    ['--data-dir'],
+    ['--data-dir', ''],
+    ['--data-dir', path, '--fix'],
+    ['stray'],
+  ]) {
     const asked = await doctor(...args)
-    expect(asked.said).toContain('Usage')
+    expect(asked.said).toMatch(/--data-dir|--help/)
     expect(asked.status).toBe(3)
   }
 })
 
 test('a relative path is meant from where npm was called', async () => {
   const name = basename(await closed())
-  expect(await consult(['--data-dir', name], () => undefined, root)).toBe(0)
+  const { code, stdout } = await quire(['doctor', '--data-dir', name, '--json'], { cwd: root })
+  expect([code, JSON.parse(stdout)]).toMatchObject([0, { verdict: 'sound' }])
 })

@@ -1,0 +1,35 @@
+import type { Command } from './command.ts'
+import { backup, restore } from './commands/backup.ts'
+import { device, status } from './commands/device.ts'
+import { doctor } from './commands/doctor.ts'
+import { edit } from './commands/edit.ts'
+import { exportNotes } from './commands/export.ts'
+import { importNotes } from './commands/import.ts'
+import { list, search, show, tasks } from './commands/read.ts'
+import { service } from './commands/service.ts'
+import { open, serve } from './commands/start.ts'
+import { add, append, today } from './commands/write.ts'
+
+export const defaultCommand: Command = open
+
+/** In the order of `quire --help`. */
+export const commands: readonly Command[] = [
+  open,
+  serve,
+  add,
+  append,
+  list,
+  search,
+  show,
+  edit,
+  today,
+  tasks,
+  importNotes,
+  exportNotes,
+  backup,
+  restore,
+  status,
+  device,
+  doctor,
+  service,
+]

@@ -1,0 +1,28 @@
+import { resolve } from 'node:path'
+import { type Command, CommandError } from '../command.ts'
+
+/** Wrong arguments, no such directory, or a running Quire. */
+const notChecked = 3
+
+export const doctor: Command<{ repair?: boolean; export?: string }> = {
+  usage: 'doctor',
+  summary: 'check the data directory for damage while Quire is stopped',
+  details: 'Exit codes: 0 no problems, 1 repaired or repairable, 2 damaged, 3 not checked.',
+  examples: ['doctor', 'doctor --export rescued.zip'],
+  options: {
+    '--repair': 'make the repairs that the next start would make',
+    '--export <file>': 'write all readable notes to a new zip file, even from a damaged directory',
+  },
+  usageExitCode: notChecked,
+  async run({ dataDir, cwd, out, loadEngine }, _args, options) {
+    const checked = await (await loadEngine()).checkDirectory({
+      dataDir,
+      isRepair: options.repair === true,
+      exportTo: options.export === undefined ? null : resolve(cwd, options.export),
+    })
+    if (!checked.ok) throw new CommandError(checked.error, notChecked)
+    const { lines, exitCode, ...report } = checked.value
+    out.result(report, lines)
+    return exitCode
+  },
+}

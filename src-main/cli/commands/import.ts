@@ -1,0 +1,140 @@
+import { createReadStream } from 'node:fs'
+import { access, constants, stat } from 'node:fs/promises'
+import { basename, resolve } from 'node:path'
+import { Readable } from 'node:stream'
+import type { ImportReport, Status } from '../../../src-shared/ipc/contract.ts'
+import { exportName } from '../../../src-shared/notes/file-path.ts'
+import { isArchiveName } from '../../import/archive-names.ts'
+import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
+import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
+import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { withDevice } from '../connection.ts'
+import { counted, formatBytes, printableField } from '../printable.ts'
+import { type Progress, withProgress } from '../progress.ts'
+
+export interface ImportOptions {
+  readonly source?: string
+  readonly codePage?: string
+  readonly yes?: boolean
+}
+
+/** A file, or a folder as an archive. */
+export interface ImportSource {
+  readonly name: string
+  /** Tells the files of this import from those of the same path in another. */
+  readonly source: string
+  /** Exact for a file. */
+  readonly size: number
+  /** How many notes to expect; null if unknown. */
+  readonly notes: number | null
+  /** Files that cannot be sent. */
+  readonly refused: ImportReport['refused']
+  read(): AsyncIterable<Uint8Array>
+}
+
+export const importOptions = {
+  '--source <name>': 'the name by which a later import recognizes these files',
+  '--code-page <name>': 'the encoding of file names in an old zip, such as cp850 or gbk',
+  '--yes': 'import an archive even if it unpacks to a very large size',
+}
+
+const pollMs = 300
+
+export const importNotes: Command<ImportOptions> = {
+  usage: 'import <path>',
+  summary: 'import a folder, a file, or another app’s export',
+  details: 'Importing the same path again adds only what is new or changed.',
+  examples: ['import ~/Documents/Vault', 'import Travel.enex'],
+  options: importOptions,
+  async run(context, [path = ''], options) {
+    const from = await openSource(context, path)
+    const report = await withDevice(context, ({ api }) => upload(context, api, from, options), {
+      mayCreate: true,
+    })
+    printReport(context, report)
+  },
+}
+
+export async function openSource({ cwd }: Context, given: string): Promise<ImportSource> {
+  if (given === '') throw usageError('Name the file or folder to import.')
+  const path = resolve(cwd, given)
+  const found = await stat(path).catch(() => null)
+  if (found === null) throw new CommandError(`There is no file or folder ${path}.`)
+  await access(path, constants.R_OK).catch(() => {
+    throw new CommandError(`You don’t have permission to read ${path}.`)
+  })
+  if (found.isDirectory()) return (await import('../folder-archive.ts')).packFolder(path)
+  if (!found.isFile()) throw new CommandError(`${path} isn’t a file or a folder.`)
+  const name = basename(path)
+  // The same name as in the window, so that either recognizes what the other has imported.
+  const source = isArchiveName(name) ? exportName(name) : ''
+  const read = (): Readable => createReadStream(path)
+  return { name, source, size: found.size, notes: null, refused: [], read }
+}
+
+export function upload(
+  { out }: Context,
+  api: ApiClient,
+  from: ImportSource,
+  { source = from.source, codePage = '', yes = false }: ImportOptions,
+): Promise<ImportReport> {
+  if (from.size > uploadBytesMax) throw new CommandError(uploadTooLarge)
+  const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
+  return withProgress(out.streams.stderr, 'Reading', async (progress) => {
+    const before = await countNotes(api)
+    let timer: NodeJS.Timeout | undefined
+    async function* body(): AsyncGenerator<Uint8Array> {
+      let sent = 0
+      for await (const chunk of from.read()) {
+        sent += chunk.length
+        Object.assign(progress, { fraction: sent / from.size, detail: formatBytes(sent) })
+        yield chunk
+      }
+      Object.assign(progress, { label: 'Importing', fraction: null, detail: '' })
+      if (!out.streams.stderr.isTTY) return
+      timer = setInterval(() => showCount(api, progress, before, from.notes), pollMs).unref()
+    }
+    try {
+      const upload = { body: Readable.from(body()) }
+      const report = await readJson<ImportReport>(
+        await api.stream('POST', `/v1/import?${query}`, upload),
+      )
+      return { ...report, refused: [...from.refused, ...report.refused] }
+    } catch (error) {
+      if (!(error instanceof ApiError && error.kind === 'to-confirm')) throw error
+      throw new CommandError(`${error.message} Add --yes to import it.`)
+    } finally {
+      clearInterval(timer)
+    }
+  })
+}
+
+async function countNotes(api: ApiClient): Promise<number> {
+  return (await api.call<Status>('GET', '/v1/status')).notes.total
+}
+
+function showCount(api: ApiClient, progress: Progress, before: number, total: number | null): void {
+  const show = (now: number): void => {
+    if (now <= before) return
+    progress.detail = counted(now - before, 'note')
+    progress.fraction = total ? (now - before) / total : null
+  }
+  countNotes(api).then(show, () => undefined) // the import reports a lost connection
+}
+
+export function printReport({ out }: Context, report: ImportReport): void {
+  const { formats = [], files, refused, warnings = [] } = report
+  const counts = [
+    counted(files.created.length, 'new note'),
+    `${files.changed.length} updated`,
+    `${files.unchanged.length} unchanged`,
+    ...(files.trashed?.length ? [`${files.trashed.length} moved to the Trash`] : []),
+    counted(files.attached.length, 'attachment'),
+  ]
+  const lines = [
+    `${formats.map(({ label }) => label).join(', ') || 'No notes found'}: ${counts.join(', ')}`,
+    ...refused.map(({ path, reason }) => `Couldn’t import ${path}: ${reason}`),
+    ...warnings.map(({ path, reason }) => `Warning: ${path}: ${reason}`),
+  ]
+  out.result(report, lines.map(printableField))
+}

@@ -1,0 +1,108 @@
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import { dirname, join } from 'node:path'
+import type { ServeOptions } from '../../serve/options.ts'
+import { type Command, CommandError, usageError } from '../command.ts'
+import { dataDirOption } from '../connection.ts'
+import { type DeviceFlags, deviceOptions, parseFlags } from './start.ts'
+
+/** A service always hides its token from the journal, and a restore cannot be repeated at each start. */
+const serviceOptions = Object.entries(deviceOptions).filter(
+  ([flags]) => !/^--(quiet-token|restore)/.test(flags),
+)
+
+const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
+  usage: 'install',
+  summary: 'write a systemd user unit that keeps Quire running',
+  details: 'Prints the commands that start it.',
+  examples: ['service install --name NAS --api-port 4810'],
+  options: {
+    ...Object.fromEntries(serviceOptions),
+    '--print': 'print the unit instead of writing it',
+    '--force': 'replace an existing unit',
+  },
+  async run(context, _args, flags) {
+    const { env, out, dist } = context
+    const command = [process.execPath, join(dist, 'quire.cjs'), 'serve']
+    const unit = unitText([...command, ...serveArgs(parseFlags(context, flags))])
+    if (flags.print) return out.result({ unit }, [unit.trimEnd()])
+    if (process.platform !== 'linux') {
+      throw new CommandError(
+        'This needs Linux with systemd. Use “Start at login” in the desktop app.',
+      )
+    }
+    const config = env.XDG_CONFIG_HOME || join(env.HOME || homedir(), '.config')
+    const path = join(config, 'systemd/user/quire.service')
+    const existing = await readFile(path, 'utf8').catch(() => null)
+    if (existing !== null && existing !== unit && !flags.force) {
+      throw new CommandError(
+        `${path} already exists with other settings. Add --force to replace it.`,
+      )
+    }
+    await mkdir(dirname(path), { recursive: true })
+    await writeFile(path, unit)
+    const dataDir = dataDirOption(context)
+    out.result({ path, unit }, [
+      `Wrote ${path}`,
+      '',
+      'Start Quire now and at every boot:',
+      '  systemctl --user daemon-reload',
+      '  systemctl --user enable --now quire',
+      ...(existing === null ? [] : ['  systemctl --user restart quire']),
+      '  loginctl enable-linger',
+      '',
+      'Then add this device to your group:',
+      `  quire device code --wait${dataDir}`,
+      '',
+      'Read its log with: journalctl --user -u quire',
+    ])
+  },
+}
+
+export const service: Command = {
+  usage: 'service',
+  summary: 'run Quire in the background on a NAS or a Raspberry Pi',
+  examples: install.examples,
+  subcommands: [install],
+}
+
+function serveArgs(options: ServeOptions): readonly string[] {
+  const values = {
+    'data-dir': options.dataDir,
+    name: options.name,
+    'api-port': options.apiPort,
+    'peer-port': options.peerPort,
+    'peer-host': options.peerHost,
+    mirror: options.mirror,
+  }
+  return [
+    ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}=${value}`] : [])),
+    ...(options.discovery ? [] : ['--no-discovery']),
+    '--quiet-token',
+  ]
+}
+
+export function unitText(command: readonly string[]): string {
+  return `[Unit]
+Description=Quire notes
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=${command.map(unitWord).join(' ')}
+Restart=on-failure
+RestartSec=10
+RestartPreventExitStatus=2
+UMask=0077
+NoNewPrivileges=true
+
+[Install]
+WantedBy=default.target
+`
+}
+
+/** Quotes an argument as systemd.service(5) says. Variables are not expanded in the first word. */
+function unitWord(word: string, at: number): string {
+  if (/\p{Cc}/u.test(word)) throw usageError('Names and paths can’t contain control characters.')
+  if (/^[\w@+=:,./-]+$/.test(word)) return word
+  return `"${word.replace(/["\\]/g, '\\$&').replace(at === 0 ? /%/g : /[%$]/g, '$&$&')}"`
+}

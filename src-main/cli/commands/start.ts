@@ -1,0 +1,144 @@
+/** `quire` and `quire serve`. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { type ServeFlags, type ServeOptions, serveOptionsOf } from '../../serve/options.ts'
+import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { connectIfRunning } from '../connection.ts'
+import { findDesktopApp } from '../desktop-app.ts'
+import { openBrowser } from '../open-browser.ts'
+import { quoted } from '../printable.ts'
+
+export interface DeviceFlags {
+  readonly name?: string
+  readonly apiPort?: string
+  readonly peerPort?: string
+  readonly peerHost?: string
+  readonly discovery: boolean
+  readonly quietToken?: boolean
+  readonly mirror?: string
+  readonly restore?: string
+}
+
+export const deviceOptions = {
+  '--name <name>': 'the name that your other devices show (default: the host name)',
+  '--api-port <port>': 'the local port for the browser and the API (default: the previous one)',
+  '--peer-port <port>': 'the port for your other devices (default: the previous one)',
+  '--peer-host <address>': 'the IP address for your other devices (default: all)',
+  '--no-discovery': 'don’t look for devices on the network, or announce this one',
+  '--quiet-token': 'leave the access token out of the printed address',
+  '--mirror <dir>': 'keep a Markdown copy of the notes in this folder',
+  '--restore <backup>': 'fill an empty data directory from a backup',
+}
+
+export const serve: Command<DeviceFlags> = {
+  usage: 'serve',
+  summary: 'run this device without a window',
+  details: 'Prints one line of JSON with its address when it is ready.',
+  examples: ['serve --name NAS --api-port 4810'],
+  options: deviceOptions,
+  run: (context, _args, flags) => runDevice(context, flags),
+}
+
+export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'background', boolean>> =
+  {
+    usage: 'open [link...]',
+    summary: 'open Quire (the default command)',
+    details: 'Opens the desktop app if it is installed. Otherwise runs Quire for your browser.',
+    examples: ['', 'open --browser'],
+    options: {
+      '--browser': 'use the browser even if the desktop app is installed',
+      '--quick-note': 'open the desktop app’s quick note window',
+      '--background': 'start the desktop app without a window',
+      ...deviceOptions,
+    },
+    async run(context, links, flags) {
+      const { out, env } = context
+      const unknown = links.find((link) => !link.startsWith('quire-note:'))
+      if (unknown !== undefined) {
+        throw usageError(
+          `Unknown command ${quoted(unknown)}. Run 'quire --help' to see all commands.`,
+        )
+      }
+      const options = parseFlags(context, flags)
+      // This command may come before the desktop app's on the PATH, so it passes that one's arguments on.
+      const desktopArgs = [
+        ...(flags.quickNote ? ['--quick-note'] : []),
+        ...(flags.background ? ['--background'] : []),
+        ...links,
+      ]
+      const running = await connectIfRunning(context)
+      const headless = running !== null && 'api' in running.address ? running.address : null
+      const desktop =
+        flags.browser || headless !== null ? null : findDesktopApp(process.platform, env)
+      if (desktop !== null) return openDesktop(desktop, context, flags, desktopArgs)
+      if (desktopArgs.length > 0) throw new CommandError(`${desktopArgs[0]} needs the desktop app.`)
+      if (running !== null && headless === null) {
+        throw new CommandError('The desktop app is already running. Open it from its icon.')
+      }
+      const shown = (url: string): string => (options.quietToken ? url.replace(/#.*/, '') : url)
+      if (headless !== null) {
+        const url = `${headless.api}/#token=${headless.token}`
+        out.result({ open: shown(url) }, [`Quire is running at ${shown(url)}`])
+        return openBrowser(url, env)
+      }
+      return runDevice(context, flags, (url) => {
+        out.result({ open: shown(url) }, [
+          `Quire is running at ${shown(url)}`,
+          'Press Ctrl+C to stop.',
+        ])
+        void openBrowser(url, env)
+      })
+    },
+  }
+
+function serveFlagsOf({ dataDir }: Context, flags: DeviceFlags): ServeFlags {
+  return {
+    'data-dir': dataDir,
+    name: flags.name,
+    mirror: flags.mirror,
+    restore: flags.restore,
+    'api-port': flags.apiPort,
+    'peer-port': flags.peerPort,
+    'peer-host': flags.peerHost,
+    'no-discovery': !flags.discovery,
+    'quiet-token': flags.quietToken,
+  }
+}
+
+export function parseFlags(context: Context, flags: DeviceFlags): ServeOptions {
+  const options = serveOptionsOf(serveFlagsOf(context, flags), context.cwd, context.env)
+  if (!options.ok) throw usageError(options.error)
+  return options.value
+}
+
+/** Never resolves: the device ends the process. */
+async function runDevice(
+  context: Context,
+  flags: DeviceFlags,
+  onReady?: (url: string) => void,
+): Promise<never> {
+  const options = parseFlags(context, flags)
+  const { serveMain } = await context.loadEngine()
+  await serveMain({ options, assets: join(context.dist, 'renderer'), onReady })
+  return new Promise(() => undefined)
+}
+
+async function openDesktop(
+  executable: string,
+  context: Context,
+  flags: DeviceFlags,
+  own: readonly string[],
+): Promise<void> {
+  const given = Object.entries(serveFlagsOf(context, flags)).flatMap(([name, value]) => {
+    if (name === 'data-dir' && !context.isDataDirGiven) return []
+    return typeof value === 'string' ? [`--${name}=${value}`] : value ? [`--${name}`] : []
+  })
+  const { cwd } = context
+  const env = { ...context.env, INIT_CWD: cwd }
+  const child = spawn(executable, [...given, ...own], { cwd, env, detached: true, stdio: 'ignore' })
+  await once(child, 'spawn').catch((error: NodeJS.ErrnoException) => {
+    throw new CommandError(`Couldn’t start ${executable} (${error.code}). Try: quire --browser`)
+  })
+  child.unref()
+}

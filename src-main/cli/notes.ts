@@ -1,0 +1,86 @@
+/** Notes as the local API returns them, and how commands name them. */
+import type { ApiClient } from '../serve/api-client.ts'
+import { CommandError, type Context, usageError } from './command.ts'
+import type { Connection } from './connection.ts'
+import { formatTime, printableField, quoted } from './printable.ts'
+
+export interface ListedNote {
+  readonly id: string
+  readonly title: string
+  readonly notebook?: string | null
+  readonly updatedAt: string
+  readonly trashed?: boolean
+}
+
+export interface Note extends ListedNote {
+  readonly rev: number
+  readonly titleDerived: boolean
+  readonly tags: readonly string[]
+  /** Includes the edits that have not reached the other devices. */
+  readonly body: string
+}
+
+export interface Written {
+  readonly id: string
+  readonly state?: string
+}
+
+const shortIdLength = 8
+const candidatesMax = 10
+
+export async function readNote(api: ApiClient, id: string): Promise<Note> {
+  const { draft, ...note } = await api.call<Note & { draft?: string }>('GET', `/v1/notes/${id}`)
+  return { ...note, body: draft ?? note.body }
+}
+
+/** Finds the one note with this id, start of an id, title or `Notebook/Title`. Never guesses. */
+export async function findNote(api: ApiClient, name: string): Promise<ListedNote> {
+  if (name.trim() === '') throw usageError('Name a note by its title or id.')
+  const { notes, similar } = await api.call<Record<'notes' | 'similar', ListedNote[]>>(
+    'GET',
+    `/v1/lookup?${new URLSearchParams({ name: name.slice(0, 2_000) })}`,
+  )
+  const [note] = notes
+  if (note === undefined) {
+    const hint = similar.length === 0 ? '' : ` Similar titles:\n${candidateLines(similar)}`
+    throw new CommandError(`No note has the title or id ${quoted(name)}.${hint}`)
+  }
+  if (notes.length > 1) throw ambiguous(name, notes)
+  return note
+}
+
+export async function findWritableNote(api: ApiClient, name: string): Promise<ListedNote> {
+  const note = await findNote(api, name)
+  if (!note.trashed) return note
+  throw new CommandError(`${quoted(note.title)} is in the Trash. Restore it in the app first.`)
+}
+
+export function ambiguous(name: string, notes: readonly ListedNote[]): CommandError {
+  const head = `${notes.length} notes match ${quoted(name)}. Use one of these ids:`
+  return new CommandError(`${head}\n${candidateLines(notes)}`)
+}
+
+function candidateLines(notes: readonly ListedNote[]): string {
+  const lines = notes
+    .slice(0, candidatesMax)
+    .map((note) => `  ${note.id}  ${formatTime(note.updatedAt)}  ${printableField(pathOf(note))}`)
+  const more = notes.length - lines.length
+  return [...lines, ...(more > 0 ? [`  …and ${more} more`] : [])].join('\n')
+}
+
+export function pathOf({ notebook, title }: ListedNote): string {
+  return `${notebook ? `${notebook}/` : ''}${title || 'Untitled'}`
+}
+
+/** People get the start of an id, which names the note as well; programs get all of it. */
+export function shownId({ out }: Context, id: string): string {
+  return out.isTerminal ? id.slice(0, shortIdLength) : id
+}
+
+/** A sentence for a write that only this device has so far; null if the group has it. */
+export function syncNotice({ isOffline }: Connection, { state }: Written): string | null {
+  if (state !== 'saved') return null
+  return isOffline
+    ? 'Saved here. It will sync the next time Quire runs.'
+    : 'Saved here. It will sync when your other devices are online.'
+}

@@ -1,0 +1,105 @@
+/** A client for the local API, over TCP or the private channel. It uses `node:http`: `fetch` loads slowly and gives up on long calls. */
+import { stat } from 'node:fs/promises'
+import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
+import type { Readable } from 'node:stream'
+import { readApiFile } from './api-file.ts'
+import { type ChannelAddress, readChannelFile } from './channel-file.ts'
+
+export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
+
+/** A request that failed. `kind` is the end of the problem's `type`, or `disconnected`. */
+export class ApiError extends Error {
+  readonly kind: string
+
+  constructor(kind: string, message: string) {
+    super(message)
+    this.kind = kind
+  }
+}
+
+export interface Upload {
+  readonly body?: string | Readable
+  readonly headers?: OutgoingHttpHeaders
+  readonly signal?: AbortSignal
+}
+
+export class ApiClient {
+  readonly address: ApiAddress
+
+  constructor(address: ApiAddress) {
+    this.address = address
+  }
+
+  /** Sends and receives JSON. Throws an `ApiError`. */
+  async call<T>(method: string, path: string, body?: unknown): Promise<T> {
+    const headers = { 'content-type': 'application/json' }
+    const upload = body === undefined ? {} : { headers, body: JSON.stringify(body) }
+    return readJson(await this.stream(method, path, upload))
+  }
+
+  /** Resolves when a successful response begins. */
+  async stream(method: string, path: string, upload: Upload = {}): Promise<IncomingMessage> {
+    const { address } = this
+    const { body, signal } = upload
+    const headers = {
+      ...upload.headers,
+      ...(typeof body === 'string' && { 'content-length': Buffer.byteLength(body) }),
+      authorization: `Bearer ${address.token}`,
+    }
+    const options = { method, headers, signal, agent: false }
+    // A socket has no port, but the API requires one in the Host header.
+    const sent =
+      'api' in address
+        ? request(address.api + path, options)
+        : request({ ...options, socketPath: address.socket, path, host: 'localhost', port: 1 })
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      sent.on('response', resolve).on('error', () => reject(disconnected()))
+      if (body === undefined || typeof body === 'string') sent.end(body)
+      else body.on('error', (error) => sent.destroy(void reject(error))).pipe(sent)
+    })
+    if ((response.statusCode ?? 0) < 300) return response
+    const problem = await readJson<{ type?: unknown; detail?: unknown } | null>(response)
+    sent.destroy()
+    throw new ApiError(String(problem?.type).split(':').at(-1) ?? '', String(problem?.detail))
+  }
+}
+
+export async function readJson<T>(response: IncomingMessage): Promise<T> {
+  try {
+    const chunks: Buffer[] = []
+    for await (const chunk of response) chunks.push(chunk)
+    return JSON.parse(Buffer.concat(chunks).toString())
+  } catch {
+    throw disconnected()
+  }
+}
+
+function disconnected(): ApiError {
+  return new ApiError('disconnected', 'Quire stopped responding. Check that it’s still running.')
+}
+
+/** Connects to the desktop app or headless device that runs on the directory. Null if there is none. */
+export async function findRunningDevice(
+  dataDir: string,
+  signal?: AbortSignal,
+): Promise<ApiClient | null> {
+  for (const address of await Promise.all([ownChannel(dataDir), readApiFile(dataDir)])) {
+    if (address === null) continue
+    // A killed process leaves its file behind, and another program may have its port by now.
+    const client = new ApiClient(address)
+    const probe = await client
+      .stream('GET', '/v1/pairing', { signal })
+      .then((response) => readJson<{ state?: unknown } | null>(response))
+      .catch(() => null)
+    if (typeof probe?.state === 'string') return client
+  }
+  return null
+}
+
+/** After a crash and a restart of the machine, another user could create a socket of the same name. */
+async function ownChannel(dataDir: string): Promise<ChannelAddress | null> {
+  const channel = await readChannelFile(dataDir)
+  if (channel === null || process.platform === 'win32') return channel
+  const socket = await stat(channel.socket).catch(() => null)
+  return socket?.uid === channel.uid ? channel : null
+}
