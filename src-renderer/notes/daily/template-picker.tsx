@@ -44,7 +44,11 @@ export function TemplateDialogs() {
     length > titleLengthMax
       ? t('Titles can have up to {max, number} characters.', { max: titleLengthMax })
       : null
-  const words = { title: t('New note from a template'), label: t('Note title'), act: t('Create') }
+  const words = {
+    title: t('New note from a template'),
+    label: t('Note title'),
+    act: 'create',
+  } as const
   return <NameField naming={{ ...words, name: '', clean: (typed) => typed.trim(), fault, done }} />
 }
 
