@@ -4,6 +4,8 @@ import type { NoteId } from '../src-shared/base/ids.ts'
 import type { Outcome } from '../src-shared/base/outcome.ts'
 import { portableFileName } from '../src-shared/files/choosing.ts'
 import { mayBeOpened, shownAs } from '../src-shared/files/media.ts'
+import { errorText } from '../src-shared/i18n/fields.ts'
+import { t } from '../src-shared/i18n/translate.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
 import type { FileFacts, Refusal } from '../src-shared/ipc/contract.ts'
@@ -117,7 +119,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
 }
 
 function exported(saved: Outcome<string | null, Refusal>): Exported {
-  if (!saved.ok) return { kind: 'failed', message: saved.error.message }
+  if (!saved.ok) return { kind: 'failed', message: errorText(saved.error) }
   return saved.value === null ? { kind: 'cancelled' } : { kind: 'saved', name: saved.value }
 }
 
@@ -136,10 +138,13 @@ function browserBridge(): WindowBridge {
   })
   const unlock = (pasted: string): string | null => {
     const found = tokenIn(pasted)
-    if (found === null) return 'There is no token in that. It is the part after “#token=”.'
+    if (found === null)
+      return t('That link is incomplete. Paste all of it, including the part after “#token=”.')
     const origin = originIn(pasted)
     if (origin !== null && origin !== location.origin) {
-      return 'That address is not the one of this page. Open it in a tab of its own; what you wrote here stays with this one.'
+      return t(
+        'That link is for a different address. Open it in a new tab; what you wrote stays in this one.',
+      )
     }
     token = found
     keepToken(found)
@@ -265,16 +270,18 @@ async function download(token: string | null, ids: readonly NoteId[] | null): Pr
     if (!(error instanceof TypeError)) throw error
     return {
       kind: 'failed',
-      message: 'The connection was lost while exporting. Nothing was changed.',
+      message: t('The connection was lost while exporting. Try again.'),
     }
   }
 }
 
-/** RFC 9457: the title is written for people. */
+/** A problem response (RFC 9457) is in English, so it only supplies the cause. */
 async function problemIn(answer: Response): Promise<string> {
   const problem: unknown = await answer.json().catch(() => null)
   const title = (problem as { title?: unknown } | null)?.title
-  return typeof title === 'string' ? title : `The export was refused (${answer.status}).`
+  return t('Couldn’t export ({cause}).', {
+    cause: typeof title === 'string' ? title : answer.status,
+  })
 }
 
 function follow(address: string, name: string): void {
@@ -292,15 +299,14 @@ function bearer(token: string): Record<string, string> {
   return { authorization: `Bearer ${token}` }
 }
 
-const noAnswer =
-  'Quire on this machine does not answer. Nothing was changed; try again when it is back.'
+const noAnswer = t('Quire isn’t responding. Try again in a moment.')
 
 /** The message to show the user for any error. */
 export function inWords(error: unknown): string {
   if (error instanceof LostConnection) {
     return noAnswer
   }
-  return error instanceof Error ? error.message : String(error)
+  return errorText(error)
 }
 
 /** An error message for the user; null on success. */
@@ -309,7 +315,7 @@ export type WhyNot = string | null
 export async function refusalOf(answering: Promise<Outcome<null, Refusal>>): Promise<WhyNot> {
   try {
     const answer = await answering
-    return answer.ok ? null : answer.error.message
+    return answer.ok ? null : errorText(answer.error)
   } catch (error) {
     return inWords(error)
   }

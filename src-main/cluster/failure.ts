@@ -1,9 +1,18 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import {
+  causeOf,
+  listOf,
+  sentences,
+  type Text,
+  type Translatable,
+  userError,
+} from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed, type TransientFailure } from '../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 
 /** Why this device has stopped or refuses writes; `message` is for the user. */
-export interface Trouble {
+export interface Trouble extends Translatable<'message'> {
   /**
    * halted: a fatal error. outdated: the app needs an update. full, read-only, busy: the disk refuses writes. clone: the data is an
    * older copy, or also in use elsewhere. forgetful: the log lost acknowledged entries. differs: a majority has another state.
@@ -22,79 +31,131 @@ export interface Trouble {
   readonly cause?: unknown
 }
 
+export function troubleText(trouble: Trouble | null): Text | null {
+  return trouble === null ? null : causeOf(trouble)
+}
+
 export function haltedBy(error: unknown): Trouble {
-  return {
-    kind: 'halted',
-    message: `${haltReason(error)}. What was saved is kept; start Quire again to have it checked.`,
-    cause: error,
-  }
+  const advice = message(
+    'trouble.halted-advice',
+    'Your saved notes are safe; restart Quire to continue.',
+  )
+  return { ...userError('halted', sentences(haltReason(error), advice)), cause: error }
 }
 
-function haltReason(error: unknown): string {
-  const why = error instanceof Error ? error.message : String(error)
-  const cause = error instanceof DiskFailed ? 'The disk failed' : 'Quire met a fault of its own'
-  return `${cause}, so this device takes nothing in any more (${why})`
+function haltReason(error: unknown): Message {
+  const cause = causeOf(error)
+  return error instanceof DiskFailed
+    ? message('trouble.disk-failed', 'The disk failed, so Quire stopped saving ({cause}).', {
+        cause,
+      })
+    : message('trouble.internal', 'Something went wrong, so Quire stopped saving ({cause}).', {
+        cause,
+      })
 }
 
-export const outdated: Trouble = {
-  kind: 'outdated',
-  message:
-    'Another device runs a newer version of Quire. Update Quire on this device to see what is new; your edits are kept here meanwhile.',
-}
+export const outdated: Trouble = userError(
+  'outdated',
+  message(
+    'trouble.outdated',
+    'Another device runs a newer version of Quire. Your edits are saved here; update Quire on this device to sync again.',
+  ),
+)
 
-const waysBack =
-  'It stands still; its notes stay readable, and your unsent edits are kept. Add it again with a new code. If you have only one other device, that one has to go on alone first, and says how. If all others are lost for good, recover with this copy (Devices, Advanced).'
+const rejoinAdvice = message(
+  'trouble.rejoin-advice',
+  'Your notes and unsynced edits are kept. Add it again with a new code, or if your other devices are lost, choose “Recover with this copy” under Devices, Advanced.',
+)
 
-export const clone: Trouble = {
-  kind: 'clone',
-  message: `The data of this device is an older copy, or is in use on another machine too. ${waysBack}`,
-}
+export const clone: Trouble = userError(
+  'clone',
+  sentences(
+    message(
+      'trouble.clone',
+      'This device stopped syncing because its data is an older copy, or is also in use on another computer.',
+    ),
+    rejoinAdvice,
+  ),
+)
 
-export const forgetful: Trouble = {
-  kind: 'forgetful',
-  message: `This device has lost a part of what it had told your other devices that it holds, so they do not count on it any more. ${waysBack}`,
-}
+export const forgetful: Trouble = userError(
+  'forgetful',
+  sentences(
+    message(
+      'trouble.lost-log',
+      'This device stopped syncing because some of its sync data is missing.',
+    ),
+    rejoinAdvice,
+  ),
+)
 
 export const diskTroubles: Readonly<Record<TransientFailure, Trouble>> = {
-  full: {
-    kind: 'full',
-    message:
-      'The disk of this device is full. Nothing is saved until it has space again; what is on the screen is kept in memory.',
-  },
-  'read-only': {
-    kind: 'read-only',
-    message:
-      'The disk of this device cannot be written to. Nothing is saved until it can; what is on the screen is kept in memory.',
-  },
-  busy: {
-    kind: 'busy',
-    message:
-      'Another program is holding one of Quire’s files open. Nothing is saved until it lets go; what is on the screen is kept in memory.',
-  },
+  full: userError(
+    'full',
+    message(
+      'trouble.disk-full',
+      'The disk is full, so changes can’t be saved. Keep Quire open and free up some space.',
+    ),
+  ),
+  'read-only': userError(
+    'read-only',
+    message(
+      'trouble.disk-read-only',
+      'The disk is read-only, so changes can’t be saved. Keep Quire open until the disk is writable again.',
+    ),
+  ),
+  busy: userError(
+    'busy',
+    message(
+      'trouble.file-busy',
+      'Another program is using one of Quire’s files, so changes can’t be saved. Keep Quire open and close that program.',
+    ),
+  ),
 }
 
-const rejections: Readonly<Partial<Record<Trouble['kind'], string>>> = {
-  full: 'The disk of this device is full. Free some space and try again.',
-  'read-only': 'The disk of this device cannot be written to. Try again when it can.',
-  busy: 'Another program is holding one of Quire’s files open. Try again in a moment.',
+const rejections: Readonly<Partial<Record<Trouble['kind'], Message>>> = {
+  full: message('write.disk-full', 'The disk is full; free up some space and try again.'),
+  'read-only': message(
+    'write.disk-read-only',
+    'The disk is read-only; make it writable and try again.',
+  ),
+  busy: message(
+    'write.file-busy',
+    'Another program is using one of Quire’s files; try again in a moment.',
+  ),
 }
 
 /** The response to a write during a trouble. The status speaks of what is kept; a rejected write is not. */
-export function rejectionOf({ kind, message, cause }: Trouble): string {
-  const reason = kind === 'halted' ? `${haltReason(cause)}. Start Quire again.` : rejections[kind]
-  return `This change was not saved. ${reason ?? message}`
+export function rejectionOf(trouble: Trouble): Message {
+  const notSaved = message('write.not-saved', 'This change was not saved.')
+  if (trouble.kind !== 'halted')
+    return sentences(notSaved, rejections[trouble.kind] ?? causeOf(trouble))
+  return sentences(notSaved, haltReason(trouble.cause), message('write.restart', 'Restart Quire.'))
 }
 
 /** The note files are a copy of what the log holds, so writing goes on without them. */
-export function storeFailureMessage({ failure, message }: DiskFailed): string {
-  const next = failure === 'broken' ? 'Start Quire again to rebuild them.' : 'Quire keeps trying.'
-  return `The note files on this device can’t be updated (${message}), but your edits are still saved. ${next}`
+export function storeFailureMessage({ failure, message: cause }: DiskFailed): Message {
+  return failure === 'broken'
+    ? message(
+        'trouble.store-broken',
+        'The note files on this device can’t be updated ({cause}), but your edits are still saved. Restart Quire to rebuild them.',
+        { cause },
+      )
+    : message(
+        'trouble.store-retrying',
+        'The note files on this device can’t be updated ({cause}), but your edits are still saved. Quire keeps trying.',
+        { cause },
+      )
 }
 
 /** A difference on a device that is outdated as well: it cannot be repaired with a state that the app cannot read. */
-export function updateFirst({ kind, message }: Trouble): Trouble {
-  const update = 'Another device runs a newer version of Quire: update Quire on this device first.'
-  return { kind, message: `${message} ${update}` }
+export function updateFirst(trouble: Trouble): Trouble {
+  const text = message(
+    'trouble.update-first',
+    '{trouble} Another device runs a newer version of Quire: update Quire on this device first.',
+    { trouble: causeOf(trouble) },
+  )
+  return userError(trouble.kind, text)
 }
 
 /** The group no longer accepts this identity. If the other devices are lost, this one can still recover with its copy. */
@@ -112,15 +173,20 @@ export function differenceTrouble(
   nameOf: (id: DeviceId) => string,
 ): Trouble {
   if (kind === 'outvoted') {
-    return {
-      kind: 'differs',
-      message:
-        'The notes on this device are not what your other devices agree on: its memory or its disk was damaged. It takes nothing in for now. Its notes can be read and exported, and your unsent edits are kept.',
-    }
+    return userError(
+      'differs',
+      message(
+        'trouble.differs',
+        'The notes on this device don’t match your other devices, so editing is paused. You can still read and export them, and your unsynced edits are kept.',
+      ),
+    )
   }
-  const names = others.map(nameOf).join(' and ')
-  return {
-    kind: 'disputed',
-    message: `This device and ${names} hold different notes, and nothing tells which of them is right. Neither takes anything in for now. Export the notes on both; your unsent edits are kept. Then use Recover with this copy on both (Devices, Advanced), and add one to the other with its notes.`,
-  }
+  return userError(
+    'disputed',
+    message(
+      'trouble.disputed',
+      'This device and {names} have different notes, so editing is paused. Export the notes on both, choose “Recover with this copy” on both (Devices, Advanced), then add one to the other with its notes.',
+      { names: listOf(others.map(nameOf)) },
+    ),
+  )
 }

@@ -3,6 +3,8 @@ import { z } from 'zod'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { type DeviceId, isDeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { type Text, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { encodeMemberContext, isDeviceName } from '../../src-shared/members/context.ts'
 import {
   addressesMax,
@@ -14,8 +16,9 @@ import type { AskRefused } from '../net/network.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
 import { AwaitedMembers } from './awaited-members.ts'
+import { refusalToRemove } from './removal.ts'
 import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
-import { type MemberView, refusalToRemove, waysOut } from './status-sentence.ts'
+import type { MemberView } from './status-sentence.ts'
 
 export interface GroupChangesPorts {
   readonly selfId: DeviceId
@@ -92,7 +95,15 @@ export class GroupChanges {
     this.#on('group/vote', memberShape, ({ id }, from) => this.#letVote(id, from))
     this.#on('group/lead', memberShape, async ({ id }) => {
       if (await this.#handedTo(id)) return ok(null)
-      return fail(refusal('not-now', 'It did not take over in time.'))
+      return fail(
+        refusal(
+          'not-now',
+          message(
+            'group.transfer-timeout',
+            'That device didn’t take over as leader in time. Try again.',
+          ),
+        ),
+      )
     })
   }
 
@@ -141,10 +152,20 @@ export class GroupChanges {
       if (!confirmed.ok) return confirmed
       if (this.#isMember(member.id)) return ok(null)
       if (this.#ports.record(member.id) !== undefined) {
-        return fail(refusal('removed', 'This device was removed; it has to join under a new id.'))
+        return fail(
+          refusal(
+            'removed',
+            message('group.rejoin', 'That device was removed. Add it again with a new code.'),
+          ),
+        )
       }
       if (this.#ports.members().length >= membersMax) {
-        return fail(refusal('not-now', `A group has at most ${membersMax} devices.`))
+        return fail(
+          refusal(
+            'not-now',
+            message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
+          ),
+        )
       }
       const type = 'ConfChangeAddLearnerNode'
       return this.#change({ type, id: member.id, member, by }, () => this.#isMember(member.id))
@@ -163,7 +184,8 @@ export class GroupChanges {
       const why = this.#whyNotRemove(id)
       if (why !== null) return fail(refusal('not-now', why))
       const members = this.#ports.members()
-      if (members.length === 1) return fail(refusal('not-now', 'This is the only device.'))
+      if (members.length === 1)
+        return fail(refusal('not-now', message('group.only-device', 'This is the only device.')))
       if (id === selfId) return this.#handOver()
       const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
       if (successor !== null && next === null && !this.#votes(successor)) {
@@ -203,7 +225,7 @@ export class GroupChanges {
     }
   }
 
-  #whyNotRemove(id: DeviceId): string | null {
+  #whyNotRemove(id: DeviceId): Message | null {
     const members = this.#ports.members()
     const target = members.find((member) => member.id === id)
     if (target === undefined) return null
@@ -244,11 +266,19 @@ export class GroupChanges {
     return this.#ports.members().some((member) => member.id === id && member.role === 'voter')
   }
 
-  #whyNotStepIn(id: DeviceId): string {
+  #whyNotStepIn(id: DeviceId): Message {
     const member = this.#ports.members().find((each) => each.id === id)
-    if (member === undefined) return 'There is no such device to take its place.'
-    if (member.online === false) return `${member.name} is asleep, and cannot take its place now.`
-    return `${member.name} cannot take its place yet: it is still catching up.`
+    if (member === undefined)
+      return message('group.replacement-unknown', 'The replacement device isn’t in this group.')
+    if (member.online === false)
+      return message('group.replacement-offline', '{name} is offline. Try again when it is back.', {
+        name: member.name,
+      })
+    return message(
+      'group.replacement-behind',
+      '{name} is still catching up. Try again when it is up to date.',
+      { name: member.name },
+    )
   }
 
   /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
@@ -257,9 +287,23 @@ export class GroupChanges {
     const best = roles?.members
       .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
       .sort((a, b) => b.match - a.match)[0]
-    if (best === undefined) return fail(refusal('not-now', 'No other device could lead now.'))
+    if (best === undefined)
+      return fail(
+        refusal(
+          'not-now',
+          message('group.no-successor', 'No other device can take over as leader right now.'),
+        ),
+      )
     if (await this.#handedTo(best.id)) return fail(notLeader)
-    return fail(refusal('not-now', 'No other device took over in time.'))
+    return fail(
+      refusal(
+        'not-now',
+        message(
+          'group.successor-timeout',
+          'No other device took over as leader in time. Try again.',
+        ),
+      ),
+    )
   }
 
   /** Retries, because Raft aborts a transfer after an election timeout and a new voter may not know its role yet. */
@@ -279,7 +323,7 @@ export class GroupChanges {
   async #confirm(): Promise<Answer> {
     const read = await this.#ports.read(confirmTicks)
     if (read.ok) return ok(null)
-    return fail(refusal('not-now', `Too few devices are awake to agree on a change. ${waysOut}`))
+    return fail(refusal('not-now', tooFewOnline))
   }
 
   async #change(
@@ -303,7 +347,15 @@ export class GroupChanges {
     const proposed = await this.#ports.propose({ kind: 'v2', transition, ...change })
     if (!proposed.ok) return fail(notLeader)
     if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
-    return fail(refusal('not-now', 'The devices did not agree on the change in time.'))
+    return fail(
+      refusal(
+        'not-now',
+        message(
+          'group.change-timeout',
+          'Your devices didn’t confirm the change in time. Try again.',
+        ),
+      ),
+    )
   }
 
   async #oneAtATime(change: () => Promise<Answer>): Promise<Answer> {
@@ -326,6 +378,11 @@ export class GroupChanges {
 
 export const notLeader: AskRefused = { kind: 'not-leader', message: 'This device does not lead.' }
 
-function refusal(kind: Refused['kind'], message: string): AskRefused {
-  return { kind, message }
+export const tooFewOnline = message(
+  'group.too-few-online',
+  'Not enough devices are online to make this change. Try again when more of them are back.',
+)
+
+function refusal(kind: Refused['kind'], text: Text): AskRefused {
+  return userError(kind, text)
 }

@@ -1,14 +1,16 @@
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { RenameDevice, WishVoters } from '../../src-shared/members/command.ts'
 import type { MemberEntry, VotersMost, VotersWish } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import { notNow, type Refused } from '../app/api/device-api.ts'
 import type { AskRefused } from '../net/network.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
-import { changeMs, type NewMember, notLeader, transferMs } from './group-changes.ts'
-import { type MemberView, waysOut } from './status-sentence.ts'
+import { changeMs, type NewMember, notLeader, tooFewOnline, transferMs } from './group-changes.ts'
+import type { MemberView } from './status-sentence.ts'
 
 export interface GroupPorts {
   readonly selfId: DeviceId
@@ -61,7 +63,7 @@ export class Group {
     // The change may have committed even if the reply was lost, so check the applied state.
     const seen = await this.#ports.conditions.until(isIn, asked.ok ? changeMs : 0)
     if (seen) return ok(null)
-    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+    return asked.ok ? fail(notSyncedYet) : asked
   }
 
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
@@ -79,7 +81,7 @@ export class Group {
       asked.ok ? changeMs : 0,
     )
     if (seen) return ok(null)
-    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+    return asked.ok ? fail(notSyncedYet) : asked
   }
 
   async lead(id: DeviceId): Promise<Outcome<null, Refused>> {
@@ -87,13 +89,36 @@ export class Group {
     if (target === undefined) return fail(unknownDevice)
     if (this.#ports.leaderId() === id) return ok(null)
     if (target.role !== 'voter') {
-      return fail(notNow(`${target.name} is a copy so far, and cannot lead.`))
+      return fail(
+        notNow(
+          message('group.leader-must-vote', '{name} doesn’t vote, so it can’t be the leader.', {
+            name: target.name,
+          }),
+        ),
+      )
     }
-    if (target.online === false) return fail(notNow(`${target.name} is asleep, and cannot lead.`))
+    if (target.online === false)
+      return fail(
+        notNow(
+          message('group.leader-offline', '{name} is offline, so it can’t be the leader.', {
+            name: target.name,
+          }),
+        ),
+      )
     const asked = await this.#askLeader('group/lead', { id })
     if (!asked.ok) return asked
     const led = await this.#ports.conditions.until(() => this.#ports.leaderId() === id, transferMs)
-    return led ? ok(null) : fail(notNow(`${target.name} did not take over in time.`))
+    return led
+      ? ok(null)
+      : fail(
+          notNow(
+            message(
+              'group.leader-timeout',
+              '{name} didn’t take over as leader in time. Try again.',
+              { name: target.name },
+            ),
+          ),
+        )
   }
 
   /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
@@ -105,12 +130,12 @@ export class Group {
     const asked = await this.#askLeader('group/vote', { id })
     const seen = await this.#ports.conditions.until(votes, asked.ok ? changeMs : 0)
     if (seen) return ok(null)
-    return asked.ok ? fail(unavailable('The change was made, but is not here yet.')) : asked
+    return asked.ok ? fail(notSyncedYet) : asked
   }
 
   rename(id: DeviceId, name: string): Promise<Outcome<null, Refused>> {
     const { record, selfId, wall } = this.#ports
-    return this.#agree('on the name', () => {
+    return this.#agree(() => {
       const known = record(id)
       if (known === undefined || known.removedAt !== null) return fail(unknownDevice)
       if (known.name === name) return ok(null)
@@ -122,7 +147,7 @@ export class Group {
   /** Sets the voter limit. The leader then adjusts the roles. */
   wishVoters(most: VotersMost): Promise<Outcome<null, Refused>> {
     const { wish, selfId, wall } = this.#ports
-    return this.#agree('on who votes', () => {
+    return this.#agree(() => {
       const known = wish()
       if ((known?.most ?? 3) === most) return ok(null)
       const base = known?.index ?? 0
@@ -132,7 +157,6 @@ export class Group {
 
   /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
   async #agree(
-    what: string,
     missing: () => RenameDevice | WishVoters | Outcome<null, Refused>,
   ): Promise<Outcome<null, Refused>> {
     const { conditions, proposeEntry } = this.#ports
@@ -140,7 +164,8 @@ export class Group {
       const command = missing()
       if ('ok' in command) return command
       const entries = encodeCommand(command)
-      if (!entries.ok) return fail({ kind: 'malformed', message: 'The name is too long.' })
+      if (!entries.ok)
+        return fail(userError('malformed', message('group.name-too-long', 'The name is too long.')))
       if (!(await conditions.until(() => this.#ports.leaderId() !== null, transferMs))) break
       proposeEntry(entries.value[0])
       const isNews = (): boolean => {
@@ -149,7 +174,7 @@ export class Group {
       }
       await conditions.until(isNews, renameMs)
     }
-    return fail(notNow(`Too few devices are awake to agree ${what}.`))
+    return fail(notNow(tooFewOnline))
   }
 
   /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
@@ -169,9 +194,7 @@ export class Group {
       if (answer.ok) return answer
       if (answer.error.kind !== notLeader.kind) return fail(asRefused(answer.error))
     }
-    return fail(
-      notNow(`No device leads at the moment, so the devices cannot agree on this now. ${waysOut}`),
-    )
+    return fail(notNow(tooFewOnline))
   }
 
   async #askOther(leader: DeviceId, name: string, body: unknown): Promise<Answer> {
@@ -186,15 +209,25 @@ export class Group {
   }
 }
 
-const silent: AskRefused = { kind: 'unavailable', message: 'The leading device did not answer.' }
-const unknownDevice: Refused = { kind: 'unknown-device', message: 'There is no such device here.' }
+const silent: AskRefused = userError(
+  'unavailable',
+  message('group.leader-silent', 'The leader didn’t respond. Try again.'),
+)
+const unknownDevice: Refused = userError(
+  'unknown-device',
+  message('group.unknown-device', 'That device isn’t in this group.'),
+)
 
-function unavailable(message: string): Refused {
-  return { kind: 'unavailable', message }
-}
+const notSyncedYet: Refused = userError(
+  'unavailable',
+  message('group.not-synced-yet', 'The change was made, but hasn’t synced to this device yet.'),
+)
 
 /** Another version of the app may send refusal kinds that this version does not know. */
-function asRefused({ kind, message }: AskRefused): Refused {
-  if (kind === 'removed' || kind === 'unavailable') return { kind, message }
-  return { kind: 'not-now', message }
+function asRefused(refused: AskRefused): Refused {
+  const { kind } = refused
+  return userError(
+    kind === 'removed' || kind === 'unavailable' ? kind : 'not-now',
+    causeOf(refused),
+  )
 }

@@ -147,6 +147,11 @@ export class Roster {
     return { leaderId: this.#ports.selfId, commit, members, wished, isSettled }
   }
 
+  /** Whole hours without contact; it survives a restart. */
+  awayHours(id: DeviceId): number {
+    return this.#ports.hours.away(id)
+  }
+
   /** The member's uptime; null if not reported yet. */
   hoursOf(id: DeviceId): HoursOn | null {
     const { selfId, hours } = this.#ports

@@ -1,8 +1,10 @@
+import { sentences, textField } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Voting } from '../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../src-shared/members/member.ts'
 import type { HoursOn } from '../net/network.ts'
 import { dayHours } from './roles.ts'
-import { type MemberView, majority, nameList } from './status-sentence.ts'
+import { type MemberView, majority, named } from './status-sentence.ts'
 import { isAlwaysOn } from './uptime.ts'
 
 type Voter = Pick<MemberView, 'name' | 'role'> & {
@@ -12,34 +14,43 @@ type Voter = Pick<MemberView, 'name' | 'role'> & {
 
 /** Tells the user which devices vote and why. */
 export function votingOf(members: readonly Voter[], wished: VotersMost | null): Voting {
-  return { most: wished ?? 3, sentence: members.length <= 3 ? null : votingSentence(members) }
+  const text = members.length <= 3 ? null : votingSentence(members)
+  return { most: wished ?? 3, ...textField('sentence', text) }
 }
 
-function votingSentence(members: readonly Voter[]): string {
+function votingSentence(members: readonly Voter[]): Message {
   const voters = members.filter(({ role }) => role === 'voter')
   const copies = members.filter(({ role }) => role === 'learner')
   if (copies.length === 0) {
-    return `All ${voters.length} vote, so ${majority(voters.length)} of them must be awake.`
+    return message('voting.all', 'All {count} devices vote, so {needed} of them must be online.', {
+      count: voters.length,
+      needed: majority(voters.length),
+    })
   }
   const always = voters.filter(({ hours }) => hours !== null && isAlwaysOn(hours))
   const others = voters.filter((voter) => !always.includes(voter))
   const most = Math.max(dayHours, ...copies.map(hoursOf))
   const areOnMost = others.every((voter) => hoursOf(voter) >= most)
-  const because = areOnMost ? ` because ${they(others)} on most` : ''
-  if (always.length === 0) return `${nameList(others)} ${vote(others)}${because}.`
-  const first = `${nameList(always)} ${vote(always)} because ${they(always)} always on`
-  if (others.length === 0) return `${first}.`
-  return `${first}, and ${nameList(others)}${because === '' ? ` ${vote(others)} too` : because}.`
+  const rest = areOnMost
+    ? message(
+        'voting.online-most',
+        '{names} {count, plural, one {votes because it is} other {vote because they are}} online the most.',
+        { ...named(others) },
+      )
+    : message('voting.voters', '{names} {count, plural, one {votes} other {vote}}.', {
+        ...named(others),
+      })
+  if (always.length === 0) return rest
+  return sentences(
+    message(
+      'voting.always-online',
+      '{names} {count, plural, one {votes because it is} other {vote because they are}} always online.',
+      { ...named(always) },
+    ),
+    others.length === 0 ? null : rest,
+  )
 }
 
 function hoursOf({ hours }: Voter): number {
   return hours?.on ?? 0
-}
-
-function vote(members: readonly unknown[]): string {
-  return members.length === 1 ? 'votes' : 'vote'
-}
-
-function they(members: readonly unknown[]): string {
-  return members.length === 1 ? 'it is' : 'they are'
 }

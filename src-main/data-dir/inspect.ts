@@ -123,7 +123,9 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
   const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
   const missing = await unsentMissing(disk, pending)
   return [
-    ...(missing === 0 ? [] : [damaged('outbox', lossWords(missing, []) ?? '', missingAdvice)]),
+    ...(missing === 0
+      ? []
+      : [damaged('outbox', lossWords(missing, [])?.text ?? '', missingAdvice)]),
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
       if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]

@@ -3,6 +3,8 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import type { Translatable } from '../../src-shared/i18n/fields.ts'
+import type { Message } from '../../src-shared/i18n/message.ts'
 import type { MemberLimits } from '../app/membership/membership-options.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
@@ -40,11 +42,11 @@ export interface Recovery {
   /** Repairs to report to the user. The journal may append more later. */
   readonly notices: readonly string[]
   /** Message for the user about outbox edits that cannot be read; null if none are missing. */
-  readonly loss: string | null
+  readonly loss: Message | null
 }
 
 /** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
-export interface RecoverRefused {
+export interface RecoverRefused extends Translatable<'message'> {
   readonly kind: 'damaged' | 'newer' | 'disk'
   /** Which file, what was found, what to do: for a person. */
   readonly message: string
@@ -133,7 +135,7 @@ async function openFiles(
     failed: (failure) => log.error(`store: ${failure.message}; it is rebuilt at the next start`),
   })
   const loss = await lossOf(disk, outbox.value)
-  if (loss !== null) log.error(`outbox: ${loss}`)
+  if (loss !== null) log.error(`outbox: ${loss.text}`)
   notices.push(...outbox.value.notices.map(describeNotice))
   const storage = new MemoryStorage()
   const { snapshot, hardState, entries } = recovered
@@ -158,7 +160,7 @@ async function openFiles(
   })
 }
 
-async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<string | null> {
+async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<Message | null> {
   const missing = await unsentMissing(disk, pending)
   await forgetUnsentMark(disk)
   const damaged = notices.filter(({ kind }) => kind === 'damaged')

@@ -1,4 +1,6 @@
 import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { listOf, sentences } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
@@ -37,9 +39,17 @@ export async function unsentMissing(disk: Disk, pending: readonly PendingNote[])
 }
 
 /** Message for the user; null if nothing is known to be lost. `asides`: the new names of the damaged files. */
-export function lossWords(missing: number, asides: readonly string[]): string | null {
+export function lossWords(missing: number, asides: readonly string[]): Message | null {
   if (missing === 0 && asides.length === 0) return null
-  const what = missing === 0 ? 'Some edits' : missing === 1 ? '1 edit' : `${missing} edits`
-  const kept = asides.length === 0 ? '' : ` The damaged file is kept as ${asides.join(', ')}.`
-  return `${what} that only this device had can no longer be read.${kept} All other notes and edits are whole.`
+  return sentences(
+    message(
+      'loss.edits',
+      '{missing, plural, =0 {Some unsynced edits} one {# unsynced edit} other {# unsynced edits}} on this device can no longer be read.',
+      { missing },
+    ),
+    asides.length === 0
+      ? null
+      : message('loss.kept-as', 'The damaged file is kept as {files}.', { files: listOf(asides) }),
+    message('loss.rest-intact', 'All other notes and edits are intact.'),
+  )
 }

@@ -1,5 +1,7 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { causeOf, type Text, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { Conversation, type Silence } from './conversation.ts'
 import {
   askedMs,
@@ -15,7 +17,7 @@ import {
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
-import { updateFirst } from './refusal-messages.ts'
+import { refusalMessages, updateFirst } from './refusal-messages.ts'
 
 export interface PairWith {
   /** "HOST:PORT" of the newcomer's peer listener. */
@@ -33,10 +35,13 @@ export interface PairWith {
 export async function pairWith(ask: PairWith): Promise<Outcome<PairedNewcomer, PairingRefused>> {
   const code = ask.code.replace(/[\s-]/g, '')
   if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
-    return refuse('malformed', 'A code has six digits, or ten.')
+    return refuse(
+      'malformed',
+      message('pairing.code-length', 'Enter the code’s six or ten digits.'),
+    )
   }
   const dialled = await ask.dial(ask.address)
-  if (!dialled.ok) return refuse(dialled.error.kind, dialled.error.message)
+  if (!dialled.ok) return refuse(dialled.error.kind, causeOf(dialled.error))
   const talk = new Conversation(dialled.value, ask.clock)
   const met = await prove(talk, ask, code)
   if (!met.ok) talk.close()
@@ -127,10 +132,10 @@ async function answerTo<K extends PairingMessage['kind']>(
 ): Promise<Outcome<Answer<K>, PairingRefused>> {
   const heard = await talk.next(ms)
   if (!heard.ok) return refuse(...silence(heard.error))
-  const message = heard.value
-  if (message.kind === kind) return ok(message as Answer<K>)
-  if (message.kind !== 'refused') return refuse('malformed', notOurs)
-  return fail({ kind: message.refused, message: message.message, triesLeft: message.triesLeft })
+  const answer = heard.value
+  if (answer.kind === kind) return ok(answer as Answer<K>)
+  if (answer.kind !== 'refused') return refuse('malformed', notOurs)
+  return fail({ kind: answer.refused, message: answer.message, triesLeft: answer.triesLeft })
 }
 
 function settled(
@@ -142,14 +147,17 @@ function settled(
   return outcome
 }
 
-const notOurs = 'What answered there does not behave like a device of Quire.'
+const notOurs = message(
+  'pairing.not-quire',
+  'The device at that address didn’t respond like Quire. Check the address.',
+)
 
-function silence(why: Silence): [PairingRefusedKind, string] {
+function silence(why: Silence): [PairingRefusedKind, Message] {
   switch (why) {
     case 'gone':
-      return ['failed', 'The new device closed the connection.']
+      return ['failed', message('pairing.disconnected', 'The other device closed the connection.')]
     case 'timed-out':
-      return ['timed-out', 'The new device did not answer in time.']
+      return ['timed-out', refusalMessages['timed-out']]
     case 'malformed':
       return ['malformed', notOurs]
   }
@@ -157,7 +165,7 @@ function silence(why: Silence): [PairingRefusedKind, string] {
 
 function refuse(
   kind: PairingRefusedKind,
-  message: string,
+  text: Text,
 ): { readonly ok: false; readonly error: PairingRefused } {
-  return fail({ kind, message, triesLeft: null })
+  return fail({ ...userError(kind, text), triesLeft: null })
 }

@@ -1,6 +1,8 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { englishOf, type Text } from '../../src-shared/i18n/fields.ts'
+
 import { Conversation } from './conversation.ts'
 import { Turns } from './fair-turns.ts'
 import { invited } from './pair-with.ts'
@@ -23,7 +25,7 @@ import {
   triesMax,
   windowMs,
 } from './pairing.ts'
-import { refusalMessages, updateFirst } from './refusal-messages.ts'
+import { refusalMessages, unfinished, updateFirst, wrongInvitation } from './refusal-messages.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -38,7 +40,7 @@ export interface OpenPairing {
   /** Describes this device after a correct code. The id must stay the same while the window is open. */
   readonly describe: () => NewcomerFacts
   /** Our addition is committed: start the new membership. The error is for the person at the member. */
-  readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, string>>
+  readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
   readonly admit?: (asked: Answering) => Promise<void>
@@ -151,7 +153,7 @@ export class PairingWindow {
       // The confirmation is its first message with a name, and it changes its group only after our response.
       if (answer.value.kind !== 'confirm') return
       this.#outdated = answer.value.host.name
-      this.#refuse(talk, 'not-allowed', updateFirst(this.#outdated))
+      this.#refuse(talk, 'not-allowed', updateFirst(this.#outdated).text)
       return this.#tell()
     }
     const { admit } = this.#options
@@ -168,10 +170,7 @@ export class PairingWindow {
     talk.say({ kind: 'confirmed' })
     const invited = await talk.next(joiningMs)
     if (!invited.ok || invited.value.kind !== 'invitation') {
-      return this.#become({
-        kind: 'failed',
-        reason: `${host.name} did not finish adding this device.`,
-      })
+      return this.#become({ kind: 'failed', reason: unfinished(host.name) })
     }
     await this.#join(talk, { host, newcomer, invitation: invited.value.invitation })
   }
@@ -199,10 +198,7 @@ export class PairingWindow {
   ): Promise<void> {
     const { host, newcomer, invitation } = met
     if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {
-      this.#become({
-        kind: 'failed',
-        reason: `${host.name} sent an invitation for another device.`,
-      })
+      this.#become({ kind: 'failed', reason: wrongInvitation(host.name) })
       return this.#refuse(talk, 'malformed')
     }
     const joined = await this.#options.join(invitation, host)
@@ -211,7 +207,7 @@ export class PairingWindow {
       talk.say({ kind: 'joined' })
       return
     }
-    talk.say({ kind: 'refused', refused: 'failed', message: joined.error, triesLeft: null })
+    this.#refuse(talk, 'failed', englishOf(joined.error))
     // The state change may close the port, so first wait until the peer has read the refusal and disconnects.
     await talk.next(stepMs)
     this.#become({ kind: 'failed', reason: joined.error })
@@ -250,10 +246,10 @@ export class PairingWindow {
   #refuse(
     talk: Conversation,
     refused: PairingRefusedKind,
-    message = refusalMessages[refused],
+    text = refusalMessages[refused].text,
   ): void {
     const triesLeft = refused === 'wrong-code' ? this.#triesLeft() : null
-    talk.say({ kind: 'refused', refused, message, triesLeft })
+    talk.say({ kind: 'refused', refused, message: text, triesLeft })
   }
 
   /** Null: wrong tries do not use the code up. */

@@ -26,6 +26,7 @@
  */
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
+import type { Text, Translatable, UserError } from '../../src-shared/i18n/fields.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 
 export const codeDigits = 6
@@ -68,12 +69,7 @@ export interface PairingLink {
 /** Connects to a newcomer's peer listener; the error is for a person. */
 export type DialPairing = (
   address: string,
-) => Promise<
-  Outcome<
-    PairingLink,
-    { readonly kind: 'not-allowed' | 'unreachable' | 'closed'; readonly message: string }
-  >
->
+) => Promise<Outcome<PairingLink, UserError<'not-allowed' | 'unreachable' | 'closed'>>>
 
 /**
  * How the two sides show each other that they know the same code. Side A typed it, side B shows it; A proves first.
@@ -164,7 +160,7 @@ export type PairingRefusedKind =
   | 'failed'
 
 /** As the local API says it: wrong-code 403; burnt, expired, closed 410; malformed code 400; the rest 409. */
-export interface PairingRefused {
+export interface PairingRefused extends Translatable<'message'> {
   readonly kind: PairingRefusedKind
   readonly message: string
   /** For `wrong-code`. */
@@ -226,4 +222,4 @@ export type PairingWindowState =
   | { readonly kind: 'burnt'; readonly hosts: readonly string[] }
   | { readonly kind: 'expired' }
   | { readonly kind: 'closed' }
-  | { readonly kind: 'failed'; readonly reason: string }
+  | { readonly kind: 'failed'; readonly reason: Text }

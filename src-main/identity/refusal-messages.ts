@@ -1,20 +1,48 @@
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PairingRefusedKind } from './pairing.ts'
 
-export const refusalMessages: Record<PairingRefusedKind, string> = {
-  'wrong-code': 'This is not the code that the new device shows.',
-  burnt:
-    'Wrong codes were tried three times, by you or by somebody else in this network, so the code is void. Show a new one on the device that showed it: it has ten digits, and wrong tries do not use it up.',
-  expired: 'The code has expired. Show a new one on the device that showed it.',
-  closed: 'The new device does not show a code any more.',
-  busy: 'Other codes are being tried on it at this moment, or it is being added. Try again.',
-  'not-allowed': 'This is not possible from here.',
-  unreachable: 'The new device cannot be reached.',
-  'timed-out': 'The new device did not answer in time.',
-  malformed: 'The two devices do not understand each other. Is Quire up to date on both?',
-  failed: 'The new device could not join.',
+export const refusalMessages: Record<PairingRefusedKind, Message> = {
+  'wrong-code': message('pairing.wrong-code', 'Wrong code.'),
+  burnt: message(
+    'pairing.too-many-attempts',
+    'A wrong code was entered three times, so this code no longer works. Show a new code on the other device; it will have ten digits.',
+  ),
+  expired: message('pairing.expired', 'The code has expired. Show a new one on the other device.'),
+  closed: message('pairing.closed', 'The other device is no longer showing a code.'),
+  busy: message('pairing.busy', 'The other device is busy with another request. Try again.'),
+  'not-allowed': message('pairing.not-allowed', 'That can’t be done from this device.'),
+  unreachable: message('pairing.unreachable', 'Couldn’t reach the other device.'),
+  'timed-out': message('pairing.timed-out', 'The other device didn’t respond in time.'),
+  malformed: message(
+    'pairing.incompatible',
+    'The two devices aren’t compatible. Update Quire on both.',
+  ),
+  failed: message('pairing.failed', 'The new device couldn’t join.'),
 }
 
 /** Shown on both devices when one of them runs release 7101224, or does not read the group's format. */
-export function updateFirst(name: string): string {
-  return `Update Quire on ${name} first: its version is too old to share notes with a newer one. Nothing was changed on either device.`
+export function updateFirst(name: string): Message {
+  return message(
+    'pairing.update-first',
+    'Update Quire on {name} first: its version is too old to sync with this one. Nothing was changed on either device.',
+    { name },
+  )
+}
+
+export function unfinished(host: string): Message {
+  return message('joining.unfinished', '{host} didn’t finish adding this device.', { host })
+}
+
+export function wrongInvitation(host: string): Message {
+  return message('joining.wrong-invitation', '{host} sent an invitation for another device.', {
+    host,
+  })
+}
+
+export function wrongCode(left: number): Message {
+  return message(
+    'pairing.attempts-left',
+    'Wrong code. {left, plural, =0 {No attempts left; show a new code on the other device} one {# attempt left} other {# attempts left}}.',
+    { left },
+  )
 }

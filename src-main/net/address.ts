@@ -1,5 +1,6 @@
 import { isIP, isIPv4, isIPv6 } from 'node:net'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { addressLengthMax } from '../../src-shared/members/member.ts'
 
 export interface Address {
@@ -13,19 +14,30 @@ const name = /^[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?$/
 const scoped = /^(fe80:[0-9a-f:]+)%([A-Za-z0-9_.-]{1,64})$/i
 
 /** Parses "HOST:PORT", with IPv6 in brackets. The error is shown to the user. */
-export function parseAddress(text: string): Outcome<Address, string> {
+export function parseAddress(text: string): Outcome<Address, Message> {
   const parts = text.length <= addressLengthMax ? shape.exec(text) : null
-  if (parts === null) return fail('an address looks like 192.168.1.7:4711 or [fe80::1%eth0]:4711')
+  if (parts === null)
+    return fail(
+      message(
+        'address.malformed',
+        'Enter an address like 192.168.1.7:4711 or [fe80::1%eth0]:4711.',
+      ),
+    )
   const [, six, other, digits] = parts
   const port = Number(digits)
-  if (port < 1 || port > 65_535) return fail('a port is a number from 1 to 65535')
+  if (port < 1 || port > 65_535)
+    return fail(message('address.port', 'The port must be a number from 1 to 65535.'))
   if (six !== undefined) {
-    return isSix(six) ? ok({ host: six, port }) : fail('what stands in brackets is no IPv6 address')
+    return isSix(six)
+      ? ok({ host: six, port })
+      : fail(message('address.ipv6', 'The part in brackets isn’t a valid IPv6 address.'))
   }
   const host = other ?? ''
   // Digits and dots that are not four bytes are a mistyped address, never a name.
   const isHost = isIPv4(host) || (name.test(host) && !/^[0-9.]+$/.test(host))
-  return isHost ? ok({ host, port }) : fail('this is neither an address nor a name')
+  return isHost
+    ? ok({ host, port })
+    : fail(message('address.host', 'This isn’t a valid IP address or host name.'))
 }
 
 export function formatAddress(address: Address): string {

@@ -2,6 +2,8 @@ import type { Duplex } from 'node:stream'
 import type { RawData, WebSocket } from 'ws'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { DialPairing, PairingLink } from '../identity/pairing.ts'
 import { formatAddress, parseAddress } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
@@ -88,14 +90,30 @@ export function firstAnswer(
 export function pairingDialler(channel: SecureChannel, clock: Clock): DialPairing {
   return async (text) => {
     const parsed = parseAddress(text)
-    if (!parsed.ok) return fail({ kind: 'not-allowed', message: parsed.error })
+    if (!parsed.ok) return fail(userError('not-allowed', parsed.error))
     const address = parsed.value
     const to = { address, protocol: pairingProtocol, ms: patienceMsMax } as const
     const dialled = await dialUpgrade(channel, clock, to)
     if (dialled.ok) return ok(pairingLink({ ...dialled.value, address: formatAddress(address) }))
     const shown = formatAddress(address)
     return / 503$/.test(dialled.error)
-      ? fail({ kind: 'closed', message: `The device at ${shown} does not show a code.` })
-      : fail({ kind: 'unreachable', message: `No device of Quire answered at ${shown}.` })
+      ? fail(
+          userError(
+            'closed',
+            message('pairing.no-code-at', 'The device at {address} isn’t showing a code.', {
+              address: shown,
+            }),
+          ),
+        )
+      : fail(
+          userError(
+            'unreachable',
+            message(
+              'pairing.nobody-at',
+              'Couldn’t reach Quire at {address}. Check the address and try again.',
+              { address: shown },
+            ),
+          ),
+        )
   }
 }

@@ -42,6 +42,12 @@ export class Peers {
     if (answer !== undefined) return answer(body, from)
     return fail({ kind: 'unknown-ask', message: `This device does not know ${name}.` })
   }
+
+  /** As `answer`, for the network: an error travels as its kind and its English only. */
+  async answerPeer(from: DeviceId, name: string, body: unknown): Promise<Answer> {
+    const answer = await this.answer(from, name, body)
+    return answer.ok ? answer : fail({ kind: answer.error.kind, message: answer.error.message })
+  }
 }
 
 const malformed: AskRefused = {

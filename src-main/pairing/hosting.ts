@@ -1,6 +1,8 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import type { Refused } from '../app/api/device-api.ts'
 import type { Member } from '../app/membership/membership.ts'
@@ -83,9 +85,15 @@ export class Hosting {
     const { clock, random, listener, member } = this.#ports
     const { leaderId, identity } = member()
     if (leaderId === null) {
-      const message =
-        'Only a device in a group whose devices agree with one another lets others in.'
-      return fail({ kind: 'not-now', message })
+      return fail(
+        userError(
+          'not-now',
+          message(
+            'pairing.host-no-majority',
+            'Not enough devices are online to add a device. Try again when more of them are back.',
+          ),
+        ),
+      )
     }
     this.close()
     const isLong = this.#ports.isGuessedAt()
@@ -97,7 +105,7 @@ export class Hosting {
       isLong,
       whyNot: () => null,
       describe: () => this.#card(),
-      join: async () => fail('This device lets others in, and joins nobody.'),
+      join: async () => fail('This device is adding a device and can’t join another group.'),
       admit: (asked) => this.#asked(asked),
       changed: (state) => {
         if (this.#window === window) this.#changed(state)
@@ -148,23 +156,34 @@ export class Hosting {
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
-        asked.refuse(`This device is in the group of ${name()} already, and goes on as it was.`)
+        asked.refuse(`This device is in the group of ${name()} already. Nothing was changed.`)
         return this.#show(closed)
       }
       asked.linked(host)
       void member().reaching.link(present.id, newcomer.addresses)
-      return this.#show({ ...closed, state: 'joined', detail: `${newcomer.name} is linked again.` })
+      return this.#show({
+        ...closed,
+        state: 'joined',
+        ...textField(
+          'detail',
+          message('pairing.reconnected', '{name} is connected again.', { name: newcomer.name }),
+        ),
+      })
     }
     const outdated = tooOld(member(), newcomer)
     if (outdated !== null) {
       asked.refuse(outdated.message)
-      return this.#show({ ...closed, state: 'failed', detail: outdated.message })
+      return this.#show({ ...closed, state: 'failed', ...textField('detail', causeOf(outdated)) })
     }
     if (!(await this.#isWelcome(newcomer))) {
-      asked.refuse(`${name()} did not let this device in.`)
+      asked.refuse(`${name()} declined to add this device.`)
       return this.#show(closed)
     }
-    this.#show({ ...closed, state: 'joining', detail: `${newcomer.name} is coming in.` })
+    this.#show({
+      ...closed,
+      state: 'joining',
+      ...textField('detail', message('pairing.adding', 'Adding {name}…', { name: newcomer.name })),
+    })
     let isLeftToLetIn = false
     const admitted = await asAdding(async () => {
       const can = await member().group.canChange()
@@ -174,8 +193,15 @@ export class Hosting {
     if (!admitted.ok && !isLeftToLetIn) asked.refuse(admitted.error.message)
     this.#show(
       admitted.ok
-        ? { ...closed, state: 'joined', detail: `${newcomer.name} is in the group now.` }
-        : { ...closed, state: 'failed', detail: admitted.error.message },
+        ? {
+            ...closed,
+            state: 'joined',
+            ...textField(
+              'detail',
+              message('pairing.added', '{name} was added.', { name: newcomer.name }),
+            ),
+          }
+        : { ...closed, state: 'failed', ...textField('detail', causeOf(admitted.error)) },
     )
   }
 
@@ -188,8 +214,11 @@ export class Hosting {
         stopClock()
         settle(isWelcome)
       }
-      const lines = [`Let ${newcomer.name} in?`, leftBehind(newcomer) ?? []]
-      this.#show({ ...closed, state: 'asking', detail: lines.flat().join(' ') })
+      const question = sentences(
+        message('pairing.confirm', 'Add {name} to your devices?', { name: newcomer.name }),
+        leftBehind(newcomer),
+      )
+      this.#show({ ...closed, state: 'asking', ...textField('detail', question) })
     })
   }
 
@@ -209,13 +238,13 @@ export class Hosting {
           expiresAt,
           address,
           otherAddresses,
-          detail,
+          ...textField('detail', detail),
         })
         break
       }
       case 'burnt':
         this.#stopAnsweringBurnt ??= this.#ports.clock.after(windowMs, () => this.#shut())
-        this.#show({ ...closed, state: 'burnt', detail: burnt(state.hosts) })
+        this.#show({ ...closed, state: 'burnt', ...textField('detail', burnt(state.hosts)) })
         break
       case 'expired':
         this.#show({ ...closed, state: state.kind })

@@ -2,26 +2,22 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { hasSpoken } from '../../src-shared/members/table.ts'
 import { refusalOf } from '../app/api/access.ts'
-import type { RefusalKind, Refused } from '../app/api/device-api.ts'
+import type { Refused } from '../app/api/device-api.ts'
 import type { Member } from '../app/membership/membership.ts'
 import type { Parent } from '../data-dir/parent-file.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
 import { pairWith } from '../identity/pair-with.ts'
-import type {
-  Answering,
-  NewcomerFacts,
-  PairedNewcomer,
-  PairingRefused,
-  PairingRefusedKind,
-  PresentGroup,
-} from '../identity/pairing.ts'
+import type { Answering, NewcomerFacts, PairedNewcomer, PresentGroup } from '../identity/pairing.ts'
 import { updateFirst } from '../identity/refusal-messages.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { firstAnswer, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
+import { asRefused } from './pairing-errors.ts'
 
 export interface InvitingPorts {
   readonly clock: Clock
@@ -91,8 +87,16 @@ export async function invite(
   if (present !== undefined && isLost(member, present)) {
     paired.value.linked({ id: member.selfId, name: ports.name, bring: false })
     if (await member.reaching.link(present.id, addresses)) return ok({ deviceId: present.id })
-    const message = `${newcomer.name} is in your group already, and no link to it came about. Leave both on for a moment.`
-    return fail({ kind: 'not-now', message })
+    return fail(
+      userError(
+        'not-now',
+        message(
+          'pairing.already-member',
+          '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
+          { name: newcomer.name },
+        ),
+      ),
+    )
   }
   const refused = await whyNot(member, paired.value, bring)
   if (refused !== null) {
@@ -134,8 +138,14 @@ export async function letIn(
 }
 
 function walledOff(name: string): Refused {
-  const message = `${name} is there, but a firewall on it keeps this device out. Under its code ${name} shows the command that opens its port, which stays the same. Or show a code here, and type it there.`
-  return { kind: 'unreachable', message }
+  return userError(
+    'unreachable',
+    message(
+      'pairing.firewall',
+      'A firewall on {name} is blocking the connection. Run the command shown below its code, or show a code here and enter it there.',
+      { name },
+    ),
+  )
 }
 
 /**
@@ -149,14 +159,18 @@ export function isLost(member: Member, { clusterId, id, others }: PresentGroup):
 }
 
 /** Tells the user what the newcomer's notes would come without; null if they come whole. */
-export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): string | null {
+export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): Message | null {
   if (!hasNotes || reads !== undefined) return null
-  return `${name} runs an older version of Quire, so the version history of its notes is left behind. To keep the history, update Quire on ${name} first.`
+  return message(
+    'pairing.history-left',
+    '{name} runs an older version of Quire, so the version history of its notes won’t be included. To keep the history, update Quire on {name} first.',
+    { name },
+  )
 }
 
 /** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
 export function tooOld({ machine }: Member, { name, reads = 1 }: NewcomerFacts): Refused | null {
-  return reads >= machine.state.format ? null : { kind: 'not-now', message: updateFirst(name) }
+  return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
 }
 
 async function whyNot(
@@ -167,18 +181,25 @@ async function whyNot(
   const outdated = tooOld(member, newcomer)
   if (outdated !== null) return outdated
   if (newcomer.hasNotes && !bring) {
-    const kind = 'newcomer-has-notes'
-    const message = `${newcomer.name} has notes of its own. Add it with its notes, or not at all; the code is still good.`
+    const text = message(
+      'pairing.has-notes',
+      '{name} already has notes. To add it, include its notes; the code is still valid.',
+      { name: newcomer.name },
+    )
     const warning = leftBehind(newcomer)
-    return warning === null
-      ? { kind, message }
-      : { kind, message: `${message} ${warning}`, warning }
+    const refused = userError('newcomer-has-notes', sentences(text, warning))
+    return warning === null ? refused : { ...refused, ...textField('warning', warning) }
   }
   const can = await member.group.canChange()
   if (can.ok) return null
   // Only our own members are unreachable. The newcomer answered, and the same code may be typed again.
   const kind = can.error.kind === 'unavailable' ? 'not-now' : can.error.kind
-  return { kind, message: `${can.error.message} The code is still good.` }
+  return userError(
+    kind,
+    message('pairing.code-still-valid', '{cause} The code is still valid.', {
+      cause: causeOf(can.error),
+    }),
+  )
 }
 
 /** The newcomer's reply to its invitation. `refusal` is null unless it has refused. */
@@ -222,46 +243,45 @@ async function heardFrom(
   const isStopped = () => refusalOf(member) !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
     if (member.isRemoved) {
-      const message = `This device left its group before ${name} answered.`
-      return fail({ kind: 'removed', message })
+      return fail(
+        userError(
+          'removed',
+          message('pairing.host-left', 'This device left its group before {name} responded.', {
+            name,
+          }),
+        ),
+      )
     }
     if (member.leaderId !== null && !isStopped()) continue
-    const message = `${name} was added, and your devices do not agree on anything at the moment. It goes on by itself when they do.`
-    return fail({ kind: 'unavailable', message })
+    return fail(
+      userError(
+        'unavailable',
+        message(
+          'pairing.added-no-majority',
+          '{name} was added, but not enough devices are online. It will finish joining when they are back.',
+          { name },
+        ),
+      ),
+    )
   }
   if (isGone()) {
     const { refusal } = answer
-    const message =
+    const text =
       refusal === null
-        ? `${name} was added, but nothing was heard from it, so that was taken back. Its notes are on it as they were. To try again, show a new code there.`
-        : `${name} was added, but does not join, so that was taken back. It says: ${refusal}`
-    return fail({ kind: 'not-now', message })
+        ? message(
+            'pairing.newcomer-silent',
+            '{name} didn’t respond, so it wasn’t added. Its notes are unchanged; show a new code there to try again.',
+            { name },
+          )
+        : message('pairing.newcomer-failed', '{name} wasn’t added. It reported: {cause}', {
+            name,
+            cause: refusal,
+          })
+    return fail(userError('not-now', text))
   }
   await member.conditions.until(
     () => member.roster.joined(id) === 'whole' || isStopped(),
     movedInMs,
   )
   return ok(null)
-}
-
-const kinds: Readonly<Record<PairingRefusedKind, RefusalKind>> = {
-  'wrong-code': 'wrong-code',
-  burnt: 'code-burnt',
-  expired: 'code-expired',
-  closed: 'code-expired',
-  busy: 'not-now',
-  'not-allowed': 'not-now',
-  unreachable: 'unreachable',
-  'timed-out': 'unreachable',
-  malformed: 'malformed',
-  failed: 'not-now',
-}
-
-export function asRefused({ kind, message, triesLeft }: PairingRefused): Refused {
-  return { kind: kinds[kind], message: `${message}${triesLeft === null ? '' : left(triesLeft)}` }
-}
-
-function left(tries: number): string {
-  if (tries === 0) return ' That was the last try: show a new code there.'
-  return tries === 1 ? ' One more try.' : ` ${tries} more tries.`
 }

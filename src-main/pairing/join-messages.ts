@@ -1,15 +1,29 @@
 /** Messages for the user of a device whose pairing is incomplete. */
-import { listed } from '../cluster/status-sentence.ts'
 
-export function notAnswered(host: string): string {
-  return `${host} was adding this device, and does not answer. It goes on by itself when one of your other devices does; until then all stays here as it was.`
+import { listOf } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
+
+export function notAnswered(host: string): Message {
+  return message(
+    'joining.host-silent',
+    '{host} stopped responding while adding this device. Joining will continue when one of your devices is online; nothing has changed here.',
+    { host },
+  )
 }
 
-export function takenBack(host: string): string {
-  return `${host} added this device and took that back, because nothing was heard from it. All notes are here as they were; show a new code to try again.`
+export function takenBack(host: string): Message {
+  return message(
+    'joining.cancelled',
+    '{host} couldn’t reach this device and cancelled adding it. Your notes are unchanged; show a new code to try again.',
+    { host },
+  )
 }
 
 /** `hosts`: the addresses from which the wrong codes came. */
-export function burnt(hosts: readonly string[]): string {
-  return `Wrong codes were tried three times, from ${listed(hosts)}. If that was not you, somebody in this network is guessing. This code is void; the next one has ten digits, and wrong tries do not use it up.`
+export function burnt(hosts: readonly string[]): Message {
+  return message(
+    'pairing.guessed',
+    'A wrong code was entered three times from {hosts}. If that wasn’t you, someone on this network may be guessing; the next code will have ten digits.',
+    { hosts: listOf(hosts) },
+  )
 }

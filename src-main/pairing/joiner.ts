@@ -7,6 +7,14 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { type DeviceId, newDeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import {
+  causeOf,
+  englishOf,
+  type Text,
+  textField,
+  userError,
+} from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../src-shared/ipc/contract.ts'
 import { commandVersion } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { Refused } from '../app/api/device-api.ts'
@@ -24,11 +32,12 @@ import {
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
-import { updateFirst } from '../identity/refusal-messages.ts'
+import { updateFirst, wrongCode } from '../identity/refusal-messages.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
-import { asRefused, type EntryByCode, mayJoin } from './inviting.ts'
+import { type EntryByCode, mayJoin } from './inviting.ts'
 import { burnt, notAnswered } from './join-messages.ts'
+import { asRefused } from './pairing-errors.ts'
 
 export interface NewcomerPorts {
   readonly clock: Clock
@@ -51,7 +60,7 @@ export interface NewcomerPorts {
    * Starts the new membership beside the old one. Resolves once the addition is committed and the new membership has taken over,
    * or with an error message.
    */
-  join(joining: Joining): Promise<Outcome<null, string>>
+  join(joining: Joining): Promise<Outcome<null, Text>>
   /** Whether wrong guesses used up a code. Persists across restarts. */
   isGuessedAt(): boolean
   guessedAt(isGuessedAt: boolean): void
@@ -68,23 +77,33 @@ function stateOf({ kind }: PairingWindowState): PairingState['state'] {
   return kind === 'asked' ? 'asking' : kind
 }
 
-function joinedWith(host: string): string {
-  return `This device is in a group with ${host} now.`
+function joinedWith(host: string): Message {
+  return message('joining.joined', 'This device is now in a group with {host}.', { host })
 }
 
-function linkedWith(host: string): string {
-  return `This device is in one group with ${host} already, and goes on as it was. They are linked again.`
+function linkedWith(host: string): Message {
+  return message(
+    'joining.reconnected',
+    'This device was already in a group with {host}. They are connected again.',
+    { host },
+  )
 }
 
-function alreadyWith(host: string): string {
-  return `This device is in the group of ${host} already, and goes on as it was. Leave both on for a moment: they find each other by themselves.`
+function alreadyWith(host: string): Message {
+  return message(
+    'joining.already',
+    'This device is already in a group with {host}. Keep both online for a moment and they will reconnect.',
+    { host },
+  )
 }
 
-const hasOwnNotes: Refused = {
-  kind: 'newcomer-has-notes',
-  message:
-    'This device has notes of its own. Let it in with its notes, or not at all; the code is still good.',
-}
+const hasOwnNotes: Refused = userError(
+  'newcomer-has-notes',
+  message(
+    'joining.has-notes',
+    'This device already has notes. To join, include its notes; the code is still valid.',
+  ),
+)
 
 const closed: PairingState = {
   state: 'closed',
@@ -123,7 +142,7 @@ export class Newcomer {
   /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, Refused> {
     const refused = this.#refusal()
-    if (refused !== null) return fail({ kind: 'not-now', message: refused })
+    if (refused !== null) return fail(userError('not-now', refused))
     this.#window?.close()
     const isLong = this.#ports.isGuessedAt()
     const { random, clock, listener } = this.#ports
@@ -135,7 +154,7 @@ export class Newcomer {
       check: codeCheck(random),
       pin: credential.pin,
       isLong,
-      whyNot: () => this.#whyNot(),
+      whyNot: () => this.#whyNot()?.text ?? null,
       describe: () => this.#card(id, credential.pin),
       join: async (invitation, { id: hostId, name: host }) => {
         if (this.#isMemberOf(invitation, hostId)) return fail(alreadyWith(host))
@@ -167,15 +186,22 @@ export class Newcomer {
     const isRelinking = card.present?.others.includes(hostId) ?? false
     if (refused !== null || (card.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
-      return fail(refused === null ? hasOwnNotes : { kind: 'not-now', message: refused })
+      return fail(refused === null ? hasOwnNotes : userError('not-now', refused))
     }
     this.close() // A code of its own would keep the port on that code's key.
-    const ended = (state: 'joined' | 'failed', detail: string) =>
-      this.#show({ ...closed, state, detail })
-    this.#show({ ...closed, state: 'joining', detail: `${host} is asked to let this device in.` })
+    const ended = (state: 'joined' | 'failed', detail: Text) =>
+      this.#show({ ...closed, state, ...textField('detail', detail) })
+    this.#show({
+      ...closed,
+      state: 'joining',
+      ...textField(
+        'detail',
+        message('joining.waiting', 'Waiting for you to confirm on {host}.', { host }),
+      ),
+    })
     const asked = await paired.askIn({ newcomer: card, bring })
     if (!asked.ok) {
-      ended('failed', asked.error.message)
+      ended('failed', causeOf(asked.error))
       return fail(asRefused(asked.error))
     }
     if (asked.value.kind === 'linked') {
@@ -185,21 +211,21 @@ export class Newcomer {
     }
     const { invitation } = asked.value
     const joined = await this.#join(invitation, host, credential)
-    paired.joined(joined.ok ? null : joined.error)
+    paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok) {
       ended('joined', joinedWith(host))
       return ok({ deviceId: invitation.id })
     }
     ended('failed', joined.error)
     void this.#follow()
-    return fail({ kind: 'not-now', message: joined.error })
+    return fail(userError('not-now', joined.error))
   }
 
   #join(
     invitation: Joining['invitation'],
     host: string,
     credential: Credential,
-  ): Promise<Outcome<null, string>> {
+  ): Promise<Outcome<null, Text>> {
     const progressed = (progress: JoiningProgress) => this.#show({ ...this.#state, progress })
     return this.#ports.join({ invitation, host, credential, idleMs: joiningMs, progressed })
   }
@@ -208,7 +234,7 @@ export class Newcomer {
   resume(): void {
     const entering = this.#ports.entering()
     if (entering === null) return
-    this.#show({ ...closed, state: 'failed', detail: notAnswered(entering.host) })
+    this.#show({ ...closed, state: 'failed', ...textField('detail', notAnswered(entering.host)) })
     void this.#follow()
   }
 
@@ -221,8 +247,8 @@ export class Newcomer {
     if (this.#state.state !== 'failed') return
     this.#show(
       joined.ok
-        ? { ...closed, state: 'joined', detail: joinedWith(entering.host) }
-        : { ...closed, state: 'failed', detail: joined.error },
+        ? { ...closed, state: 'joined', ...textField('detail', joinedWith(entering.host)) }
+        : { ...closed, state: 'failed', ...textField('detail', joined.error) },
     )
   }
 
@@ -242,18 +268,27 @@ export class Newcomer {
   }
 
   /** Two devices that add each other at the same time would swap groups. */
-  #whyNot(): string | null {
+  #whyNot(): Message | null {
     const { isAdding, name } = this.#ports
     if (!isAdding()) return this.#refusal()
-    return `${name()} is adding a device itself at this moment. Type the code on one of the two only; it is still good.`
+    return message(
+      'joining.both-adding',
+      '{name} is adding a device itself. Enter a code on only one of the two; the code is still valid.',
+      { name: name() },
+    )
   }
 
-  #refusal(): string | null {
-    if (this.#state.state === 'joining') return 'This device is being added at this moment.'
+  #refusal(): Message | null {
+    if (this.#state.state === 'joining')
+      return message('joining.in-progress', 'This device is already being added.')
     const member = this.#ports.member()
     if (mayJoin(member)) return null
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
-    return `This device is in a group with ${nameList(others)}. To join another one, let it leave that group first.`
+    return message(
+      'joining.leave-first',
+      'This device is in a group with {names}. Leave that group before you join another.',
+      { names: nameList(others) },
+    )
   }
 
   /**
@@ -268,11 +303,15 @@ export class Newcomer {
   }
 
   /** Warns the user that joining means leaving the current group. */
-  #warning(): string | null {
+  #warning(): Message | null {
     const member = this.#ports.member()
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
     if (member.isRemoved || others.length === 0) return null
-    return `When it is added with this code, this device leaves its group with ${nameList(others)}. Its notes come along.`
+    return message(
+      'joining.will-leave',
+      'If you use this code, this device leaves its group with {names} and takes its notes along.',
+      { names: nameList(others) },
+    )
   }
 
   #card(id: DeviceId, pin: string): NewcomerFacts {
@@ -309,24 +348,36 @@ export class Newcomer {
       case 'waiting': {
         const { code, expiresAt, triesLeft, outdated } = state
         const isUntried = triesLeft === null || triesLeft === triesMax
-        const usual = isUntried ? this.#warning() : `A code was tried. ${triesLeft} more may be.`
+        const usual = isUntried ? this.#warning() : wrongCode(triesLeft)
         const detail = outdated === undefined ? usual : updateFirst(outdated)
         const command = opening()
         const more = command === null ? { otherAddresses } : { otherAddresses, opening: command }
-        return { ...shown, code, expiresAt, detail, ...more }
+        return { ...shown, code, expiresAt, ...textField('detail', detail), ...more }
       }
       case 'joining':
-        return { ...shown, detail: `${state.host.name} is adding this device.` }
+        return {
+          ...shown,
+          ...textField(
+            'detail',
+            message('joining.adding', '{host} is adding this device.', { host: state.host.name }),
+          ),
+        }
       case 'joined':
-        return { ...shown, detail: joinedWith(state.host.name) }
+        return { ...shown, ...textField('detail', joinedWith(state.host.name)) }
       case 'linked':
-        return { ...shown, detail: linkedWith(state.host.name) }
+        return { ...shown, ...textField('detail', linkedWith(state.host.name)) }
       case 'burnt':
-        return { ...shown, detail: burnt(state.hosts) }
+        return { ...shown, ...textField('detail', burnt(state.hosts)) }
       case 'expired':
-        return { ...shown, detail: 'The code has expired. Show a new one.' }
+        return {
+          ...shown,
+          ...textField(
+            'detail',
+            message('joining.expired', 'The code has expired. Show a new one.'),
+          ),
+        }
       case 'failed':
-        return { ...shown, detail: state.reason }
+        return { ...shown, ...textField('detail', state.reason) }
       case 'closed':
       case 'asked': // occurs only on a hosting member
         return closed
@@ -334,4 +385,7 @@ export class Newcomer {
   }
 }
 
-const alsoAdding = 'This device is adding another one at this moment, and joins none. Try again.'
+const alsoAdding = message(
+  'joining.busy-adding',
+  'This device is adding another device right now. Try again when that is done.',
+)

@@ -1,9 +1,12 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Drastic } from '../../src-shared/ipc/contract.ts'
 import { notNow, type Refused } from '../app/api/device-api.ts'
 import type { Memberships } from '../app/membership/current-membership.ts'
 import type { Member } from '../app/membership/membership.ts'
-import { are, type GroupView, nameList } from '../cluster/status-sentence.ts'
+import { consequences } from '../cluster/removal.ts'
+import { type GroupView, nameList } from '../cluster/status-sentence.ts'
 
 /** The user confirms an irreversible action by typing this device's name. */
 function isConfirmed(typed: string, name: string): boolean {
@@ -16,48 +19,78 @@ export function recovering(
   name: string,
 ): Drastic {
   const others = members.filter(({ isSelf }) => !isSelf)
-  const refuse = (line: string): Drastic => ({ allowed: false, lines: [line], confirm: name })
+  const refuse = (line: Message): Drastic => ({ ...consequences(false, [line]), confirm: name })
   if (removed !== null) {
-    return refuse('This device was removed. Add it to a group with a code, or erase it.')
+    return refuse(
+      message(
+        'recover.removed',
+        'This device was removed. Add it to a group with a code, or erase it.',
+      ),
+    )
   }
   if (others.length === 0) {
-    return refuse('This is the only device: there is nothing to recover from.')
+    return refuse(
+      message('recover.only-device', 'This is the only device, so there is nothing to recover.'),
+    )
   }
   if (leaderId !== null) {
     return refuse(
-      'Enough of your devices are awake to agree with one another. One that is lost can be removed instead.',
+      message(
+        'recover.not-needed',
+        'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
+      ),
     )
   }
-  const edits =
-    pending === 1
-      ? 'The 1 edit that is only on this device so far comes along.'
-      : `The ${pending} edits that are only on this device so far come along.`
   const lines = [
-    `A new group begins here, with all notes of this device. ${nameList(others)} ${are(others)} not in it.`,
-    ...(pending === 0 ? [] : [edits]),
-    'What was written on the others and never reached this device is missing. They can be added again with a code, and bring it then; from a device that is lost for good it is lost.',
-    'When enough of them may still wake, wait for that instead: nothing is missing then.',
-    'Everything as it is now is set aside first, whole, on this device.',
+    message(
+      'recover.new-group',
+      'This device starts a new group with all its notes, without {names}.',
+      { names: nameList(others) },
+    ),
+    ...(pending === 0
+      ? []
+      : [
+          message(
+            'recover.unsynced',
+            '{pending, plural, one {# unsynced edit} other {# unsynced edits}} on this device will be kept.',
+            { pending },
+          ),
+        ]),
+    message(
+      'recover.missing',
+      'Edits that never synced to this device will be missing until you add the other devices again. Edits that were only on a lost device can’t be recovered.',
+    ),
+    message('recover.wait', 'If your other devices may come back online, wait for them instead.'),
+    message('recover.backup', 'A copy of the current data is saved on this device first.'),
   ]
-  return { allowed: true, lines, confirm: name }
+  return { ...consequences(true, lines), confirm: name }
 }
 
 export function erasing({ pending, removed }: GroupView, name: string): Drastic {
   if (removed === null) {
-    const line =
-      'Only a device that was removed from its group is erased here. Let it leave its group first.'
-    return { allowed: false, lines: [line], confirm: name }
+    const line = message('erase.leave-first', 'Leave the group before you erase this device.')
+    return { ...consequences(false, [line]), confirm: name }
   }
   const lines = [
-    'All notes on this device are deleted, with their history, its keys and what was set aside earlier. This cannot be undone.',
+    message(
+      'erase.everything',
+      'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
+    ),
     ...(pending === 0
       ? []
       : [
-          `${pending === 1 ? '1 edit' : `${pending} edits`} that never reached the others ${pending === 1 ? 'is' : 'are'} lost.`,
+          message(
+            'erase.unsynced',
+            '{pending, plural, one {# unsynced edit} other {# unsynced edits}} will be lost.',
+            { pending },
+          ),
         ]),
-    'Your other devices keep their notes. This one starts afresh, empty, and can be added with a code.',
+    message(
+      'erase.others-keep',
+      'Your other devices keep their notes. You can add this device again later.',
+    ),
   ]
-  return { allowed: true, lines, confirm: name }
+  return { ...consequences(true, lines), confirm: name }
 }
 
 interface Asked {
@@ -83,10 +116,14 @@ export async function eraseHere(asked: Asked): Promise<Outcome<null, Refused>> {
 }
 
 function refusal({ would, confirm }: Asked): Refused | null {
-  if (!would.allowed) return notNow(would.lines.join(' '))
+  if (!would.allowed) return notNow(would.linesI18n?.[0] ?? would.lines.join(' '))
   if (isConfirmed(confirm, would.confirm)) return null
-  const message = `To confirm, give the name of this device: ${would.confirm}`
-  return { kind: 'malformed', message }
+  return userError(
+    'malformed',
+    message('recover.confirm', 'To confirm, type the name of this device: {name}', {
+      name: would.confirm,
+    }),
+  )
 }
 
 /** Notes with edits that never reached the others. */

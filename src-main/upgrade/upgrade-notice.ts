@@ -1,5 +1,7 @@
 /** Tells the user that the directory was converted. Stored with the identity, so that it ends when the device joins a group. */
 import { isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { listOf, sentences } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
 
@@ -36,17 +38,28 @@ export async function readUpgradeNotice(disk: Disk): Promise<UpgradeNotice | nul
   }
 }
 
-export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNotice): string {
-  const names = new Intl.ListFormat('en').format(others)
-  const direction = lacksVersions
-    ? ' This device lacks some older versions: to keep them, show the code here and type it on the other device.'
-    : ''
-  const group =
-    others.length === 0
-      ? 'This device is a group of one, as before.'
-      : `This device is now a group of one and no longer syncs with ${names}. Update Quire there too, then pair the devices again under Devices and bring the notes along. No note is duplicated.${direction}`
-  const files = isDamaged
-    ? 'Some of the old files were damaged, so recent edits may be missing. The files are kept in the data folder, under “old”.'
-    : 'The old files are kept in the data folder, under “old”.'
-  return `Your notes were converted for this version of Quire. ${group} ${files}`
+export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNotice): Message {
+  const isAlone = others.length === 0
+  return sentences(
+    message('upgrade.converted', 'Your notes were converted for this version of Quire.'),
+    isAlone
+      ? null
+      : message(
+          'upgrade.pair-again',
+          'This device no longer syncs with {names}. Update Quire there too, then add the devices again under Devices and include their notes. No note is duplicated.',
+          { names: listOf(others) },
+        ),
+    !isAlone && lacksVersions
+      ? message(
+          'upgrade.direction',
+          'This device lacks some older versions: to keep them, show the code here and enter it on the other device.',
+        )
+      : null,
+    isDamaged
+      ? message(
+          'upgrade.damaged',
+          'Some of the old files were damaged, so recent edits may be missing. The files are kept in the data folder, under “old”.',
+        )
+      : message('upgrade.old-files', 'The old files are kept in the data folder, under “old”.'),
+  )
 }

@@ -1,9 +1,11 @@
 import { MonitorSmartphone, Plus } from 'lucide-react'
 import { type SubmitEvent, useId, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Nearby } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
+import { richText } from '../ui/rich-text.tsx'
 import { useStore } from '../ui/store.ts'
-import { CodeDialog, type Purpose, verbs } from './code-dialog.tsx'
+import { CodeDialog, type Purpose } from './code-dialog.tsx'
 import { useDevices } from './devices-store.ts'
 import { HostCode } from './host-code.tsx'
 
@@ -19,10 +21,12 @@ const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 export function AddDevice({ blocked }: { readonly blocked: string | null }) {
   return (
     <section className="devices-part">
-      <h3>Add a device</h3>
+      <h3>{t('Add a device')}</h3>
       <p>
-        Start Quire on the new device and choose <strong>Show a code</strong> there. It appears here
-        when both are in one network.
+        {richText(
+          'Open Quire on the new device and choose {button} under Devices. It appears here when both devices are on the same network.',
+          { button: <strong>{t('Show a code')}</strong> },
+        )}
       </p>
       <PickDevice blocked={blocked} purpose="add" />
       <HostCode blocked={blocked} />
@@ -36,15 +40,17 @@ export function JoinByCode() {
   return (
     <>
       <p className="host-code">
-        A firewall on this device keeps the others out?{' '}
+        {t('Is a firewall blocking this device?')}{' '}
         <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          Type a code here instead
+          {t('Enter a code here instead')}
         </Button>
       </p>
       {isOpen ? (
         <>
           <p className="host-code">
-            On one of the others, under Devices, choose <strong>Show a code here instead</strong>.
+            {richText('On one of your other devices, choose {button} under Devices.', {
+              button: <strong>{t('Show a code here instead')}</strong>,
+            })}
           </p>
           <PickDevice blocked={null} purpose="join" />
         </>
@@ -64,7 +70,7 @@ function PickDevice({ blocked, purpose }: PickDeviceProps) {
   const [target, setTarget] = useState<Target | null>(null)
   return (
     <>
-      <ul className="nearby" aria-label="Nearby">
+      <ul className="nearby" aria-label={t('Nearby')}>
         {nearby.map((device) => (
           <NearbyLine
             key={device.ref}
@@ -76,13 +82,15 @@ function PickDevice({ blocked, purpose }: PickDeviceProps) {
         ))}
         {nearby.length === 0 ? (
           <li className="nearby-none">
-            <span className="nearby-pulse" aria-hidden="true" /> Looking around in your network…
+            <span className="nearby-pulse" aria-hidden="true" /> {t('Searching your network…')}
           </li>
         ) : null}
       </ul>
       <AddressForm
         blocked={blocked}
-        onAddress={(address) => setTarget({ address, name: `the device at ${address}` })}
+        onAddress={(address) =>
+          setTarget({ address, name: t('the device at {address}', { address }) })
+        }
       />
       {target === null ? null : (
         <CodeDialog {...target} purpose={purpose} onClose={() => setTarget(null)} />
@@ -104,15 +112,17 @@ function NearbyLine({ device, blocked, purpose, onPick }: NearbyLineProps) {
       <span className="nearby-words">
         <span className="nearby-name">{device.name}</span>
         <span className="nearby-state">
-          {isWaiting ? `Shows a code · ${device.address}` : 'Shows no code'}
+          {isWaiting
+            ? t('Showing a code · {address}', { address: device.address })
+            : t('Not showing a code')}
         </span>
       </span>
       <Button
         look={isWaiting ? 'main' : 'plain'}
-        blocked={isWaiting ? blocked : 'Choose “Show a code” on that device first.'}
+        blocked={isWaiting ? blocked : t('Choose “Show a code” on that device first.')}
         onClick={onPick}
       >
-        <Plus size={15} aria-hidden /> {verbs[purpose]}…
+        <Plus size={15} aria-hidden /> {purpose === 'add' ? t('Add…') : t('Join…')}
       </Button>
     </li>
   )
@@ -134,12 +144,12 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
     if (addressPattern.test(address)) onAddress(address)
     else
       setProblem(
-        'An address looks like 192.168.1.20:4711. The other device shows it under its code.',
+        t('Enter an address like 192.168.1.20:4711. The other device shows it below its code.'),
       )
   }
   return (
     <form className="by-address" onSubmit={open}>
-      <label htmlFor={id}>Not in the list? Its address:</label>
+      <label htmlFor={id}>{t('Not in the list? Enter its address:')}</label>
       <div className="by-address-line">
         <input
           id={id}
@@ -155,7 +165,7 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
           }}
         />
         <Button type="submit" blocked={blocked}>
-          Continue
+          {t('Continue')}
         </Button>
       </div>
       {problem === null ? null : (

@@ -1,5 +1,6 @@
 import { ChevronRight } from 'lucide-react'
 import { useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { useDevices } from './devices-store.ts'
@@ -17,24 +18,27 @@ export function Advanced() {
   return (
     <details className="devices-part advanced">
       <summary>
-        <ChevronRight size={15} aria-hidden className="advanced-arrow" /> Advanced
+        <ChevronRight size={15} aria-hidden className="advanced-arrow" /> {t('Advanced')}
       </summary>
-      <h3>Recover with this copy</h3>
+      <h3>{t('Recover with this copy')}</h3>
       <p>
-        When so many of your devices are lost for good that the rest cannot agree any more, this
-        device can go on with what it has, as a new group. The others can be added to it again.
+        {t(
+          'If too many of your devices are lost for good, syncing stops. This device can start a new group with its notes, and you can add your other devices again.',
+        )}
       </p>
       <Button
         blocked={
           isStranded
             ? null
             : others.length === 0
-              ? 'This is the only device: there is nothing to recover from.'
-              : 'Enough of your devices are awake. One that is lost can be removed instead.'
+              ? t('This is the only device, so there is nothing to recover.')
+              : t(
+                  'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
+                )
         }
         onClick={() => setOpen(true)}
       >
-        Recover with this copy…
+        {t('Recover with this copy…')}
       </Button>
       {isStranded ? <OwnCode why="stranded" /> : null}
       {isOpen ? <RecoverDialog onClose={() => setOpen(false)} /> : null}
@@ -46,8 +50,9 @@ export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
   const devices = useDevices()
   return (
     <DrasticDialog
-      title="Recover with this copy?"
-      act="Recover"
+      title={t('Recover with this copy?')}
+      act={t('Recover')}
+      busy={t('Recovering…')}
       ask={devices.recovering}
       run={devices.recover}
       onClose={onClose}

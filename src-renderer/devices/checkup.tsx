@@ -1,14 +1,16 @@
 import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import { useState } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { relativeTimeInWords, useNow } from '../ui/time.ts'
 import { useDevices } from './devices-store.ts'
 
 const signs = {
-  good: { Sign: CircleCheck, word: 'Fine' },
-  warn: { Sign: CircleAlert, word: 'Look at this' },
-  bad: { Sign: CircleX, word: 'Does not work' },
+  good: { Sign: CircleCheck, word: t('OK') },
+  warn: { Sign: CircleAlert, word: t('Warning') },
+  bad: { Sign: CircleX, word: t('Problem') },
 } as const
 
 /** Diagnoses connection problems between this device and the others, on request. */
@@ -24,8 +26,8 @@ export function Checkup() {
   }
   return (
     <section className="devices-part">
-      <h3>Do they find each other?</h3>
-      <p>When a device does not appear, or seems asleep and is not, this looks for the reason.</p>
+      <h3>{t('Troubleshoot connection')}</h3>
+      <p>{t('Find out why a device doesn’t appear or is shown as offline.')}</p>
       <div role="status" aria-live="polite">
         {typeof report === 'string' ? <p className="problem">{report}</p> : null}
         {report === null || typeof report === 'string' ? null : (
@@ -35,26 +37,29 @@ export function Checkup() {
                 <FindingLine key={finding.what} finding={finding} />
               ))}
             </ul>
-            <p className="findings-at">Checked {relativeTimeInWords(report.at, now)}</p>
+            <p className="findings-at">
+              {t('Checked {time}', { time: relativeTimeInWords(report.at, now) })}
+            </p>
           </>
         )}
       </div>
-      <Button blocked={isBusy ? 'Looking…' : null} onClick={() => void look()}>
-        {isBusy ? 'Looking…' : report === null ? 'Check the connections' : 'Check again'}
+      <Button blocked={isBusy ? t('Checking…') : null} onClick={() => void look()}>
+        {isBusy ? t('Checking…') : report === null ? t('Check connection') : t('Check again')}
       </Button>
     </section>
   )
 }
 
-function FindingLine({ finding: { what, state, detail } }: { readonly finding: Finding }) {
+function FindingLine({ finding }: { readonly finding: Finding }) {
+  const { state } = finding
   const { Sign, word } = signs[state]
   return (
     <li className="finding">
       <Sign size={17} aria-hidden className={`finding-sign is-${state}`} />
       <span>
-        <span className="finding-what">{what}</span>
+        <span className="finding-what">{fieldText(finding, 'what')}</span>
         <span className="unseen">{word}: </span>
-        <span className="finding-detail">{detail}</span>
+        <span className="finding-detail">{fieldText(finding, 'detail')}</span>
       </span>
     </li>
   )

@@ -1,18 +1,17 @@
 import { CircleCheck } from 'lucide-react'
 import { type SubmitEvent, useState } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
 import { first } from '../ui/first-focus.ts'
-import { count, inFigures } from '../ui/number-format.ts'
 import { useStore } from '../ui/store.ts'
 import { CodeField, isWhole } from './code-field.tsx'
 import { useDevices } from './devices-store.ts'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
 export type Purpose = 'add' | 'join'
-export const verbs: Readonly<Record<Purpose, string>> = { add: 'Add', join: 'Join' }
 
 interface CodeDialogProps {
   readonly purpose: Purpose
@@ -50,19 +49,23 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   if (step.kind === 'added') return <Arriving id={step.id} onClose={onClose} />
   if (step.kind === 'has-notes') {
     return (
-      <Dialog title="It has notes of its own" onClose={onClose}>
+      <Dialog title={t('This device already has notes')} onClose={onClose}>
         <div className="dialog-body">
           <p>
-            There are notes on the new device already. Bring them along, and all of your devices
-            will have them too{step.warning === null ? ', with their version history' : ''}. If you
-            cancel, nothing changes.
+            {step.warning === null
+              ? t(
+                  'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
+                )
+              : t(
+                  'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
+                )}
           </p>
           {step.warning === null ? null : <p className="problem">{step.warning}</p>}
         </div>
         <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
+          <Button onClick={onClose}>{t('Cancel')}</Button>
           <Button look="main" {...first} onClick={() => void add(true)}>
-            Bring them along
+            {t('Add with its notes')}
           </Button>
         </DialogActions>
       </Dialog>
@@ -70,23 +73,28 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   }
   const isAsking = step.kind === 'asking'
   return (
-    <Dialog title={`${verbs[purpose]} ${name}`} onClose={onClose}>
+    <Dialog
+      title={purpose === 'add' ? t('Add {name}', { name }) : t('Join {name}', { name })}
+      onClose={onClose}
+    >
       <form onSubmit={submit}>
         <div className="dialog-body">
-          <p>Type the digits that it shows.</p>
+          <p>{t('Enter the code shown on that device.')}</p>
           <CodeField value={code} isBusy={isAsking} onChange={setCode} />
           <p className="code-problem" role="status" aria-live="polite">
-            {isAsking ? 'Asking it…' : (step.problem ?? '')}
+            {isAsking ? t('Connecting…') : (step.problem ?? '')}
           </p>
         </div>
         <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
+          <Button onClick={onClose}>{t('Cancel')}</Button>
           <Button
             type="submit"
             look="main"
-            blocked={isWhole(code) ? (isAsking ? 'One moment.' : null) : 'All the digits, please.'}
+            blocked={
+              isWhole(code) ? (isAsking ? t('Please wait.') : null) : t('Enter the whole code.')
+            }
           >
-            {verbs[purpose]}
+            {purpose === 'add' ? t('Add') : t('Join')}
           </Button>
         </DialogActions>
       </form>
@@ -101,23 +109,29 @@ function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: ()
   const total = status?.notes.total ?? 0
   const holds = member?.holds ?? 0
   const isDone = member !== undefined && !isCatchingUp(member, total)
-  const name = member?.name ?? 'The new device'
+  const name = member?.name ?? t('The new device')
   return (
-    <Dialog title={isDone ? `${name} is in` : `${name} is catching up`} onClose={onClose}>
+    <Dialog
+      title={isDone ? t('{name} was added', { name }) : t('{name} is catching up', { name })}
+      onClose={onClose}
+    >
       <div className="dialog-body" role="status" aria-live="polite">
         {isDone ? (
           <p className="arrived">
-            <CircleCheck size={18} aria-hidden /> It holds all of your notes, and what you write is
-            kept there too from now on.
+            <CircleCheck size={18} aria-hidden />{' '}
+            {t('It has all your notes and will stay in sync.')}
           </p>
         ) : (
           <>
             <p>
-              {inFigures(holds)} of {count(total, 'note')}. You can go on writing.
+              {t(
+                '{holds, number} of {total, plural, one {# note} other {# notes}}. You can keep writing.',
+                { holds, total },
+              )}
             </p>
             <progress
               className="catching-up"
-              aria-label="Catching up"
+              aria-label={t('Catching up')}
               value={holds}
               max={Math.max(1, total)}
             />
@@ -126,7 +140,7 @@ function Arriving({ id, onClose }: { readonly id: DeviceId; readonly onClose: ()
       </div>
       <DialogActions>
         <Button look={isDone ? 'main' : 'plain'} {...first} onClick={onClose}>
-          {isDone ? 'Done' : 'Close'}
+          {isDone ? t('Done') : t('Close')}
         </Button>
       </DialogActions>
     </Dialog>

@@ -1,3 +1,4 @@
+import { t } from '../../src-shared/i18n/translate.ts'
 import { first } from '../ui/first-focus.ts'
 
 /** A code has ten digits if wrong guesses used up the previous one. */
@@ -18,7 +19,7 @@ export function CodeField({ value, isBusy, onChange }: CodeFieldProps) {
   return (
     <input
       className={value.length > 6 ? 'code-field is-long' : 'code-field'}
-      aria-label="Code of the new device"
+      aria-label={t('Pairing code')}
       inputMode="numeric"
       autoComplete="one-time-code"
       pattern="[0-9]*"

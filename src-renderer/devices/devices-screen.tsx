@@ -1,4 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
 import { useStore } from '../ui/store.ts'
 import { AddDevice } from './add-device.tsx'
@@ -31,19 +33,21 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
     <>
       <header className="pane-bar devices-bar">
         {before}
-        <h2 className="list-title">Devices</h2>
+        <h2 className="list-title">{t('Devices')}</h2>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <section className="devices" tabIndex={0} aria-label="Devices">
+      <section className="devices" tabIndex={0} aria-label={t('Devices')}>
         <div className="devices-inside">
           {isRemoved ? (
-            <RemovedPart sentence={status.sentence} />
+            <RemovedPart sentence={fieldText(status, 'sentence')} />
           ) : (
             <p className="devices-lead">{leadWords(status, members)}</p>
           )}
           {blocked === null || status === null || isRemoved ? null : (
             <p className="devices-why" role="status">
-              Adding, renaming and removing must wait. {blocked}
+              {t('You can’t add, rename or remove devices right now. {reason}', {
+                reason: blocked,
+              })}
             </p>
           )}
           {isRemoved ? null : (
@@ -74,11 +78,15 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
 }
 
 function leadWords(status: Status | null, members: readonly MemberStatus[]): string {
-  if (status === null) return 'Finding out how your devices stand…'
+  if (status === null) return t('Checking your devices…')
   if (members.length <= 1) {
-    return 'Every device of yours holds all of your notes, and they find each other in your network. So far there is this one.'
+    return t(
+      'Add a device to sync your notes over your own network. Each device keeps a full copy.',
+    )
   }
-  return 'Each of these holds all of your notes. What you write is safe once more than one of them has it.'
+  return t(
+    'Each device keeps a full copy of your notes. An edit is safe once it is on more than one device.',
+  )
 }
 
 function Gone({ status }: { readonly status: Status | null }) {
@@ -88,7 +96,7 @@ function Gone({ status }: { readonly status: Status | null }) {
   if (gone.length === 0) return null
   return (
     <section className="devices-part">
-      <h3>Removed</h3>
+      <h3>{t('Removed')}</h3>
       <ul className="removed-list">
         {gone.map((member) => (
           <li key={member.id}>{member.name}</li>

@@ -1,6 +1,8 @@
 import { createContext, useContext } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import type { Outcome } from '../../src-shared/base/outcome.ts'
+import { errorText, fieldText, translateText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type {
   Consequences,
   DoctorReport,
@@ -78,7 +80,7 @@ export function createDevices(bridge: WindowBridge): Devices {
     try {
       const answer = await opening
       if (answer.ok) store.merge({ pairing: answer.value })
-      return answer.ok ? null : answer.error.message
+      return answer.ok ? null : errorText(answer.error)
     } catch (error) {
       return inWords(error)
     }
@@ -91,8 +93,8 @@ export function createDevices(bridge: WindowBridge): Devices {
         const added = await bridge.call('devices/add', { address, code, bring })
         if (added.ok) return { kind: 'added', id: added.value.id }
         if (added.error.kind === 'newcomer-has-notes')
-          return { kind: 'has-notes', warning: added.error.warning ?? null }
-        return { kind: 'refused', message: added.error.message }
+          return { kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null }
+        return { kind: 'refused', message: errorText(added.error) }
       } catch (error) {
         return { kind: 'refused', message: inWords(error) }
       }
@@ -101,8 +103,8 @@ export function createDevices(bridge: WindowBridge): Devices {
       try {
         const reached = await bridge.call('devices/reach', { id, address })
         return reached.ok
-          ? { kind: 'done', words: reached.value.detail }
-          : { kind: 'refused', words: reached.error.message }
+          ? { kind: 'done', words: fieldText(reached.value, 'detail') }
+          : { kind: 'refused', words: errorText(reached.error) }
       } catch (error) {
         return { kind: 'refused', words: inWords(error) }
       }
@@ -110,7 +112,7 @@ export function createDevices(bridge: WindowBridge): Devices {
     rename: (id, name) => refusalOf(bridge.call('devices/rename', { id, name })),
     consequences: async (id) => {
       try {
-        return await bridge.call('devices/consequences', { id })
+        return translated(await bridge.call('devices/consequences', { id }))
       } catch (error) {
         return { allowed: false, lines: [inWords(error)] }
       }
@@ -123,11 +125,14 @@ export function createDevices(bridge: WindowBridge): Devices {
     recover: async (confirm) => {
       try {
         const recovered = await bridge.call('devices/recover', { confirm })
-        if (!recovered.ok) return { kind: 'refused', words: recovered.error.message }
+        if (!recovered.ok) return { kind: 'refused', words: errorText(recovered.error) }
         const { backup } = recovered.value
         return {
           kind: 'done',
-          words: `This device goes on with its copy, in a group of its own. Everything as it was before lies in ${backup}.`,
+          words: t(
+            'This device is now in a new group with all its notes. The previous data is saved in {backup}.',
+            { backup },
+          ),
         }
       } catch (error) {
         return { kind: 'refused', words: inWords(error) }
@@ -137,7 +142,7 @@ export function createDevices(bridge: WindowBridge): Devices {
     erase: async (confirm) => {
       const refused = await refusalOf(bridge.call('devices/erase', { confirm }))
       return refused === null
-        ? { kind: 'done', words: 'Everything was deleted. This device starts afresh.' }
+        ? { kind: 'done', words: t('All notes were deleted from this device.') }
         : { kind: 'refused', words: refused }
     },
     unsent: async () => {
@@ -174,17 +179,21 @@ export function createDevices(bridge: WindowBridge): Devices {
 
 /** Why the group cannot be changed now, shown on disabled actions; null if it can. */
 export function whyNotNow(status: Status | null): string | null {
-  if (status === null) return 'Still finding out how your devices stand.'
-  if (status.device.role === 'removed') return 'This device was removed from the group.'
+  if (status === null) return t('Checking your devices…')
+  if (status.device.role === 'removed') return t('This device was removed from its group.')
   if (status.cluster.leaderId === null) {
-    return 'More of your devices must be awake for this. Try again when they are.'
+    return t('Not enough devices are online.')
   }
-  return status.trouble
+  return fieldText(status, 'trouble')
+}
+
+function translated<T extends Consequences>(answer: T): T {
+  return { ...answer, lines: (answer.linesI18n ?? answer.lines).map(translateText) }
 }
 
 async function would(asking: Promise<Drastic>): Promise<Drastic> {
   try {
-    return await asking
+    return translated(await asking)
   } catch (error) {
     return { allowed: false, lines: [inWords(error)], confirm: '' }
   }

@@ -1,8 +1,10 @@
 import { type SubmitEvent, useEffect, useId, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Drastic } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
 import { first } from '../ui/first-focus.ts'
+import { richText } from '../ui/rich-text.tsx'
 
 /** The result of an action, with a message for the user. */
 export type Done =
@@ -13,13 +15,15 @@ interface DrasticDialogProps {
   readonly title: string
   /** Label of the confirm button. */
   readonly act: string
+  /** Its label while the action runs. */
+  readonly busy: string
   readonly ask: () => Promise<Drastic>
   readonly run: (confirm: string) => Promise<Done>
   readonly onClose: () => void
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
-export function DrasticDialog({ title, act, ask, run, onClose }: DrasticDialogProps) {
+export function DrasticDialog({ title, act, busy, ask, run, onClose }: DrasticDialogProps) {
   const [would, setWould] = useState<Drastic | null>(null)
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
@@ -46,7 +50,7 @@ export function DrasticDialog({ title, act, ask, run, onClose }: DrasticDialogPr
     <Dialog title={title} onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
-          {would === null ? <p>Looking at what that would mean…</p> : null}
+          {would === null ? <p>{t('Checking…')}</p> : null}
           {isOver ? (
             <p className="drastic-done">{done.words}</p>
           ) : (
@@ -63,11 +67,11 @@ export function DrasticDialog({ title, act, ask, run, onClose }: DrasticDialogPr
         ) : null}
         <DialogActions>
           <Button {...(would?.allowed === true && !isOver ? {} : first)} onClick={onClose}>
-            {isOver ? 'Done' : 'Cancel'}
+            {isOver ? t('Done') : t('Cancel')}
           </Button>
           {isOver ? null : (
             <Button type="submit" look="danger" blocked={whyNot(would, typed, isBusy)}>
-              {isBusy ? `${act}…` : act}
+              {isBusy ? busy : act}
             </Button>
           )}
         </DialogActions>
@@ -87,7 +91,9 @@ function ConfirmField({ name, value, onChange }: ConfirmFieldProps) {
   return (
     <div className="confirm-field">
       <label htmlFor={id}>
-        To go on, type the name of this device: <strong>{name}</strong>
+        {richText('To confirm, type the name of this device: {name}', {
+          name: <strong>{name}</strong>,
+        })}
       </label>
       <input
         id={id}
@@ -102,8 +108,8 @@ function ConfirmField({ name, value, onChange }: ConfirmFieldProps) {
 }
 
 function whyNot(would: Drastic | null, typed: string, isBusy: boolean): string | null {
-  if (isBusy || would === null) return 'One moment.'
-  if (!would.allowed) return would.lines.at(-1) ?? 'This cannot be done now.'
+  if (isBusy || would === null) return t('Please wait.')
+  if (!would.allowed) return would.lines.at(-1) ?? t('This isn’t possible right now.')
   const isSame = typed.normalize().trim() === would.confirm.normalize().trim()
-  return isSame ? null : `Type ${would.confirm} first.`
+  return isSame ? null : t('Type {name} first.', { name: would.confirm })
 }

@@ -1,4 +1,6 @@
 import { useState } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
@@ -14,19 +16,19 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
   if (pairing?.isHost && pairing.state === 'waiting') {
     return (
       <ShownCode pairing={pairing} onClose={close}>
-        Type this on the new device, under Devices: this one is listed there.
+        {t('On the new device, open Devices, choose this device and enter this code.')}
       </ShownCode>
     )
   }
   if (pairing?.isHost && pairing.state === 'asking') {
     return (
       <div className="own-code" role="status">
-        <p className="own-code-who">{pairing.detail}</p>
-        <p>It will hold all of your notes.</p>
+        <p className="own-code-who">{fieldText(pairing, 'detail')}</p>
+        <p>{t('It will get a copy of all your notes.')}</p>
         <p className="own-code-answers">
-          <Button onClick={() => void devices.answerPairing(false)}>No</Button>
+          <Button onClick={() => void devices.answerPairing(false)}>{t('Cancel')}</Button>
           <Button look="main" onClick={() => void devices.answerPairing(true)}>
-            Let it in
+            {t('Add device')}
           </Button>
         </p>
       </div>
@@ -36,9 +38,9 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
     <>
       {pairing?.isHost ? <Ended pairing={pairing} /> : null}
       <p className="host-code">
-        A firewall on the new device keeps this one out?{' '}
+        {t('Is a firewall blocking the new device?')}{' '}
         <Button blocked={blocked} onClick={async () => setProblem(await devices.hostPairing())}>
-          Show a code here instead
+          {t('Show a code here instead')}
         </Button>
       </p>
       {problem === null ? null : (
@@ -50,8 +52,8 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
   )
 }
 
-function Ended({ pairing: { state, detail } }: { readonly pairing: PairingState }) {
-  const words = detail ?? endings[state]
+function Ended({ pairing }: { readonly pairing: PairingState }) {
+  const words = fieldText(pairing, 'detail') ?? endings[pairing.state]
   return words === undefined ? null : (
     <p className="pairing-last" role="status">
       {words}
@@ -60,5 +62,5 @@ function Ended({ pairing: { state, detail } }: { readonly pairing: PairingState 
 }
 
 const endings: Partial<Record<PairingState['state'], string>> = {
-  expired: 'The code’s two minutes are over. Show a new one.',
+  expired: t('The code has expired. Show a new one.'),
 }

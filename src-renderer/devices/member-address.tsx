@@ -1,4 +1,5 @@
 import { type SubmitEvent, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { useDevices } from './devices-store.ts'
@@ -20,14 +21,18 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   return (
     <>
       <p className="member-card-place" title={member.addresses.join(', ')}>
-        {place === undefined ? null : `${isHere ? 'at' : 'last at'} ${place} `}
+        {place === undefined
+          ? null
+          : isHere
+            ? place
+            : t('Last address: {address}', { address: place })}{' '}
         {isHere || state !== 'calm' ? null : (
           <button
             type="button"
             className="member-card-elsewhere"
             onClick={() => setState('typing')}
           >
-            {place === undefined ? 'Type its address' : 'It is elsewhere'}
+            {place === undefined ? t('Enter address') : t('Change address')}
           </button>
         )}
       </p>
@@ -67,7 +72,7 @@ function AddressField({ name, isBusy, onAddress, onCancel }: AddressFieldProps) 
   return (
     <form className="rename" onSubmit={submit}>
       <input
-        aria-label={`Address of ${name}`}
+        aria-label={t('Address of {name}', { name })}
         placeholder="192.168.1.20:4711"
         value={typed}
         spellCheck={false}
@@ -77,10 +82,10 @@ function AddressField({ name, isBusy, onAddress, onCancel }: AddressFieldProps) 
         onChange={(event) => setTyped(event.target.value)}
         onKeyDown={(event) => event.key === 'Escape' && onCancel()}
       />
-      <Button type="submit" look="main" blocked={isBusy ? 'Looking…' : null}>
-        {isBusy ? 'Looking…' : 'Look there'}
+      <Button type="submit" look="main" blocked={isBusy ? t('Connecting…') : null}>
+        {isBusy ? t('Connecting…') : t('Connect')}
       </Button>
-      <Button onClick={onCancel}>Cancel</Button>
+      <Button onClick={onCancel}>{t('Cancel')}</Button>
     </form>
   )
 }

@@ -1,12 +1,13 @@
 import { Crown, LogOut, Pencil, Trash2, Vote } from 'lucide-react'
 import { type SubmitEvent, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { Dot } from '../ui/dot.tsx'
-import { count, inFigures } from '../ui/number-format.ts'
+import { memberState } from '../ui/member-state.ts'
 import { useStore } from '../ui/store.ts'
-import { relativeTimeInWords, useNow } from '../ui/time.ts'
+import { useNow } from '../ui/time.ts'
 import { useDevices, whyNotNow } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
@@ -42,21 +43,21 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         ) : (
           <p className="member-card-name">
             {member.name}
-            {member.isSelf ? <span> this device</span> : null}
-            {member.isLeader ? <span className="leads">leads</span> : null}
+            {member.isSelf ? <span> {t('this device')}</span> : null}
+            {member.isLeader ? <span className="leads">{t('Leader')}</span> : null}
             {member.role === 'learner' && !isLate ? (
               <span className="copy" title={copyWords}>
-                copy
+                {t('Non-voting')}
               </span>
             ) : null}
           </p>
         )}
-        <p className="member-card-state">{stateWords(member, notes, now)}</p>
+        <p className="member-card-state">{memberState(member, notes, now)}</p>
         {member.isSelf ? null : <MemberAddress member={member} />}
         {isLate && member.holds !== null ? (
           <progress
             className="catching-up"
-            aria-label={`${member.name} is catching up`}
+            aria-label={t('{name} is catching up', { name: member.name })}
             value={member.holds}
             max={Math.max(1, notes)}
           />
@@ -70,7 +71,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
       <div className="member-card-acts" hidden={state === 'renaming'}>
         {member.isLeader ? null : (
           <IconButton
-            label={`Let ${member.name} lead`}
+            label={t('Make {name} the leader', { name: member.name })}
             blocked={blocked ?? whyNotLead(member, isLate)}
             onClick={() => void lead()}
           >
@@ -79,22 +80,22 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         )}
         {member.role === 'learner' && !isLate ? (
           <IconButton
-            label={`Let ${member.name} vote`}
-            blocked={blocked ?? (isAsleep(member) ? 'It is asleep.' : null)}
+            label={t('Let {name} vote', { name: member.name })}
+            blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}
             onClick={() => void letVote()}
           >
             <Vote size={16} aria-hidden />
           </IconButton>
         ) : null}
         <IconButton
-          label={`Rename ${member.name}`}
+          label={t('Rename {name}', { name: member.name })}
           blocked={blocked}
           onClick={() => setState('renaming')}
         >
           <Pencil size={16} aria-hidden />
         </IconButton>
         <IconButton
-          label={member.isSelf ? 'Leave the group…' : `Remove ${member.name}…`}
+          label={member.isSelf ? t('Leave the group…') : t('Remove {name}…', { name: member.name })}
           onClick={() => setState('removing')}
         >
           {member.isSelf ? <LogOut size={16} aria-hidden /> : <Trash2 size={16} aria-hidden />}
@@ -107,37 +108,19 @@ export function MemberCard({ member, notes }: MemberCardProps) {
   )
 }
 
-/** Explains learners, which the screen calls copies. */
-const copyWords =
-  'It holds everything, and steps in when another device leaves or is away for a day.'
+/** Explains learners. */
+const copyWords = t(
+  'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
+)
 
-function isAsleep({ online, isSelf }: MemberStatus): boolean {
-  return online === false && !isSelf
+function isOffline({ online, isSelf }: MemberStatus): boolean {
+  return online !== true && !isSelf
 }
 
 function whyNotLead(member: MemberStatus, isLate: boolean): string | null {
-  if (isLate) return 'It is still catching up.'
+  if (isLate) return t('This device is still catching up.')
   if (member.role === 'learner') return copyWords
-  if (isAsleep(member)) return 'It is asleep.'
-  return member.online === null && !member.isSelf
-    ? 'Whether it is awake is not known right now.'
-    : null
-}
-
-function stateWords(member: MemberStatus, notes: number, now: number): string {
-  const held =
-    member.holds === null || notes === 0
-      ? ''
-      : `${inFigures(member.holds)} of ${count(notes, 'note')}`
-  if (isCatchingUp(member, notes) && member.online !== false) {
-    return held === '' ? 'Catching up' : `Catching up: ${held}`
-  }
-  if (member.isSelf || member.online === true) return held === '' ? 'Awake' : `Awake, holds ${held}`
-  if (member.isApart) return 'Awake, but a firewall keeps it apart: check the connections below'
-  const heldThen = held === '' ? '' : `, held ${held} then`
-  if (member.online === null) return 'Whether it is awake is not known right now'
-  if (member.lastSeen === null) return 'Asleep'
-  return `Asleep, last heard ${relativeTimeInWords(member.lastSeen, now)}${heldThen}`
+  return isOffline(member) ? t('This device is offline.') : null
 }
 
 const deviceNameUnitsMax = 64
@@ -158,7 +141,7 @@ function RenameField({ name, onDone }: RenameFieldProps) {
   return (
     <form className="rename" onSubmit={keep}>
       <input
-        aria-label={`New name of ${name}`}
+        aria-label={t('New name for {name}', { name })}
         value={typed}
         maxLength={deviceNameUnitsMax}
         // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
@@ -168,9 +151,9 @@ function RenameField({ name, onDone }: RenameFieldProps) {
         onKeyDown={(event) => event.key === 'Escape' && onDone(null)}
       />
       <Button type="submit" look="main">
-        Rename
+        {t('Rename')}
       </Button>
-      <Button onClick={() => onDone(null)}>Cancel</Button>
+      <Button onClick={() => onDone(null)}>{t('Cancel')}</Button>
     </form>
   )
 }

@@ -1,5 +1,7 @@
 import { CircleCheck } from 'lucide-react'
 import { useState } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { joiningWords } from '../../src-shared/ipc/joining-words.ts'
 import { Button } from '../ui/button.tsx'
@@ -13,19 +15,22 @@ export type WhyJoin = 'alone' | 'removed' | 'stranded'
 
 const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly words: string }>> = {
   alone: {
-    title: 'Join this device to another',
-    words:
-      'If your notes live on another device already, show a code here and type it there, under Devices. Notes that are on this one can come along.',
+    title: t('Join your other devices'),
+    words: t(
+      'Already use Quire on another device? Show a code here and enter it there, under Devices. You can keep the notes on this device.',
+    ),
   },
   removed: {
-    title: 'Add it again',
-    words:
-      'Show a code here and type it on one of your devices, under Devices. What nobody else has comes along.',
+    title: t('Add this device again'),
+    words: t(
+      'Show a code here and enter it on one of your devices, under Devices. Your unsynced edits are kept.',
+    ),
   },
   stranded: {
-    title: 'Follow the others to a new group',
-    words:
-      'If one of your devices went on without this one, show a code here and type it there. This device then leaves its present group, and its notes come along.',
+    title: t('Join a recovered group'),
+    words: t(
+      'If you recovered on another device, show a code here and enter it there. This device then joins the new group with its notes.',
+    ),
   },
 }
 
@@ -54,7 +59,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
         <>
           <p>{words}</p>
           <Last pairing={pairing} />
-          <Button onClick={() => void open()}>Show a code</Button>
+          <Button onClick={() => void open()}>{t('Show a code')}</Button>
           {why === 'alone' ? null : <JoinByCode />}
         </>
       )}
@@ -71,18 +76,19 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
 function Joined({ pairing, onClose }: NowProps) {
   return (
     <section className="devices-part">
-      <h3>Joined</h3>
+      <h3>{t('Joined')}</h3>
       <p className="arrived" role="status">
-        <CircleCheck size={18} aria-hidden /> {pairing.detail ?? 'This device has joined.'}
+        <CircleCheck size={18} aria-hidden />{' '}
+        {fieldText(pairing, 'detail') ?? t('This device has joined.')}
       </p>
-      <Button onClick={onClose}>Understood</Button>
+      <Button onClick={onClose}>{t('OK')}</Button>
     </section>
   )
 }
 
 function Last({ pairing }: { readonly pairing: PairingState | null }) {
   if (pairing === null || pairing.state === 'joined') return null
-  const words = pairing.detail ?? endings[pairing.state]
+  const words = fieldText(pairing, 'detail') ?? endings[pairing.state]
   if (words === null) return null
   return (
     <p className="pairing-last" role="status">
@@ -96,9 +102,9 @@ const endings: Readonly<Record<Exclude<PairingState['state'], 'joined'>, string 
   waiting: null,
   asking: null,
   joining: null,
-  burnt: 'Wrong codes were tried three times, so this one is used up. Show a new one.',
-  expired: 'The code’s two minutes are over. Show a new one.',
-  failed: 'Joining did not work. Nothing was changed; show a new code and try again.',
+  burnt: t('A wrong code was entered three times. Show a new one.'),
+  expired: t('The code has expired. Show a new one.'),
+  failed: t('Couldn’t join. Show a new code to try again.'),
 }
 
 interface NowProps {
@@ -110,26 +116,26 @@ function Now({ pairing, onClose }: NowProps) {
   if (pairing.state === 'joining') return <Arriving pairing={pairing} />
   return (
     <ShownCode pairing={pairing} onClose={onClose}>
-      Type this on a device that has your notes.
+      {t('Enter this code on a device that has your notes.')}
     </ShownCode>
   )
 }
 
 /** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
 function Arriving({ pairing }: { readonly pairing: PairingState }) {
-  const { detail, progress } = pairing
-  const words = progress === null ? 'Looking for your other devices…' : joiningWords(progress)
+  const { progress } = pairing
+  const words = progress === null ? t('Looking for your other devices…') : joiningWords(progress)
   return (
     <div className="own-code is-arriving">
       <p className="own-code-who" role="status">
-        {detail ?? 'The code is right. Your notes are coming in.'}
+        {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
       </p>
       {progress === null ? (
-        <progress className="catching-up" aria-label="Your notes are coming in" />
+        <progress className="catching-up" aria-label={t('Syncing your notes')} />
       ) : (
         <progress
           className="catching-up"
-          aria-label="Your notes are coming in"
+          aria-label={t('Syncing your notes')}
           value={progress.done}
           max={Math.max(1, progress.total)}
         />

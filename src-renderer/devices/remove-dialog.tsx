@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Consequences, MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
@@ -43,11 +44,15 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
     else setProblem(refused)
   }
   if (isRecovering) return <RecoverDialog onClose={onClose} />
-  const act = member.isSelf ? 'Leave' : 'Remove'
+  const act = member.isSelf ? t('Leave group') : t('Remove device')
+  const busy = member.isSelf ? t('Leaving…') : t('Removing…')
   return (
-    <Dialog title={member.isSelf ? 'Leave the group?' : `Remove ${member.name}?`} onClose={onClose}>
+    <Dialog
+      title={member.isSelf ? t('Leave the group?') : t('Remove {name}?', { name: member.name })}
+      onClose={onClose}
+    >
       <div className="dialog-body" role="status" aria-live="polite">
-        {consequences === null ? <p>Looking at what that would mean…</p> : null}
+        {consequences === null ? <p>{t('Checking…')}</p> : null}
         <ul className="consequences">
           {consequences?.lines.map((line) => (
             <li key={line}>{line}</li>
@@ -56,12 +61,12 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
         {problem === null ? null : <p className="problem">{problem}</p>}
         {member.role === 'voter' && copies.length > 0 ? (
           <label className="successor">
-            Its place is taken by
+            {t('Replace with')}
             <select
               value={successor ?? ''}
               onChange={(event) => setSuccessor(event.target.value || null)}
             >
-              <option value="">whichever can best</option>
+              <option value="">{t('Automatic')}</option>
               {copies.map(({ id, name }) => (
                 <option key={id} value={id}>
                   {name}
@@ -73,17 +78,17 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
       </div>
       <DialogActions>
         <Button {...first} onClick={onClose}>
-          Cancel
+          {t('Cancel')}
         </Button>
         {leadsToRecover ? (
-          <Button onClick={() => setRecovering(true)}>Recover with this copy…</Button>
+          <Button onClick={() => setRecovering(true)}>{t('Recover with this copy…')}</Button>
         ) : null}
         <Button
           look="danger"
           blocked={blocked ?? whyNot(consequences, isBusy)}
           onClick={() => void remove()}
         >
-          {isBusy ? `${act}…` : act}
+          {isBusy ? busy : act}
         </Button>
       </DialogActions>
     </Dialog>
@@ -91,7 +96,9 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
 }
 
 function whyNot(consequences: Consequences | null, isBusy: boolean): string | null {
-  if (isBusy) return 'Waiting for your other devices.'
-  if (consequences === null) return 'One moment.'
-  return consequences.allowed ? null : (consequences.lines.at(-1) ?? 'This cannot be done now.')
+  if (isBusy) return t('Waiting for your other devices.')
+  if (consequences === null) return t('Please wait.')
+  return consequences.allowed
+    ? null
+    : (consequences.lines.at(-1) ?? t('This isn’t possible right now.'))
 }

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unsent } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { count, plainly } from '../ui/number-format.ts'
+import { plainly } from '../ui/number-format.ts'
 import { useDevices } from './devices-store.ts'
 import { DrasticDialog } from './drastic-dialog.tsx'
 import { OwnCode } from './own-code.tsx'
@@ -25,13 +26,19 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
       <p className="devices-lead">{sentence}</p>
       {unsent.length === 0 ? null : (
         <section className="devices-part">
-          <h3>Edits that nobody else has</h3>
-          <p>They come along when this device is added again. You can also read or export them.</p>
+          <h3>{t('Unsynced edits')}</h3>
+          <p>
+            {t('They will sync when you add this device again. You can also read or export them.')}
+          </p>
           <ul className="unsent">
             {unsent.map(({ id, title, pending }) => (
               <li key={id} className="unsent-line">
-                <span className="unsent-title">{title === '' ? 'Untitled' : plainly(title)}</span>
-                <span className="unsent-count">{count(pending, 'edit')}</span>
+                <span className="unsent-title">
+                  {title === '' ? t('Untitled') : plainly(title)}
+                </span>
+                <span className="unsent-count">
+                  {t('{count, plural, one {# edit} other {# edits}}', { count: pending })}
+                </span>
               </li>
             ))}
           </ul>
@@ -39,14 +46,15 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
       )}
       <OwnCode why="removed" />
       <section className="devices-part">
-        <h3>Erase this device</h3>
-        <p>Before you give it away: deletes all notes here, and starts afresh.</p>
-        <Button onClick={() => setErasing(true)}>Erase this device…</Button>
+        <h3>{t('Erase this device')}</h3>
+        <p>{t('Delete all notes from this device, for example before you give it away.')}</p>
+        <Button onClick={() => setErasing(true)}>{t('Erase this device…')}</Button>
       </section>
       {isErasing ? (
         <DrasticDialog
-          title="Erase this device?"
-          act="Erase"
+          title={t('Erase this device?')}
+          act={t('Erase')}
+          busy={t('Erasing…')}
           ask={devices.erasing}
           run={devices.erase}
           onClose={() => setErasing(false)}

@@ -1,6 +1,9 @@
 import type { ReactNode } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
+import { richText } from '../ui/rich-text.tsx'
 import { useSeconds } from '../ui/time.ts'
 
 interface ShownCodeProps {
@@ -23,28 +26,32 @@ export function ShownCode({ pairing, children, onClose }: ShownCodeProps) {
     <div className="own-code">
       <p className="own-code-digits">
         <span aria-hidden="true">{grouped(code)}</span>
-        <span className="unseen">Code: {[...code].join(' ')}</span>
+        <span className="unseen">{t('Code: {digits}', { digits: [...code].join(' ') })}</span>
       </p>
       <p role="status">{children}</p>
       {pairing.detail === null ? null : (
         <p className="own-code-detail" role="status">
-          {pairing.detail}
+          {fieldText(pairing, 'detail')}
         </p>
       )}
       <p className="own-code-more">
-        {Number.isNaN(left) ? null : <span>{minutes(left)} left · </span>}
-        {pairing.address === null ? null : <span>address {pairing.address}</span>}
+        {Number.isNaN(left) ? null : <span>{t('{time} left', { time: minutes(left) })} · </span>}
+        {pairing.address === null ? null : (
+          <span>{t('Address: {address}', { address: pairing.address })}</span>
+        )}
         {others.map((address) => (
           <span key={address}> · {address}</span>
         ))}
       </p>
       {pairing.opening === undefined ? null : (
         <p className="own-code-opening">
-          If a firewall keeps the other device out, this opens it: <code>{pairing.opening}</code>
+          {richText('If a firewall blocks the other device, allow it with: {command}', {
+            command: <code>{pairing.opening}</code>,
+          })}
         </p>
       )}
       <Button look="quiet" onClick={onClose}>
-        Stop showing it
+        {t('Hide code')}
       </Button>
     </div>
   )

@@ -1,17 +1,19 @@
 import { useState } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../src-shared/members/member.ts'
 import { useDevices } from './devices-store.ts'
 
 const choices: readonly (readonly [VotersMost, string])[] = [
-  [3, 'three, of which two must be awake'],
-  [5, 'five, of which three must be awake'],
-  ['all', 'all, of which more than half must be awake'],
+  [3, t('3 (2 must be online)')],
+  [5, t('5 (3 must be online)')],
+  ['all', t('All (more than half must be online)')],
 ]
 
 interface VotingPartProps {
   readonly voting: Voting
-  /** With four devices there is no choice: a fourth voter would need three that are awake. */
+  /** With four devices there is no choice: a fourth voter would need three that are online. */
   readonly hasChoice: boolean
   /** Why the setting cannot be changed now; null if it can. */
   readonly blocked: string | null
@@ -30,14 +32,16 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
   }
   return (
     <section className="devices-part">
-      <h3>Who votes</h3>
+      <h3>{t('Voting devices')}</h3>
       <p>
-        {voting.sentence} Every device holds all notes; those that vote agree on what was written,
-        and more than half of them must be awake for that.
+        {fieldText(voting, 'sentence')}{' '}
+        {t(
+          'Every device has all your notes. Syncing needs more than half of the voting devices to be online.',
+        )}
       </p>
       {hasChoice ? (
         <label className="successor">
-          How many vote
+          {t('Number of voting devices')}
           <select
             value={String(wished ?? voting.most)}
             disabled={blocked !== null || wished !== null}

@@ -1,5 +1,7 @@
 import { Check, Copy } from 'lucide-react'
 import { Fragment, useState } from 'react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { Dialog, DialogActions } from '../ui/dialog.tsx'
@@ -27,9 +29,9 @@ export function Details({ onClose }: { readonly onClose: () => void }) {
     setTimeout(() => setCopied(false), 2_000)
   }
   return (
-    <Dialog title="Details" place="side" onClose={onClose}>
+    <Dialog title={t('Details')} place="side" onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <section className="dialog-body details" tabIndex={0} {...first} aria-label="Details">
+      <section className="dialog-body details" tabIndex={0} {...first} aria-label={t('Details')}>
         {sections.map(({ key, title, rows }) => (
           <section key={key}>
             <h3>{title}</h3>
@@ -37,7 +39,7 @@ export function Details({ onClose }: { readonly onClose: () => void }) {
               {rows.map(([label, value]) => (
                 <Fragment key={label}>
                   <dt>{label}</dt>
-                  <dd>{value}</dd>
+                  <dd translate="no">{value}</dd>
                 </Fragment>
               ))}
             </dl>
@@ -47,7 +49,7 @@ export function Details({ onClose }: { readonly onClose: () => void }) {
       <DialogActions>
         <Button onClick={() => void copy()}>
           {isCopied ? <Check size={15} aria-hidden /> : <Copy size={15} aria-hidden />}
-          {isCopied ? 'Copied' : 'Copy all'}
+          {isCopied ? t('Copied') : t('Copy all')}
         </Button>
       </DialogActions>
     </Dialog>
@@ -60,34 +62,34 @@ function sectionsOf(status: Status): readonly Section[] {
   const sections: readonly Section[] = [
     {
       key: 'device',
-      title: 'This device',
+      title: t('This device'),
       rows: [
-        ['Name', device.name],
-        ['Device id', device.id],
-        ['Role', device.role],
-        ['Version', status.version],
-        ['Notes', String(notes.total)],
+        [t('Name'), device.name],
+        [t('Device ID'), device.id],
+        [t('Role'), device.role],
+        [t('Version'), status.version],
+        [t('Notes'), String(notes.total)],
         [
-          'Outbox',
+          t('Outbox'),
           outbox.oldest === null
             ? `${outbox.pending}`
-            : `${outbox.pending}, oldest ${outbox.oldest}`,
+            : t('{count}, oldest {time}', { count: outbox.pending, time: outbox.oldest }),
         ],
-        ['Trouble', status.trouble ?? 'none'],
+        [t('Problem'), fieldText(status, 'trouble') ?? t('None')],
       ],
     },
     {
       key: 'group',
-      title: 'Group',
+      title: t('Group'),
       rows: [
-        ['Cluster id', cluster.id],
-        ['Term', String(cluster.term)],
+        [t('Cluster ID'), cluster.id],
+        [t('Term'), String(cluster.term)],
         [
-          'Leader',
-          cluster.leaderId === null ? 'none known' : `${leader?.name ?? '?'} (${cluster.leaderId})`,
+          t('Leader'),
+          cluster.leaderId === null ? t('Unknown') : `${leader?.name ?? '?'} (${cluster.leaderId})`,
         ],
-        ['Commit index', String(cluster.commitIndex)],
-        ['Applied index', String(cluster.appliedIndex)],
+        [t('Commit index'), String(cluster.commitIndex)],
+        [t('Applied index'), String(cluster.appliedIndex)],
       ],
     },
     ...status.members.map((member) => ({
@@ -95,28 +97,28 @@ function sectionsOf(status: Status): readonly Section[] {
       title: member.name,
       rows: memberRows(member),
     })),
-    { key: 'inside', title: 'Inside', rows: insideRows(status) },
+    { key: 'inside', title: t('Diagnostics'), rows: insideRows(status) },
   ]
   return sections.filter((section) => section.rows.length > 0)
 }
 
 function insideRows(status: Status): readonly Row[] {
-  return status.details.map(({ label, value }): Row => [label, value])
+  return status.details.map(({ label, value }): Row => [t(label), value])
 }
 
 function memberRows(member: MemberStatus): readonly Row[] {
   return [
-    ['Device id', member.id],
+    [t('Device ID'), member.id],
     [
-      'Role',
+      t('Role'),
       `${member.role}${member.isLeader ? ', leader' : ''}${member.isSelf ? ', this device' : ''}`,
     ],
-    ['Online', member.online === null ? 'unknown' : member.online ? 'yes' : 'no'],
-    ['Match index', member.matchIndex === null ? 'unknown' : String(member.matchIndex)],
-    ['Notes held', member.holds === null ? 'unknown' : String(member.holds)],
-    ['Addresses', member.addresses.length === 0 ? 'none' : member.addresses.join(', ')],
-    ['Last heard', member.lastSeen ?? 'never since the start'],
-    ...(member.removed ? [['Removed', 'yes'] as const] : []),
+    [t('Online'), member.online === null ? t('Unknown') : member.online ? t('Yes') : t('No')],
+    [t('Match index'), String(member.matchIndex ?? t('Unknown'))],
+    [t('Notes synced'), String(member.holds ?? t('Unknown'))],
+    [t('Addresses'), member.addresses.join(', ') || t('None')],
+    [t('Last seen'), member.lastSeen ?? t('Not since Quire started')],
+    ...(member.removed ? [[t('Removed'), t('Yes')] as const] : []),
   ]
 }
 

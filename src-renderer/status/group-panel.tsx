@@ -1,15 +1,15 @@
 import { CloudOff, Settings2 } from 'lucide-react'
 import { useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/contract.ts'
 import { classes, IconButton } from '../ui/button.tsx'
 import { Dot } from '../ui/dot.tsx'
-import { count } from '../ui/number-format.ts'
 import { type Readable, useStore } from '../ui/store.ts'
 import { relativeTime, useNow } from '../ui/time.ts'
-import { useSettled } from '../ui/use-settled.ts'
-import { memberWords } from './member-words.ts'
+import { memberWords, withLeader } from './member-words.ts'
 import { useStatusModel } from './status-store.ts'
+import { useSentence } from './use-sentence.ts'
 import './group-panel.css'
 
 interface GroupPanelProps {
@@ -29,28 +29,31 @@ export function GroupPanel(props: GroupPanelProps) {
   const now = useNow()
   const isLost = connection.kind === 'lost'
   const unsaved = useStore(notSaved)
-  const words = unsaved === null ? sentence(status, isLost) : `Not saved yet. ${unsaved.why}`
-  const said = useSettled(words, unsaved !== null)
+  const saved = useSentence(status, isLost)
+  // Never delayed, in either direction: the badges show the same store at once.
+  const said = unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.why })
   // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
   const devices = status?.members.filter((member) => !member.removed).length ?? 0
   return (
-    <section className={classes('group', isOpen && 'is-open')} aria-label="Your devices">
+    <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div className="group-sentence" role="status" aria-live="polite">
         {isLost ? <CloudOff size={15} aria-hidden className="group-lost" /> : null}
-        <p>{said ?? 'Finding out how your devices stand…'}</p>
+        <p>{said ?? t('Checking your devices…')}</p>
       </div>
       <div className="group-head">
-        <h2 className="side-heading">Devices</h2>
+        <h2 className="side-heading">{t('Devices')}</h2>
         <button
           type="button"
           className="group-fold"
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
-          {isOpen ? 'Hide' : count(devices, 'device')}
+          {isOpen
+            ? t('Hide')
+            : t('{count, plural, one {# device} other {# devices}}', { count: devices })}
         </button>
-        <IconButton label="Manage devices" pressed={isDevicesShown} onClick={onDevices}>
+        <IconButton label={t('Manage devices')} pressed={isDevicesShown} onClick={onDevices}>
           <Settings2 size={15} aria-hidden />
         </IconButton>
       </div>
@@ -72,14 +75,10 @@ export function GroupPanel(props: GroupPanelProps) {
   )
 }
 
-/** Null: not known yet. */
-function sentence(status: Status | null, isLost: boolean): string | null {
-  if (isLost) return 'Quire on this machine does not answer. Trying again…'
-  return status?.steady.sentence ?? null
-}
-
 /** Counts a recently changed note as held while the change is in transit, so that the number does not flicker. */
-function heldBy(member: MemberStatus, { steady, notes }: Status): MemberStatus {
+function heldBy(member: MemberStatus, { steady, notes, cluster }: Status): MemberStatus {
+  // Without a leader, no device can be known to be up to date.
+  if (cluster.leaderId === null && member.role === 'voter') return { ...member, holds: null }
   return steady.whole.includes(member.id) ? { ...member, holds: notes.total } : member
 }
 
@@ -90,8 +89,8 @@ function unsentOf({ outbox, members, steady }: Status): Status['outbox'] | null 
 }
 
 function unsentWords({ pending, oldest }: Status['outbox'], now: number): string {
-  const since = oldest === null ? '' : ` · oldest ${relativeTime(oldest, now)}`
-  return `${count(pending, 'edit')} only here${since}`
+  const edits = t('{count, plural, one {# edit} other {# edits}} not synced', { count: pending })
+  return oldest === null ? edits : `${edits} · ${relativeTime(oldest, now)}`
 }
 
 interface MemberLineProps {
@@ -106,7 +105,7 @@ interface MemberLineProps {
 function MemberLine({ member, total, unsent, now, onOpen }: MemberLineProps) {
   return (
     <li>
-      <button type="button" className="member" onClick={onOpen} title="Show details">
+      <button type="button" className="member" onClick={onOpen} title={t('Show details')}>
         <Dot
           isCatchingUp={isCatchingUp(member, total)}
           online={member.online}
@@ -114,12 +113,14 @@ function MemberLine({ member, total, unsent, now, onOpen }: MemberLineProps) {
         />
         <span className="member-name">
           {member.name}
-          {member.isSelf ? <span className="member-self"> this device</span> : null}
+          {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
         {unsent === null ? (
           <span className="member-words">{memberWords(member, total, now)}</span>
         ) : (
-          <span className="member-words is-waiting">{unsentWords(unsent, now)}</span>
+          <span className="member-words is-waiting">
+            {withLeader(unsentWords(unsent, now), member)}
+          </span>
         )}
       </button>
     </li>

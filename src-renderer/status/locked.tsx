@@ -1,4 +1,5 @@
 import { type SubmitEvent, useState } from 'react'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { Button } from '../ui/button.tsx'
 import { useStatusModel } from './status-store.ts'
 import './locked.css'
@@ -15,15 +16,15 @@ export function Locked() {
   return (
     <main className="locked">
       <form className="locked-box" onSubmit={open}>
-        <h1>This page needs its address again</h1>
+        <h1>{t('Reconnect to Quire')}</h1>
         <p>
-          Quire runs on this machine, but the address that opened this page is not, or no longer,
-          the right one. Each start of Quire prints a new one. Paste it here; what you wrote in this
-          window stays.
+          {t(
+            'This page’s link has expired. Paste the link that Quire printed when it started; what you wrote in this window is kept.',
+          )}
         </p>
         <input
           className="locked-field"
-          aria-label="Address that Quire printed"
+          aria-label={t('Link that Quire printed')}
           aria-invalid={problem !== null}
           aria-describedby={problem === null ? undefined : 'locked-problem'}
           placeholder="http://127.0.0.1:…/#token=…"
@@ -41,7 +42,7 @@ export function Locked() {
           </p>
         )}
         <Button type="submit" look="main">
-          Open
+          {t('Reconnect')}
         </Button>
       </form>
     </main>

@@ -1,28 +1,12 @@
-import { isCatchingUp } from '../../src-shared/ipc/catching-up.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
-import { inFigures } from '../ui/number-format.ts'
-import { relativeTimeInWords } from '../ui/time.ts'
+import { memberState } from '../ui/member-state.ts'
 
-/** The text after a device's name: "holds 1,204 of 1,204 · leads". */
+/** The text after a device's name: "Up to date · Leader". */
 export function memberWords(member: MemberStatus, total: number, now: number): string {
-  return [whereabouts(member, total, now), member.isLeader ? 'leads' : '']
-    .filter((part) => part !== '')
-    .join(' · ')
+  return withLeader(memberState(member, total, now), member)
 }
 
-function whereabouts(member: MemberStatus, total: number, now: number): string {
-  const isAway = !member.isSelf && member.online === false
-  if (isCatchingUp(member, total) && !isAway) return `catching up${held(member, total, ': ')}`
-  if (member.isSelf || member.online === true) {
-    return member.holds === null ? 'awake' : held(member, total, 'holds ')
-  }
-  if (member.online === null) return 'not known right now'
-  if (member.lastSeen === null) return 'asleep'
-  return `asleep, last heard ${relativeTimeInWords(member.lastSeen, now)}`
-}
-
-function held(member: MemberStatus, total: number, before: string): string {
-  if (member.holds === null) return ''
-  if (total === 0) return 'no notes yet'
-  return `${before}${inFigures(member.holds)} of ${inFigures(total)}`
+export function withLeader(state: string, { isLeader }: MemberStatus): string {
+  return isLeader ? `${state} · ${t('Leader')}` : state
 }

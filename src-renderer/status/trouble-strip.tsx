@@ -1,4 +1,7 @@
 import { CircleAlert, Info, KeyRound } from 'lucide-react'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
+import { translate } from '../../src-shared/i18n/message.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../src-shared/ipc/kept-notes.ts'
 import { Button } from '../ui/button.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
@@ -23,41 +26,42 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const waiting = useStore(unsent)
   const isLost = connection.kind === 'lost'
   const stranger = useStore(strangers)
-  const loss = status?.loss
-  const kept = keptNotesMessage(status?.keptNotes ?? [])
+  const loss = status && fieldText(status, 'loss')
+  const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
+  const kept = keptNotes && translate(keptNotes)
   const words = isLost
     ? lostWords(waiting)
-    : (status?.trouble ??
+    : ((status && fieldText(status, 'trouble')) ??
       loss ??
       kept ??
-      status?.diagnostics.store.failure ??
+      (status && fieldText(status.diagnostics.store, 'failure')) ??
       (stranger === null ? null : strangerWords(stranger)))
-  const upgrade = words === null ? (status?.upgrade ?? null) : null
-  const caution = words === null && upgrade === null ? (status?.caution ?? null) : null
+  const upgrade = words === null && status ? (fieldText(status, 'upgrade') ?? null) : null
+  const caution = words === null && upgrade === null && status ? fieldText(status, 'caution') : null
   return (
     <div className="trouble-place" role="status" aria-live="polite">
       {upgrade === null ? null : (
         <div className="trouble caution">
           <Info size={17} aria-hidden />
           <p>{upgrade}</p>
-          <Button onClick={() => model.dismiss('upgrade')}>OK</Button>
+          <Button onClick={() => model.dismiss('upgrade')}>{t('OK')}</Button>
         </div>
       )}
       {caution === null ? null : (
         <div className="trouble caution">
           <KeyRound size={17} aria-hidden />
           <p>{caution}</p>
-          <Button onClick={() => model.dismiss('caution')}>Understood</Button>
+          <Button onClick={() => model.dismiss('caution')}>{t('OK')}</Button>
         </div>
       )}
       {words === null ? null : (
         <div className="trouble">
           <CircleAlert size={17} aria-hidden />
           <p>{words}</p>
-          {isLost ? <Button onClick={() => model.retryNow()}>Try now</Button> : null}
+          {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}
           {words === loss || words === kept ? (
             <Button onClick={() => model.dismiss(words === loss ? 'loss' : 'keptNotes')}>
-              Understood
+              {t('OK')}
             </Button>
           ) : null}
         </div>
@@ -67,13 +71,16 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
 }
 
 function strangerWords(device: string): string {
-  return `This tab keeps words that were typed on ${device || 'another device'} and not saved there yet. They are sent when that one answers at this address again; leave the tab open.`
+  return t(
+    'This tab has unsaved edits for {device}. Keep it open; they will be saved when that device is back at this address.',
+    { device: device || t('another device') },
+  )
 }
 
 function lostWords(waiting: number): string {
-  const kept =
-    waiting === 0
-      ? 'Everything you wrote was handed over.'
-      : 'What you wrote since is kept in this window and sent when it is back; leave the window open.'
-  return `The connection to Quire on this machine was lost. ${kept}`
+  return waiting === 0
+    ? t('Lost connection to Quire. All your edits were saved.')
+    : t(
+        'Lost connection to Quire. Keep this window open; your latest edits will be saved when it reconnects.',
+      )
 }

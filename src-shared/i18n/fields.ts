@@ -100,6 +100,6 @@ export function listOf(items: readonly Text[], shownMax = items.length): Text {
   return message('text.and', '{others} and {last}', { others, last })
 }
 
-export function quoted(name: string): Message {
+export function quoted(name: Text): Message {
   return message('text.quoted', '“{name}”', { name })
 }

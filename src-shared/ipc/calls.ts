@@ -36,6 +36,7 @@ import type {
   PairingState,
   PastText,
   Presence,
+  Reached,
   Refusal,
   Review,
   SearchAnswer,
@@ -324,7 +325,7 @@ export const calls = {
   /** Tries to reach a member at this address. `detail` describes the result. */
   'devices/reach': call(
     z.strictObject({ id: deviceId, address: z.string().trim().min(1).max(addressLengthMax) }),
-  ).tries<{ detail: string }>(),
+  ).tries<Reached>(),
   'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameShape })).tries<null>(),
   /** The consequences of removing a device, shown before the user confirms. */
   'devices/consequences': call(oneDevice).answers<Consequences>(),

@@ -5,7 +5,7 @@
  */
 
 import type { DeviceId, NoteId } from '../base/ids.ts'
-import type { Translatable } from '../i18n/fields.ts'
+import type { Text, Translatable } from '../i18n/fields.ts'
 import type { Message } from '../i18n/message.ts'
 import type { VotersMost } from '../members/member.ts'
 import type { Cursor } from '../notes/editing/cursors.ts'
@@ -397,6 +397,11 @@ export interface DoctorReport {
   readonly findings: readonly Finding[]
 }
 
+/** The result of trying a member at an address that the user typed. */
+export interface Reached extends Translatable<'detail'> {
+  readonly detail: string
+}
+
 export interface Nearby {
   readonly ref: string
   readonly name: string
@@ -469,7 +474,7 @@ export interface Consequences {
   readonly allowed: boolean
   /** Sentences for the user, in order: the effect, the data that no other device holds, the reason for a refusal. */
   readonly lines: readonly string[]
-  readonly linesI18n?: readonly Message[]
+  readonly linesI18n?: readonly Text[]
 }
 
 /** An irreversible action. The user must type `confirm` first. */

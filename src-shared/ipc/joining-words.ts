@@ -1,3 +1,4 @@
+import { t } from '../i18n/translate.ts'
 import type { JoiningProgress } from './contract.ts'
 
 const kilobyte = 1_000
@@ -5,15 +6,14 @@ const megabyte = 1_000_000
 
 /** "12.3 of 23.0 MB", "1,204 of 10,000 changes": the same on every screen of a device that is being added. */
 export function joiningWords({ unit, done, total }: JoiningProgress): string {
-  if (unit === 'changes') return `${grouped(done)} of ${grouped(total)} changes`
-  if (total < megabyte) return `${Math.ceil(done / kilobyte)} of ${Math.ceil(total / kilobyte)} KB`
-  return `${inMegabytes(done)} of ${inMegabytes(total)} MB`
-}
-
-function grouped(count: number): string {
-  return count.toLocaleString('en')
-}
-
-function inMegabytes(bytes: number): string {
-  return (bytes / megabyte).toFixed(1)
+  if (unit === 'changes') return t('{done, number} of {total, number} changes', { done, total })
+  if (total < megabyte)
+    return t('{done, number} of {total, number} KB', {
+      done: Math.ceil(done / kilobyte),
+      total: Math.ceil(total / kilobyte),
+    })
+  return t('{done, number, ::.0} of {total, number, ::.0} MB', {
+    done: done / megabyte,
+    total: total / megabyte,
+  })
 }

@@ -1,16 +1,30 @@
+import { listOf, quoted, sentences } from '../i18n/fields.ts'
+import { type Message, message } from '../i18n/message.ts'
 import type { KeptNote } from './contract.ts'
 
 /** Keeps the sentence readable. */
 const titlesMax = 3
 
 /** Tells the user why these notes were not deleted; null if there are none. */
-export function keptNotesMessage(notes: readonly KeptNote[]): string | null {
+export function keptNotesMessage(notes: readonly KeptNote[]): Message | null {
   if (notes.length === 0) return null
-  const titles = notes.slice(0, titlesMax).map(({ title }) => `“${title || 'Untitled'}”`)
-  const more = notes.length > titlesMax ? ` and ${notes.length - titlesMax} more` : ''
-  const isOne = notes.length === 1
-  const [it, was] = isOne ? ['it', 'was'] : ['they', 'were']
-  const place = isOne ? ' It is still in the trash.' : ' They are still in the trash.'
-  const where = notes.every(({ trashed }) => trashed) ? place : ''
-  return `${titles.join(', ')}${more} ${was} not deleted, because ${it} ${was} changed on another device meanwhile.${where}`
+  const count = notes.length
+  const titles = listOf(
+    notes.map(({ title }) => quoted(title || message('note.untitled', 'Untitled'))),
+    titlesMax,
+  )
+  return sentences(
+    message(
+      'note.not-deleted',
+      '{titles} {count, plural, one {was not deleted, because it was} other {were not deleted, because they were}} changed on another device.',
+      { titles, count },
+    ),
+    notes.every(({ trashed }) => trashed)
+      ? message(
+          'note.still-in-trash',
+          '{count, plural, one {It is} other {They are}} still in the Trash.',
+          { count },
+        )
+      : null,
+  )
 }

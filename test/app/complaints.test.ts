@@ -268,9 +268,7 @@ test('nothing is called safe or synced while nobody else has it (logseq#8873, an
     return (await two.here.status()).cluster.leaderId === null
   })
   const { sentence } = await two.here.status()
-  expect(sentence).toBe(
-    'There is asleep. Your edits are kept here (1 so far) and will be shared when it wakes. If it never will, use Recover with this copy.',
-  )
+  expect(sentence).toBe('There is offline. 1 edit is saved here. Syncing resumes when it is back.')
   const { summary } = value(await two.here.notes.read(id, { linearizable: false }))
   expect(summary.durability.state).toBe('saved')
 })

@@ -47,7 +47,7 @@ test('[22] a device in a group whose log ends before its mark stands still, stay
   })
   b = await household.start('B', dirs[1])
   const { trouble, cluster, details } = await b.status()
-  expect(trouble).toContain('has lost a part')
+  expect(trouble).toContain('sync data is missing')
   expect(cluster.leaderId).toBe(null)
   expect(details.find(({ label }) => label === 'Notices')?.value).toContain('ends in good order')
   expect(await textOf(b, id)).toBe('early')

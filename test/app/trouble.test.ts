@@ -62,7 +62,7 @@ test('a full disk: nothing is acknowledged, it is said, and it goes on when ther
   const edit = { body: 'while it was full', baseRev: null }
   expect(refusal(await device.notes.putText(id, edit, wait))).toMatchObject({ kind: 'stopped' })
   const full = await device.status()
-  expect(full.trouble).toContain('The disk of this device is full.')
+  expect(full.trouble).toContain('The disk is full')
   expect(full.sentence).toBe(full.trouble)
   expect(refusal(await device.notes.create({ body: 'no' }, wait))).toMatchObject({
     kind: 'stopped',

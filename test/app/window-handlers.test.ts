@@ -122,7 +122,11 @@ test('a note that is not there is refused in words', async () => {
   for (const name of ['notes/trash', 'notes/restore', 'notes/purge'] as const) {
     expect(await calls[name]({ ids: [noteId] }, 'w')).toMatchObject({
       ok: false,
-      error: { kind: 'not-found', message: 'There is no such note.' },
+      error: {
+        kind: 'not-found',
+        message: 'This note doesn’t exist.',
+        messageI18n: { code: 'note.not-found', params: {}, text: 'This note doesn’t exist.' },
+      },
     })
   }
 })

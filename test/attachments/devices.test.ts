@@ -168,7 +168,7 @@ test('a copy that is found damaged is fetched again, and the sentence follows', 
   await until('rest', async () => (await sentence()) === 'All notes are on all 2 devices.')
   await pause(2 * lookSoonMs) // the search for missing contents after a start is over
   expect(await bytesAt(laptop, 'a.png')).toBeNull()
-  expect(await sentence()).toMatch(/^All texts .* still on their way/)
+  expect(await sentence()).toMatch(/^The text of all notes .* still syncing/)
   const again = await until('it is fetched again', () => bytesAt(laptop, 'a.png'))
   expect(again.equals(png('sound'))).toBe(true)
 })

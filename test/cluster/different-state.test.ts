@@ -61,7 +61,7 @@ test('two devices that differ are both not believed: both say so, take nothing i
   ;[a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
   for (const device of [a, b]) {
     const trouble = await until('it says so', async () => (await device.status()).trouble)
-    expect(trouble).toContain('nothing tells which of them is right')
+    expect(trouble).toContain('have different notes')
     expect(await device.notes.create({ body: 'x' }, wait)).toMatchObject({
       ok: false,
       error: { kind: 'stopped' },

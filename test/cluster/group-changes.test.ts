@@ -266,7 +266,10 @@ test('a copy votes because a person wants it, and the reason is told when it can
     ],
   }
   const asleep = await leader.peers.answer('2', 'group/vote', { id: '5' })
-  expect(asleep).toMatchObject({ ok: false, error: { message: expect.stringContaining('asleep') } })
+  expect(asleep).toMatchObject({
+    ok: false,
+    error: { message: expect.stringContaining('offline') },
+  })
   expect(leader.proposed).toEqual([])
   expect(await leader.peers.answer('2', 'group/vote', { id: '4' })).toEqual(ok(null))
   expect(await leader.peers.answer('2', 'group/vote', { id: '4' })).toEqual(ok(null))

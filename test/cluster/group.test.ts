@@ -40,7 +40,7 @@ test('the leader closes, and writing goes on', async () => {
     const { sentence } = await left.status()
     return sentence.startsWith('All notes are safe') ? sentence : null
   })
-  expect(seen).toMatch(/^All notes are safe \(2 of 3\)\. . is asleep and will catch up later\.$/)
+  expect(seen).toMatch(/^All notes are safe \(2 of 3\)\. . is offline and will sync later\.$/)
 })
 
 test('without a majority edits are kept here, and merge when the others return', async () => {
@@ -69,7 +69,7 @@ test('without a majority edits are kept here, and merge when the others return',
   await until('no leader any more', async () => (await a.status()).cluster.leaderId === null)
   const { sentence, outbox } = await a.status()
   expect(sentence).toBe(
-    'B and C are asleep. Your edits are kept here (1 so far) and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+    'B and C are offline. 1 edit is saved here. Syncing resumes when one of them is back.',
   )
   expect(outbox.pending).toBe(1)
   expect(refusal(await a.notes.read(id, { linearizable: true }))).toMatchObject({
@@ -92,7 +92,7 @@ test('a wrong code is refused, the third burns it; a right one is spent once', a
   const { code, address } = value(await b.pairing.open())
   const wrong = code === '000000' ? '000001' : '000000'
   const ask = (digits: string) => a.pairing.add({ ref: null, address, code: digits, bring: false })
-  for (const left of ['2 more tries', 'One more try', 'That was the last try']) {
+  for (const left of ['Wrong code. 2 attempts left.', '1 attempt left', 'No attempts left']) {
     const refused = refusal(await ask(wrong))
     expect(refused).toMatchObject({ kind: 'wrong-code', message: expect.stringContaining(left) })
   }
@@ -157,7 +157,7 @@ test('a removed device is cut off, falls silent and stays readable', async () =>
   expect(members.find((member) => member.id === gone)?.removed).toBe(true)
   await until('it knows', async () => (await c.status()).device.role === 'removed')
   const { sentence } = await c.status()
-  expect(sentence).toBe('B removed this device. Its notes stay readable here.')
+  expect(sentence).toBe('B removed this device. You can still read its notes.')
   expect(await textOf(c, id)).toBe('shared')
   expect(refusal(await c.notes.putText(id, { body: 'no', baseRev: null }, wait))).toMatchObject({
     kind: 'removed',

@@ -166,6 +166,8 @@ test('a removed device lists the edits that never reached the others', async () 
   await until('it knows', async () => (await back.status()).device.role === 'removed')
   const unsent = await back.group.unsent()
   expect(unsent.map(({ title }) => title).sort()).toEqual(['Known', 'Unknown'])
-  expect((await back.status()).sentence).toContain('2 edits never reached the others.')
-  expect((await back.group.erasing()).lines.join(' ')).toContain('2 edits')
+  expect((await back.status()).sentence).toContain(
+    '2 edits were never synced to your other devices.',
+  )
+  expect((await back.group.erasing()).lines.join(' ')).toContain('2 unsynced edits')
 })

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest'
+import { refusalToRemove, removalConsequences } from '../../src-main/cluster/removal.ts'
 import {
   type GroupView,
   type MemberView,
-  refusalToRemove,
-  removalConsequences,
-  sentence,
+  recoverAfterHours,
+  sentence as sentenceOf,
 } from '../../src-main/cluster/status-sentence.ts'
+import { englishOf } from '../../src-shared/i18n/fields.ts'
 
+const sentence = (view: GroupView) => englishOf(sentenceOf(view))
 const self: MemberView = {
   id: '1',
   name: 'Laptop',
@@ -45,21 +47,21 @@ test('all hold everything', () => {
 
 test('safe on two, and who will catch up', () => {
   expect(sentence(group([self, other('Desktop'), other('NAS', away)]))).toBe(
-    'All notes are safe (2 of 3). NAS is asleep and will catch up later.',
+    'All notes are safe (2 of 3). NAS is offline and will sync later.',
   )
 })
 
-test('two asleep of three: who is missing, what is kept, when it goes on', () => {
+test('two offline of three: who is missing, what is kept, when it goes on', () => {
   const members = [self, other('Desktop', unknown), other('ThinkPad', unknown)]
   expect(sentence(group(members, { leaderId: null }))).toBe(
-    'Desktop and ThinkPad are asleep. Your edits are kept here and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+    'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
   )
 })
 
 test('the leader just went and a majority is left: it is a matter of a moment', () => {
   const members = [self, other('Desktop', unknown), other('NAS')]
   expect(sentence(group(members, { leaderId: null, pending: 2 }))).toBe(
-    'Desktop is asleep. Your edits are kept here (2 so far) for a moment, until another device leads.',
+    'Desktop is offline. 2 edits are saved here. Syncing resumes in a moment.',
   )
 })
 
@@ -68,34 +70,53 @@ const copy = (name: string, more: Partial<MemberView> = {}): MemberView =>
 
 test('whoever has no vote is not waited for', () => {
   const leaderless = (...members: MemberView[]) => sentence(group(members, { leaderId: null }))
-  const kept = 'Your edits are kept here'
+  const kept = 'Your edits are saved here. Syncing resumes'
   const three = [self, other('Desktop'), other('NAS', unknown)]
   expect(leaderless(...three, copy('Old', unknown), copy('Tablet', unknown))).toBe(
-    `NAS is asleep. ${kept} for a moment, until another device leads.`,
+    `NAS is offline. ${kept} in a moment.`,
   )
   expect(leaderless(self, other('Desktop'), other('NAS'), copy('Old', unknown))).toBe(
-    `${kept} while the devices agree on who leads.`,
+    `${kept} in a moment.`,
   )
   const two = [other('Desktop', unknown), other('NAS', unknown)]
   expect(leaderless(self, ...two, copy('Old', unknown))).toBe(
-    `Desktop and NAS are asleep. ${kept} and will be shared when one of them wakes. If none ever will, use Recover with this copy.`,
+    `Desktop and NAS are offline. ${kept} when one of them is back.`,
   )
   // This device has no vote itself.
   expect(leaderless({ ...self, role: 'learner' }, ...two, other('Attic', unknown))).toBe(
-    `Attic, Desktop and NAS are asleep. ${kept} and will be shared when 2 of them wake. If too few ever will, use Recover with this copy.`,
+    `Attic, Desktop and NAS are offline. ${kept} when 2 of them are back.`,
   )
   const old = copy('Old', { ...unknown, isDisowned: true })
   expect(leaderless(...three, old)).not.toContain('Recover')
   const restored = other('Desktop', { ...unknown, isDisowned: true })
   expect(leaderless(self, restored, other('NAS', unknown))).toBe(
-    `Desktop came back with an older copy of the notes and does not count any more. NAS is asleep. ${kept} and will be shared when it wakes. If it never will, use Recover with this copy.`,
+    `Desktop came back with an older copy of the notes and can no longer sync. NAS is offline. ${kept} when it is back.`,
   )
 })
 
-test('where a firewall keeps the majority away, Recover is named too', () => {
+test('Recover is offered once a majority has been away for the limit, and not an hour before', () => {
+  const offers = (...hours: number[]) => {
+    const others = hours.map((awayHours, at) => other(`D${at}`, { ...unknown, awayHours }))
+    return sentence(group([self, ...others], { leaderId: null })).includes('Recover')
+  }
+  expect(offers(0)).toBe(false)
+  expect(offers(recoverAfterHours - 1)).toBe(false)
+  expect(offers(recoverAfterHours)).toBe(true)
+  expect(offers(10 * recoverAfterHours, 0)).toBe(false)
+  expect(offers(10 * recoverAfterHours, recoverAfterHours)).toBe(true)
+  const gone = other('NAS', { ...away, awayHours: 10 * recoverAfterHours })
+  expect(sentence(group([self, other('Desktop'), gone]))).not.toContain('Recover')
+})
+
+test('Recover is offered at once when waiting cannot help', () => {
+  const restored = other('Desktop', { ...unknown, isDisowned: true })
+  expect(sentence(group([self, restored], { leaderId: null }))).toContain('Recover')
+})
+
+test('a device behind a firewall is not called offline', () => {
   const members = [self, other('Desktop', { ...unknown, isApart: true }), other('NAS', unknown)]
   expect(sentence(group(members, { leaderId: null }))).toBe(
-    'Your edits are kept here. Desktop is awake, but a firewall keeps it apart: Devices says how to open it. If too few devices ever answer, use Recover with this copy.',
+    'NAS is offline. A firewall is blocking Desktop. See Devices to troubleshoot. Your edits are saved here. Syncing resumes when one of them is back.',
   )
 })
 
@@ -107,12 +128,12 @@ test('a copy holds what is written, and counts where that is said', () => {
 
 test('nothing is said of files that a device may lack', () => {
   const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
-  expect(sentence(view)).toBe('All texts are on all 2 devices.')
+  expect(sentence(view)).toBe('The text of all notes is on all 2 devices.')
 })
 
 test('nobody has caught up yet', () => {
   expect(sentence(group([self, other('NAS', { holdsAll: false })]))).toBe(
-    'All notes are saved here; NAS is catching up.',
+    'All notes are saved here. NAS is catching up.',
   )
 })
 
@@ -122,10 +143,10 @@ test('trouble comes before everything', () => {
 
 test('a removed device says by whom, what stays and what never arrived', () => {
   expect(sentence(group([self], { removed: { by: 'Laptop', hasLeft: true } }))).toBe(
-    'This device left its group. Its notes stay readable here.',
+    'This device left its group. You can still read its notes.',
   )
   expect(sentence(group([self], { removed: { by: 'Desktop' }, pending: 3 }))).toBe(
-    'Desktop removed this device. Its notes stay readable here. 3 edits never reached the others.',
+    'Desktop removed this device. You can still read its notes. 3 edits were never synced to your other devices.',
   )
 })
 
@@ -143,7 +164,7 @@ test('removing an awake device is refused where the rest could not agree', () =>
   const { allowed, lines } = removal([self, other('Desktop'), other('NAS', away)], 'Desktop')
   expect(allowed).toBe(false)
   expect(lines).toEqual([
-    'Without Desktop too few devices could agree, because NAS is asleep. Wake it first.',
+    'Without Desktop, too few devices would be online to sync. Bring NAS online first.',
   ])
 })
 
@@ -155,7 +176,9 @@ test('with two devices, removing the one out of reach points to Recover', () => 
 
 test('the last device cannot leave, an unknown one cannot be removed', () => {
   expect(removal([self], '1').allowed).toBe(false)
-  expect(refusalToRemove({ members: [self], leaderId: '1' }, self)).toContain('nothing to leave')
+  expect(refusalToRemove({ members: [self], leaderId: '1' }, self)?.text).toContain(
+    'no group to leave',
+  )
   expect(removal([self, other('NAS')], 'nobody').allowed).toBe(false)
 })
 
@@ -168,11 +191,9 @@ test('which copy counts in the place of a voter is said where that is sure', () 
   const three = [self, other('Desktop'), other('NAS')]
   const place = (...copies: MemberView[]) =>
     removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
-  expect(place(copy('Old'), copy('Tablet', away))).toEqual([
-    'Old, which was a copy so far, counts in its place.',
-  ])
+  expect(place(copy('Old'), copy('Tablet', away))).toEqual(['Old will vote in its place.'])
   expect(place(copy('Old'), copy('Tablet'))).toEqual([
-    'One of Old and Tablet, which were copies so far, counts in its place.',
+    'One of Old and Tablet will vote in its place.',
   ])
   expect(place(copy('Old', away))).toEqual([])
 })
@@ -188,5 +209,5 @@ test('what is held nowhere else is named', () => {
   }
   const lines = removalConsequences(view).lines.join(' ')
   expect(lines).toContain('2 notes')
-  expect(lines).toContain('“d.png”, “e.png” and 2 more: they would be lost')
+  expect(lines).toContain('“d.png”, “e.png” and 2 more, so they would be lost')
 })

@@ -12,14 +12,14 @@ test('who votes and why, in one sentence', () => {
   const copies = [device('Old', 'learner', 20), device('Tablet', 'learner', 50)]
   const [desktop, laptop] = [device('Desktop', 'voter', 70), device('Laptop', 'voter', 60)]
   expect(said(device('NAS', 'voter', 168), desktop, laptop, ...copies)).toBe(
-    'NAS votes because it is always on, and Desktop and Laptop because they are on most.',
+    'NAS votes because it is always online. Desktop and Laptop vote because they are online the most.',
   )
   expect(said(desktop, laptop, device('Attic', 'voter', 51), ...copies)).toBe(
-    'Attic, Desktop and Laptop vote because they are on most.',
+    'Attic, Desktop and Laptop vote because they are online the most.',
   )
   const [nas, pi] = [device('NAS', 'voter', 168), device('Pi', 'voter', 167)]
   expect(said(nas, pi, device('Server', 'voter', 168), ...copies)).toBe(
-    'NAS, Pi and Server vote because they are always on.',
+    'NAS, Pi and Server vote because they are always online.',
   )
 })
 
@@ -30,15 +30,15 @@ test('nothing is claimed that the hours do not show', () => {
   const nas = device('NAS', 'voter', 168)
   const tablet = device('Tablet', 'learner', 90)
   expect(said(nas, device('Desktop', 'voter', 80), device('Laptop', 'voter', 100), tablet)).toBe(
-    'NAS votes because it is always on, and Desktop and Laptop vote too.',
+    'NAS votes because it is always online. Desktop and Laptop vote.',
   )
 })
 
 test('up to three devices there is nothing to explain; where all of five vote, what that costs', () => {
   const names = ['A', 'B', 'C', 'D', 'E'].map((name) => device(name, 'voter', 9))
   expect(said(...names.slice(0, 3))).toBeNull()
-  expect(votingOf(names, 5)).toEqual({
+  expect(votingOf(names, 5)).toMatchObject({
     most: 5,
-    sentence: 'All 5 vote, so 3 of them must be awake.',
+    sentence: 'All 5 devices vote, so 3 of them must be online.',
   })
 })

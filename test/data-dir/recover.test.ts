@@ -53,9 +53,7 @@ test('two of three are lost for ever: the third founds a new group with all note
 
   const would = await a.group.recovering()
   expect(would).toMatchObject({ allowed: true, confirm: 'A' })
-  expect(would.lines[0]).toBe(
-    'A new group begins here, with all notes of this device. B and C are not in it.',
-  )
+  expect(would.lines[0]).toBe('This device starts a new group with all its notes, without B and C.')
   expect(refusal(await a.group.recover('a'))).toMatchObject({ kind: 'malformed' })
   expect((await a.status()).cluster.id).toBe(before.cluster.id)
 

@@ -16,7 +16,7 @@ export const deviceStates: readonly State[] = [
     },
     go: async (page) => {
       await devices(page)
-      await page.getByText('Shows a code ·').waitFor()
+      await page.getByText('Showing a code ·').waitFor()
     },
   },
   { name: 'devices-four', group: groups.fourDevices, set: fill, go: devices },
@@ -43,7 +43,7 @@ export const deviceStates: readonly State[] = [
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Code of the new device').fill('4819')
+      await page.getByLabel('Pairing code').fill('4819')
     },
   },
   {
@@ -57,14 +57,14 @@ export const deviceStates: readonly State[] = [
         ok: false,
         error: {
           kind: 'wrong-code',
-          message: 'That is not the code it shows. Two tries are left.',
+          message: 'Wrong code. 2 attempts left.',
         },
       })
     },
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Code of the new device').fill('481905')
+      await page.getByLabel('Pairing code').fill('481905')
       await page.keyboard.press('Enter')
       await page.getByText('Two tries').waitFor()
     },
@@ -84,9 +84,9 @@ export const deviceStates: readonly State[] = [
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Code of the new device').fill('481906')
+      await page.getByLabel('Pairing code').fill('481906')
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: 'Bring them along' }).waitFor()
+      await page.getByRole('button', { name: 'Add with its notes' }).waitFor()
     },
   },
   {
@@ -127,10 +127,10 @@ export const deviceStates: readonly State[] = [
     go: async (page, main) => {
       await devices(page)
       await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Code of the new device').fill('481906')
+      await page.getByLabel('Pairing code').fill('481906')
       main.setStatus(groups.catchingUp)
       await page.keyboard.press('Enter')
-      await page.getByText('You can go on writing').waitFor()
+      await page.getByText('You can keep writing').waitFor()
     },
   },
   {
@@ -144,7 +144,7 @@ export const deviceStates: readonly State[] = [
     go: async (page, main) => {
       await devices(page)
       await page.getByRole('button', { name: 'Add…' }).click()
-      await page.getByLabel('Code of the new device').fill('481906')
+      await page.getByLabel('Pairing code').fill('481906')
       main.setStatus({
         ...groups.catchingUp,
         members: groups.catchingUp.members.map((member) => ({
@@ -165,9 +165,8 @@ export const deviceStates: readonly State[] = [
       main.consequences = {
         allowed: true,
         lines: [
-          'ThinkPad is cut off at once and can never come back under its present name; it can be added anew with a code.',
-          'Laptop and Desktop remain. Both must be awake for a note to become safe.',
-          'Nothing is held on ThinkPad alone, as far as is known: it was last heard 2 h ago.',
+          'ThinkPad will stop syncing with all your devices. To use it again, add it with a new code.',
+          'Notes already on it are not erased.',
         ],
       }
     },
@@ -198,7 +197,7 @@ export const deviceStates: readonly State[] = [
     },
     go: async (page) => {
       await devices(page)
-      await page.getByText('Edits that nobody else has').waitFor()
+      await page.getByText('Unsynced edits', { exact: true }).waitFor()
     },
   },
   {
@@ -210,16 +209,16 @@ export const deviceStates: readonly State[] = [
         allowed: true,
         confirm: 'Laptop',
         lines: [
-          'All notes on this device are deleted, with their history, its keys and what was set aside earlier. This cannot be undone.',
-          '2 edits that never reached the others are lost.',
-          'Your other devices keep their notes. This one starts afresh, empty, and can be added with a code.',
+          'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
+          '2 unsynced edits will be lost.',
+          'Your other devices keep their notes. You can add this device again later.',
         ],
       }
     },
     go: async (page) => {
       await devices(page)
       await page.getByRole('button', { name: 'Erase this device…' }).click()
-      await page.getByText('2 edits that never').waitFor()
+      await page.getByText('2 unsynced edits').waitFor()
     },
   },
   {
@@ -231,11 +230,11 @@ export const deviceStates: readonly State[] = [
         allowed: true,
         confirm: 'Laptop',
         lines: [
-          'A new group begins here, with all notes of this device. Desktop and ThinkPad are not in it.',
-          'The 3 edits that are only on this device so far come along.',
-          'What was written on the others and never reached this device is missing. They can be added again with a code, and bring it then; from a device that is lost for good it is lost.',
-          'When enough of them may still wake, wait for that instead: nothing is missing then.',
-          'Everything as it is now is set aside first, whole, on this device.',
+          'This device starts a new group with all its notes, without Desktop and ThinkPad.',
+          '3 unsynced edits on this device will be kept.',
+          'Edits that never synced to this device will be missing until you add the other devices again. Edits that were only on a lost device can’t be recovered.',
+          'If your other devices may come back online, wait for them instead.',
+          'A copy of the current data is saved on this device first.',
         ],
       }
     },
@@ -243,7 +242,7 @@ export const deviceStates: readonly State[] = [
       await devices(page)
       await page.getByText('Advanced').click()
       await page.getByRole('button', { name: 'Recover with this copy…' }).click()
-      await page.getByLabel('To go on, type').fill('Lap')
+      await page.getByLabel('To confirm, type').fill('Lap')
     },
   },
   {
@@ -256,9 +255,9 @@ export const deviceStates: readonly State[] = [
       await page.getByRole('button', { name: 'Show a code', exact: true }).click()
       main.setPairing({
         detail:
-          'When it is added with this code, this device leaves its group with Desktop and ThinkPad. Its notes come along.',
+          'If you use this code, this device leaves its group with Desktop and ThinkPad and takes its notes along.',
       })
-      await page.getByText('Stop showing it').scrollIntoViewIfNeeded()
+      await page.getByText('Hide code').scrollIntoViewIfNeeded()
     },
   },
   {
@@ -279,29 +278,28 @@ export const deviceStates: readonly State[] = [
         at: new Date().toISOString(),
         findings: [
           {
-            what: 'Listening',
+            what: 'Incoming connections',
             state: 'good',
-            detail: 'This device can be reached at 192.168.1.20:47110.',
+            detail: 'Listening on port 47110.',
           },
           {
-            what: 'Announcements',
+            what: 'Device discovery',
             state: 'warn',
             detail:
-              'Nothing was heard of other devices in this network. Many routers hold such announcements back; a typed address works all the same.',
+              'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
           },
           {
-            what: 'ThinkPad',
+            what: 'Connection to ThinkPad',
             state: 'bad',
-            detail:
-              'Nobody answers at 192.168.1.31:47110. It is asleep, in another network, or a firewall is in between.',
+            detail: '192.168.1.31:47110: No response. It is offline or behind a firewall.',
           },
         ],
       }
     },
     go: async (page) => {
       await devices(page)
-      await page.getByRole('button', { name: 'Check the connections' }).click()
-      await page.getByText('Nobody answers at').scrollIntoViewIfNeeded()
+      await page.getByRole('button', { name: 'Check connection' }).click()
+      await page.getByText('No response.').scrollIntoViewIfNeeded()
     },
   },
 ]

@@ -162,8 +162,8 @@ test('the list reaches every file, filters by name, and saves only what is here'
 
 test('the notice of an addition that was cut off can be dismissed', async ({ page }) => {
   main.setStatus({ loss: 'Adding “a.png” was cut off.' })
-  await expect(page.locator('.trouble')).toContainText('Understood')
-  await page.getByRole('button', { name: 'Understood' }).click()
+  await expect(page.locator('.trouble')).toContainText('OK')
+  await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.locator('.trouble')).toHaveCount(0)
   expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
   main.setStatus({ loss: 'Adding “b.png” was cut off.' })

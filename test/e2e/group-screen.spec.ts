@@ -38,7 +38,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
   await expect(page.getByText('Not that code.')).toBeVisible()
   await page.keyboard.type('12345 67890') // as after a code was used up
   await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Bring them along' }).click()
+  await page.getByRole('button', { name: 'Add with its notes' }).click()
   await expect(page.getByRole('dialog').getByText('812 of 1,204 notes')).toBeVisible()
   main.setStatus({
     members: groups.catchingUp.members.map((member) => ({
@@ -47,7 +47,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
       holds: 1_204,
     })),
   })
-  await expect(page.getByRole('heading', { name: 'Pi in the cupboard is in' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Pi in the cupboard was added' })).toBeVisible()
   expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '1234567890', bring: true })
 })
 
@@ -60,10 +60,10 @@ test('the fourth of four devices is a copy with everything on it, and never late
   await expect(page.getByText('catching up')).toBeHidden()
   await page.getByRole('button', { name: 'Manage devices' }).click()
   const card = page.locator('.member-card', { hasText: 'Pi in the cupboard' })
-  await expect(card).toContainText('copy')
-  await expect(card).toContainText('Awake, holds 1,204 of 1,204 notes')
-  const lead = page.getByRole('button', { name: 'Let Pi in the cupboard lead' })
-  await expect(lead).toHaveAttribute('title', /steps in when another device leaves/)
+  await expect(card).toContainText('Non-voting')
+  await expect(card).toContainText('Up to date')
+  const lead = page.getByRole('button', { name: 'Make Pi in the cupboard the leader' })
+  await expect(lead).toHaveAttribute('title', /starts voting when another device is removed/)
 })
 
 test('with five devices it is said who votes and why, and a person can have it otherwise', async ({
@@ -78,7 +78,7 @@ test('with five devices it is said who votes and why, and a person can have it o
   await expect.poll(() => main.heard).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
   const asleep = page.getByRole('button', { name: 'Let Old laptop vote' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
-  const most = page.getByLabel('How many vote')
+  const most = page.getByLabel('Number of voting devices')
   await most.selectOption('5')
   await expect.poll(() => main.heard).toContainEqual({ call: 'devices/voters', ask: { most: 5 } })
   await expect(most).toHaveValue('5')
@@ -96,7 +96,7 @@ test('a key that lies open is said once: not over what is wrong, and never again
   await expect(page.getByText('no key ring')).toBeHidden()
   main.setStatus({ trouble: null })
   await expect(page.getByText('no key ring')).toBeVisible()
-  await page.getByRole('button', { name: 'Understood' }).click()
+  await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText('no key ring')).toBeHidden()
   expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'caution' })
 })
@@ -108,24 +108,43 @@ test('a device that is being added shows how much of the notes is here', async (
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByRole('button', { name: 'Show a code', exact: true }).click()
   main.setPairing({ state: 'joining', code: null, detail: 'Desktop is adding this device.' })
-  const bar = page.getByRole('progressbar', { name: 'Your notes are coming in' })
+  const bar = page.getByRole('progressbar', { name: 'Syncing your notes' })
   await expect(bar).not.toHaveAttribute('value')
   main.setPairing({ progress: { unit: 'bytes', done: 12_300_000, total: 23_000_000 } })
   await expect(page.getByText('12.3 of 23.0 MB')).toBeVisible()
   main.setPairing({ progress: { unit: 'changes', done: 1_204, total: 10_000 } })
   await expect(page.getByText('1,204 of 10,000 changes')).toBeVisible()
   await expect(bar).toHaveAttribute('value', '1204')
-  await expect(page.getByText('Stop showing it')).toBeHidden()
+  await expect(page.getByText('Hide code')).toBeHidden()
   main.setStatus(groups.allHere)
   main.setPairing({ state: 'joined', detail: 'This device is in a group with Desktop now.' })
   await expect(page.getByText('in a group with Desktop now')).toBeVisible()
-  await expect(page.getByText('If your notes live on another device')).toBeHidden()
+  await expect(page.getByText('Already use Quire on another device')).toBeHidden()
   main.setStatus(groups.removed)
   await expect(page.getByRole('button', { name: 'Show a code', exact: true })).toBeVisible()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
   main.setStatus(groups.allHere)
-  await page.getByRole('button', { name: 'Understood' }).click()
+  await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText('in a group with Desktop now')).toBeHidden()
+})
+
+test('the sidebar names the leader, and reports less safety in the same update as the device lines', async ({
+  page,
+}) => {
+  main.notes.add({ body: 'hello' })
+  main.setStatus(groups.allHere)
+  await page.goto(main.open)
+  await expect(page.locator('.member', { hasText: 'Leader' })).toContainText('Up to date · Leader')
+  main.setStatus(groups.oneAsleep)
+  const panel = page.getByRole('region', { name: 'Your devices' })
+  const firstWithOffline = await page.waitForFunction(
+    (region) => {
+      const isOffline = region?.querySelector('.members')?.textContent?.includes('Offline')
+      return isOffline && region?.querySelector('.group-sentence')?.textContent
+    },
+    await panel.elementHandle(),
+  )
+  expect(await firstWithOffline.jsonValue()).toContain('safe (2 of 3)')
 })
 
 test('a removed device behind a firewall types the code of a member, and brings its notes', async ({
@@ -136,7 +155,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
   main.setStatus(groups.removed)
   await page.goto(main.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  await page.getByRole('button', { name: 'Type a code here instead' }).click()
+  await page.getByRole('button', { name: 'Enter a code here instead' }).click()
   await page.getByRole('button', { name: 'Join…' }).click()
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
@@ -151,14 +170,15 @@ test('without a majority the actions that need one are greyed and say why', asyn
   await page.getByRole('button', { name: 'Manage devices' }).click()
   const rename = page.getByRole('button', { name: 'Rename Desktop' })
   await expect(rename).toHaveAttribute('aria-disabled', 'true')
-  await expect(rename).toHaveAttribute('title', /awake/)
+  await expect(rename).toHaveAttribute('title', /online/)
 })
 
 test('a converted device shows its notice until it is dismissed, and the dialog says what an older device leaves behind', async ({
   page,
 }) => {
-  const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false })
-  const warning = leftBehind({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true }) ?? ''
+  const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false }).text
+  const warning =
+    leftBehind({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true })?.text ?? ''
   const dismissed: unknown[] = []
   main.setStatus({ upgrade })
   main.answers['status/dismiss'] = async (notice) => {
@@ -181,7 +201,7 @@ test('a converted device shows its notice until it is dismissed, and the dialog 
   await page.keyboard.type('000 000')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog')).toContainText(
-    'version history of its notes is left behind',
+    'version history of its notes won’t be included',
   )
   await expect(page.getByRole('dialog')).not.toContainText('with their version history')
 })

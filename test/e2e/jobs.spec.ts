@@ -79,7 +79,7 @@ const jobs: Readonly<Record<string, Job>> = {
     await hands.press(button(page, 'Add…'))
     await page.keyboard.type('123456')
     await hands.press(page.getByRole('dialog').getByRole('button', { name: 'Add', exact: true }))
-    await expect(page.getByRole('dialog')).toContainText(/catching up|is in/)
+    await expect(page.getByRole('dialog')).toContainText(/catching up|was added/)
   },
   '3 go on writing where another machine writes too': async (page, hands) => {
     const id = main.notes.add({ body: 'one two' })
@@ -114,10 +114,10 @@ const jobs: Readonly<Record<string, Job>> = {
   '7 add a box without a screen, by its address': async (page, hands) => {
     await page.goto(main.open)
     await hands.press(button(page, 'Manage devices'))
-    await hands.into(page.getByLabel(/Its address/))
+    await hands.into(page.getByLabel(/Enter its address/))
     await page.keyboard.type('192.168.1.20:4711')
     await hands.press(button(page, 'Continue'))
-    await expect(page.getByRole('dialog')).toContainText('Type the digits')
+    await expect(page.getByRole('dialog')).toContainText('Enter the code')
   },
   '8 take everything out, and bring a folder in': async (page, hands) => {
     main.notes.add({ body: 'hello' })

@@ -56,11 +56,11 @@ async function pair(newcomer: Device, member: Device): Promise<void> {
   const code = (await digits.textContent()) ?? ''
   const here = pageOf(member)
   await here.getByRole('button', { name: 'Manage devices' }).click()
-  await here.getByLabel('Not in the list? Its address:').fill(newcomer.peer)
+  await here.getByLabel('Not in the list? Enter its address:').fill(newcomer.peer)
   await here.getByRole('button', { name: 'Continue' }).click()
-  await here.getByLabel('Code of the new device').fill(code)
+  await here.getByLabel('Pairing code').fill(code)
   await here.keyboard.press('Enter')
-  await expect(here.getByRole('heading', { name: `${newcomer.name} is in` })).toBeVisible({
+  await expect(here.getByRole('heading', { name: `${newcomer.name} was added` })).toBeVisible({
     timeout: 30_000,
   })
   await here.getByRole('button', { name: 'Done' }).click()
@@ -142,21 +142,19 @@ test('when the leading device is killed, one types on, the sidebars say so, and 
   await pageOf(one).keyboard.press('Control+End')
   await pageOf(one).keyboard.type(' written meanwhile')
   await expect(text(pageOf(other))).toContainText('written meanwhile', { timeout: 60_000 })
-  await expect(pageOf(one).locator('.member', { hasText: leader.name })).toContainText('asleep', {
+  await expect(pageOf(one).locator('.member', { hasText: leader.name })).toContainText('Offline', {
     timeout: 60_000,
   })
-  await expect(pageOf(leader).getByText('The connection to Quire')).toBeVisible()
+  await expect(pageOf(leader).getByText('Lost connection to Quire')).toBeVisible()
   // The page of the killed one keeps what is typed into it, and is opened again by the new address.
   await text(pageOf(leader)).focus()
   await pageOf(leader).keyboard.press('Control+Home')
   await pageOf(leader).keyboard.type('kept: ')
   await leader.start()
-  await expect(
-    pageOf(leader).getByRole('heading', { name: 'This page needs its address' }),
-  ).toBeVisible({
+  await expect(pageOf(leader).getByRole('heading', { name: 'Reconnect to Quire' })).toBeVisible({
     timeout: 20_000,
   })
-  await pageOf(leader).getByLabel('Address that Quire printed').fill(leader.open)
+  await pageOf(leader).getByLabel('Link that Quire printed').fill(leader.open)
   await pageOf(leader).keyboard.press('Enter')
   for (const device of [laptop, desktop, nas]) {
     await expect(text(pageOf(device))).toContainText('written meanwhile', { timeout: 20_000 })
@@ -190,7 +188,7 @@ test('a device that is removed is out, and the others go on', async () => {
   await here.getByRole('button', { name: 'Remove NAS…' }).click()
   const dialog = here.getByRole('dialog')
   await expect(dialog.locator('.consequences li').first()).toBeVisible()
-  await dialog.getByRole('button', { name: 'Remove', exact: true }).click()
+  await dialog.getByRole('button', { name: 'Remove device', exact: true }).click()
   await expect(here.locator('.member')).toHaveCount(2, { timeout: 15_000 })
   await showNotes(laptop)
   await text(here).focus()
@@ -208,7 +206,7 @@ async function confirm(page: Page, name: string, act: string): Promise<void> {
     'aria-disabled',
     'true',
   )
-  await dialog.getByLabel('To go on, type the name of this device').fill(name)
+  await dialog.getByLabel('To confirm, type the name of this device').fill(name)
   await dialog.getByRole('button', { name: act, exact: true }).click()
 }
 
@@ -218,7 +216,7 @@ test('the removed device says so, shows its notes still, is erased, and comes ba
   await expect(there.locator('.devices-lead')).toContainText('Laptop removed this device.')
   await there.getByRole('button', { name: 'Erase this device…' }).click()
   await confirm(there, 'NAS', 'Erase')
-  await expect(there.getByRole('heading', { name: 'Join this device to another' })).toBeVisible({
+  await expect(there.getByRole('heading', { name: 'Join your other devices' })).toBeVisible({
     timeout: 15_000,
   })
   await expect(there.getByRole('option', { name: /Shopping/ })).toHaveCount(0)
@@ -231,12 +229,14 @@ test('one of two is out of reach: removing it leads to recovering, and what was 
   const here = pageOf(laptop)
   await here.getByRole('button', { name: 'Manage devices' }).click()
   await here.getByRole('button', { name: 'Remove NAS…' }).click()
-  await here.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).click()
+  await here.getByRole('dialog').getByRole('button', { name: 'Remove device', exact: true }).click()
   await expect(here.locator('.member')).toHaveCount(2, { timeout: 15_000 })
   await desktop.kill()
-  await expect(here.locator('.group-sentence')).toContainText('Desktop is asleep.', {
+  await expect(here.locator('.group-sentence')).toContainText('Desktop is offline.', {
     timeout: 20_000,
   })
+  await expect(here.locator('.group-sentence')).not.toContainText('Recover')
+  await expect(here.locator('.member', { hasText: 'Desktop' })).toContainText('Offline')
   await showNotes(laptop)
   await text(here).focus()
   await here.keyboard.press('Control+End')
@@ -244,7 +244,7 @@ test('one of two is out of reach: removing it leads to recovering, and what was 
   await here.getByRole('button', { name: 'Manage devices' }).click()
   await here.getByRole('button', { name: 'Remove Desktop…' }).click()
   const dialog = here.getByRole('dialog')
-  await expect(dialog).toContainText('use Recover with this copy')
+  await expect(dialog).toContainText('choose “Recover with this copy”')
   await dialog.getByRole('button', { name: 'Recover with this copy…' }).click()
   await confirm(here, 'Laptop', 'Recover')
   await expect(here.locator('.member')).toHaveCount(1, { timeout: 20_000 })

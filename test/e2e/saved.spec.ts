@@ -113,6 +113,29 @@ test('the process hangs while one types: said within three seconds, asked on clo
   await expect.poll(left).toEqual([])
 })
 
+test('the sidebar and the badge drop “Not saved yet” together', async ({ page }) => {
+  await openNote(page, 'Agreeing')
+  const watching = await page.evaluateHandle(() => {
+    const disagreements: string[] = []
+    const read = (selector: string) => document.querySelector(selector)?.textContent ?? ''
+    const look = (): void => {
+      const both = [read('.group-sentence'), read('.note-actions [role=status]')]
+      const unsaved = both.filter((said) => said.includes('Not saved yet'))
+      if (unsaved.length === 1) disagreements.push(both.join(' | '))
+      requestAnimationFrame(look)
+    }
+    look()
+    return disagreements
+  })
+  device.signal('SIGSTOP')
+  await page.keyboard.type(' at last')
+  await expect(sentence(page)).toContainText('Not saved yet')
+  device.signal('SIGCONT')
+  await expect(badge(page)).toHaveText('On all 3 devices')
+  await expect(sentence(page)).toHaveText('All notes are on all 3 devices.')
+  expect(await watching.jsonValue()).toEqual([])
+})
+
 test('the device is killed with words unconfirmed, and restarted: the page takes the new address in its tab and sends them', async ({
   page,
 }) => {
@@ -124,11 +147,11 @@ test('the device is killed with words unconfirmed, and restarted: the page takes
   await device.end('SIGKILL')
   await device.start()
   expect(device.ready.api).toBe(api)
-  const field = page.getByLabel('Address that Quire printed')
+  const field = page.getByLabel('Link that Quire printed')
   await expect(field).toBeVisible({ timeout: 20_000 })
   await field.fill('http://127.0.0.1:1/#token=0123456789abcdef0123')
   await page.keyboard.press('Enter')
-  await expect(page.getByText('not the one of this page')).toBeVisible()
+  await expect(page.getByText('link is for a different address')).toBeVisible()
   await openPrinted(page)
   await expect(field).toBeHidden()
   await expect.poll(() => bodyOf(id)).toBe('Killed and back')
@@ -221,7 +244,7 @@ test('words of one device do not go to another at the same address, and find the
   await device.end('SIGKILL')
   const place = `${device.dataDir}-other`
   const other = await new HeadlessDevice('Stranger', place, ['--api-port', port]).start()
-  const kept = page.getByText('This tab keeps words that were typed on Laptop')
+  const kept = page.getByText('This tab has unsaved edits for Laptop')
   try {
     await page.evaluate((hash) => {
       location.hash = hash
@@ -302,7 +325,7 @@ test('the disk is full while one types: said with the cause, asked on closing, a
     const words = ' in'.repeat(5_000)
     await page.keyboard.insertText(words)
     await expect(badge(page)).toContainText('Not saved yet: the disk is full', { timeout: 3_000 })
-    await expect(sentence(page)).toContainText('The disk of this device is full.')
+    await expect(sentence(page)).toContainText('The disk is full')
     await reloadAsked(page)
     await expect(text(page)).toContainText('Crammed in in')
     await expect(badge(page)).toContainText('Not saved yet')

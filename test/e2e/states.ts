@@ -217,7 +217,7 @@ export const states: readonly State[] = [
     go: async (page, main) => {
       await reveal(page, 'main')
       main.cut()
-      await page.getByText('The connection to Quire').waitFor()
+      await page.getByText('Lost connection to Quire').waitFor()
     },
   },
   {
@@ -226,7 +226,7 @@ export const states: readonly State[] = [
     go: async (page) => {
       await page.evaluate(() => sessionStorage.clear())
       await page.reload()
-      await page.getByText('This page needs its address again').waitFor()
+      await page.getByText('Reconnect to Quire').waitFor()
     },
     isEmpty: true,
   },

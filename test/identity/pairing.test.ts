@@ -254,7 +254,10 @@ test('a confirmed code is spent: nobody else gets in with it, not even after a f
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'busy' } })
   clock.advance(joiningMs)
   await settle()
-  expect(window.state).toMatchObject({ kind: 'failed', reason: expect.stringContaining('Desktop') })
+  expect(window.state).toMatchObject({
+    kind: 'failed',
+    reason: { text: expect.stringContaining('Desktop') },
+  })
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'closed' } })
 })
 

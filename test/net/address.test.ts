@@ -53,7 +53,10 @@ test('what is no address is refused in words', () => {
     'user@host:1',
     `${'x'.repeat(addressLengthMax)}:1`,
   ]) {
-    expect(parseAddress(text), text).toEqual({ ok: false, error: expect.any(String) })
+    expect(parseAddress(text), text).toEqual({
+      ok: false,
+      error: expect.objectContaining({ text: expect.any(String) }),
+    })
   }
 })
 

@@ -97,7 +97,10 @@ test('nobody at the address is said in words', async () => {
   await listener.close()
   expect(await pair(code)).toMatchObject({
     ok: false,
-    error: { kind: 'unreachable', message: `No device of Quire answered at ${address}.` },
+    error: expect.objectContaining({
+      kind: 'unreachable',
+      message: `Couldn’t reach Quire at ${address}. Check the address and try again.`,
+    }),
   })
 })
 

@@ -33,10 +33,10 @@ test('a newcomer that cannot be reached types the code of a member, and is let i
   const { id } = applied(await n.notes.create({ body: 'of N' }, wait))
   const { adding } = await asked(a, n, true)
   await until('somebody is asked', isAsked(a))
-  expect(await a.pairing.state()).toMatchObject({ isHost: true, detail: 'Let N in?' })
+  expect(await a.pairing.state()).toMatchObject({ isHost: true, detail: 'Add N to your devices?' })
   // Nothing of the group has left it yet.
   expect((await a.status()).members).toHaveLength(2)
-  expect((await n.pairing.state()).detail).toBe('A is asked to let this device in.')
+  expect((await n.pairing.state()).detail).toBe('Waiting for you to confirm on A.')
   await a.pairing.answer(true)
   const { deviceId } = value(await adding)
   expect(n.id).toBe(deviceId)
@@ -44,7 +44,7 @@ test('a newcomer that cannot be reached types the code of a member, and is let i
   await until('its notes came along', async () => (await textOf(b, id)) === 'of N')
   expect(await a.pairing.state()).toMatchObject({
     state: 'joined',
-    detail: 'N is in the group now.',
+    detail: 'N was added.',
   })
 })
 
@@ -55,7 +55,7 @@ test('who is turned away stays as it was, and the code is spent', async () => {
   const { adding, code, address } = await asked(a, n)
   await until('somebody is asked', isAsked(a))
   await a.pairing.answer(false)
-  expect(refusal(await adding)).toMatchObject({ message: 'A did not let this device in.' })
+  expect(refusal(await adding)).toMatchObject({ message: 'A declined to add this device.' })
   expect(n.id).toBe(before)
   expect((await a.status()).members).toHaveLength(2)
   const again = await n.pairing.add({ ref: null, address, code: code ?? '', bring: false })
@@ -186,7 +186,9 @@ test('a code of its own is void once a device has typed that of a member', async
   for (let tries = 0; tries < 3; tries++) await a.pairing.add(wrong)
   await until('it is void', async () => (await n.pairing.state()).state === 'burnt')
   await letIn(a, n)
-  expect(refusal(await a.pairing.add(wrong)).message).not.toContain('Wrong codes were tried')
+  expect(refusal(await a.pairing.add(wrong)).message).not.toContain(
+    'A wrong code was entered three times',
+  )
 })
 
 test('two devices that each show a code to let the other in, and type the other one, do not swap', async () => {
@@ -220,8 +222,8 @@ test('a code of a member that wrong tries have used up says so, and the next one
   const type = (typed: string) => n.pairing.add({ ref: null, address, code: typed, bring: false })
   for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
   await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
-  expect((await a.pairing.state()).detail).toContain('from 127.0.0.1. If that was not you')
-  expect(refusal(await type(code ?? '')).message).toContain('Wrong codes were tried')
+  expect((await a.pairing.state()).detail).toContain('from 127.0.0.1. If that wasn’t you')
+  expect(refusal(await type(code ?? '')).message).toContain('A wrong code was entered three times')
   await house.stop(a)
   const again = await house.start('A', dir)
   await house.settled([again, b])

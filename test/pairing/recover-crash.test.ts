@@ -86,7 +86,7 @@ test('a crash at any step of a recovery leaves the old group whole or the new on
     const { copy, before, recovered } = await recoverUntil(dir, Math.floor(spent * share))
     // What the device writes besides is not the same each time, so the latest of these may come when all is done.
     if (!recovered.ok || share < 0.9) {
-      expect(refusal(recovered).message).toMatch(/Nothing was changed|start it again/)
+      expect(refusal(recovered).message).toMatch(/Nothing was changed|Restart Quire/)
     }
     const back = await house.start('A', copy)
     for (const [id, text] of Object.entries(notes)) {

@@ -46,7 +46,7 @@ test('a device that was added and says nothing for two minutes is taken out agai
   clock.hurry(50)
   expect(refusal(await adding)).toMatchObject({
     kind: 'not-now',
-    message: expect.stringMatching('taken back'),
+    message: expect.stringMatching('wasn’t added'),
   })
   clock.hurry(1)
   expect(await present(host)).toEqual(['Laptop'])
@@ -55,7 +55,7 @@ test('a device that was added and says nothing for two minutes is taken out agai
   // Alone again the first device listens nowhere; with a third one it does.
   await house.pair(host, await house.start('Desktop'))
   await until('it learns of it', async () =>
-    /took that back/.test((await newcomer.pairing.state()).detail ?? ''),
+    /cancelled adding it/.test((await newcomer.pairing.state()).detail ?? ''),
   )
   expect(await present(newcomer)).toEqual(['NAS'])
   expect(await textOf(newcomer, id)).toBe('written since')
@@ -67,13 +67,13 @@ test('a device that cannot join says so, and is taken out at once', async () => 
   disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
   expect(refusal(await add())).toMatchObject({
     kind: 'not-now',
-    message: expect.stringMatching('taken back'),
+    message: expect.stringMatching('wasn’t added'),
   })
   expect(await present(host)).toEqual(['Laptop'])
   await until('it has given up', async () => (await newcomer.pairing.state()).state !== 'joining')
   expect(await newcomer.pairing.state()).toMatchObject({
     state: 'failed',
-    detail: expect.stringMatching('cannot join'),
+    detail: expect.stringMatching('couldn’t join'),
   })
   applied(await newcomer.notes.create({ body: 'it goes on' }, wait))
 })
@@ -84,7 +84,7 @@ test('a device that is being added adds none', async () => {
   const adding = add()
   await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
   const ask = { ref: null, address: third.address, code: third.code ?? '', bring: true }
-  expect(refusal(await newcomer.pairing.add(ask)).message).toContain('adds none')
+  expect(refusal(await newcomer.pairing.add(ask)).message).toContain('is joining another group')
   disk.letGo()
   value(await adding)
 })

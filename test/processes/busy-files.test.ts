@@ -84,7 +84,7 @@ test('failing note files show in the status while writing goes on, until they ar
   hold(['rename'], 'notes/[0-9a-f]{32}', { code: 'EIO' })
   await write('third')
   await until('the status to say so', async () => (await status()).diagnostics.disk === 'failed')
-  expect((await status()).diagnostics.store.failure).toContain('Start Quire again')
+  expect((await status()).diagnostics.store.failure).toContain('Restart Quire')
 })
 
 test('a clean-up that fails is put off: the device starts and writes', async () => {

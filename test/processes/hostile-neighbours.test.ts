@@ -124,8 +124,8 @@ test('the doctor says of a member that was killed that Quire is not open there',
     findings: { what: string; state: string; detail: string }[]
   }>('GET', '/v1/doctor')
   expect(status).toBe(200)
-  const way = body.findings.find(({ what }) => what === 'Way to NAS')
+  const way = body.findings.find(({ what }) => what === 'Connection to NAS')
   expect(way?.state).toBe('bad')
-  expect(way?.detail).toContain('Quire is not open on it')
-  expect(body.findings.find(({ what }) => what === 'Clock of NAS')?.state).toBe('good')
+  expect(way?.detail).toContain('Quire isn’t running')
+  expect(body.findings.find(({ what }) => what === 'Clock on NAS')?.state).toBe('good')
 })

@@ -26,7 +26,7 @@ test('a device that is ended with edits of its own says so, keeps them, and shar
   const put = await laptop.call('PUT', `/v1/notes/${note.id}?wait=0`, { body: 'one, and more' })
   expect(put.status).toBe(202)
   expect(await laptop.end('SIGTERM')).toBe(0)
-  expect(laptop.errors).toContain('1 edit is only on this device. They are kept here')
+  expect(laptop.errors).toContain('1 edit is only on this device. They are saved here')
   await laptop.start()
   const { body: status } = await laptop.call<StatusBody>('GET', '/v1/status')
   expect(status.outbox.pending).toBe(1)
@@ -47,7 +47,7 @@ test('while the leader is stopped nobody is added: 409, and the same code is goo
     const refused = await other.call<{ detail: string }>('POST', '/v1/devices', shown)
     leader.signal('SIGCONT')
     expect(refused.status).toBe(409)
-    expect(refused.body.detail).toContain('The code is still good.')
+    expect(refused.body.detail).toContain('The code is still valid.')
     await leaderOf(group.devices)
     expect((await other.call('POST', '/v1/devices', shown)).status).toBe(201)
   } finally {

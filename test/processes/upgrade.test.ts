@@ -65,7 +65,7 @@ test.for(fixtureReleases())(
     await settled(solo)
     expect(await observe(solo)).toEqual(Solo.notes)
     if (release === '7101224') {
-      expect((await statusOf(solo)).upgrade).toContain('group of one')
+      expect((await statusOf(solo)).upgrade).toContain('Your notes were converted')
       for (const [path, content] of Object.entries(Solo.files)) {
         if (path === 'settings.json') continue
         expect(readFileSync(joinPath(solo.dataDir, 'old/before-upgrade', path), 'base64')).toBe(
@@ -119,9 +119,7 @@ test.for(['Laptop', 'Desktop'])(
     await Promise.all([settled(laptop), settled(desktop)])
     await expectWhole(laptop, Laptop)
     await expectWhole(desktop, Desktop)
-    expect((await statusOf(laptop)).upgrade).toContain(
-      'group of one and no longer syncs with Desktop',
-    )
+    expect((await statusOf(laptop)).upgrade).toContain('no longer syncs with Desktop')
     await (host === 'Laptop' ? join(laptop, desktop) : join(desktop, laptop))
     await expectBothSides(laptop, desktop, '7101224')
     for (const device of devices) expect((await statusOf(device)).upgrade).toBeUndefined()
@@ -280,7 +278,7 @@ test('one device of 64d3656 and two current ones all write, and have equal notes
   await create(old, { body: 'Before the group' })
   const { code, address } = await send(old, 'POST', '/v1/pairing')
   const asked = await one.call('POST', '/v1/devices', { code, address })
-  expect(asked.body.detail).toContain('version history of its notes is left behind')
+  expect(asked.body.detail).toContain('version history of its notes won’t be included')
   await join(one, old)
   await join(old, two)
   await settled(old, one, two)

@@ -57,7 +57,7 @@ test('a copy whose leader is gone for good says that nobody answers, and may rec
   await world.run(10_000)
   const status = await world.ask(copy.device?.status(), 1_000)
   expect(status?.cluster.leaderId).toBe(null)
-  expect(status?.sentence).toContain('asleep')
+  expect(status?.sentence).toContain('offline')
   const would = await world.ask(copy.device?.group.recovering(), 1_000)
   expect(would?.allowed).toBe(true)
   world.write(copy)
@@ -132,7 +132,9 @@ test('a member that is typed in again, because it seemed to be asleep, stays the
   const added = world.pair(host, member)
   // At once, with its reason: an addition of which nothing is heard is taken back after two minutes.
   expect(await world.ask(added, 30_000)).toBe(false)
-  expect(told.filter((line) => line.includes('device 1 is told')).at(-1)).toContain('as it was')
+  expect(told.filter((line) => line.includes('device 1 is told')).at(-1)).toContain(
+    'already in a group',
+  )
   await world.run(10_000)
   const after = await world.ask(member.device?.status(), 1_000)
   expect(after?.device.id).toBe(before?.device.id)

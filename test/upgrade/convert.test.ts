@@ -135,7 +135,7 @@ test('a device that lacks a history is told to be the one that joins', async () 
   disk.tamper(`history/${id}.hist`, null)
   await start(disk)
   const notice = { ...(await readUpgradeNotice(disk)), others: ['Tablet'] }
-  expect(upgradeMessage(notice)).toContain('show the code here')
+  expect(upgradeMessage(notice).text).toContain('show the code here')
   expect((await salvaged(disk)).notes.map((note) => note.id)).toContain(id)
 })
 

@@ -1,5 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { rejectionOf } from '../../cluster/failure.ts'
 import type { NoteSource } from '../../export/note-outlines.ts'
@@ -18,25 +20,29 @@ export interface Access {
 /** Why this device refuses writes now; null: they are allowed. */
 export function refusalOf(member: Member): Refused | null {
   if (member.isLeaving) {
-    return {
-      kind: 'not-now',
-      message:
-        'This device is moving to another group at this moment. Try again; if it stays so, start Quire again.',
-    }
+    return userError(
+      'not-now',
+      message(
+        'device.switching',
+        'This device is switching to another group. Try again, or restart Quire if this continues.',
+      ),
+    )
   }
   if (member.isRemoved) {
-    return {
-      kind: 'removed',
-      message:
-        'This device was removed from its group. Its notes stay readable; to write again, add it with a new code.',
-    }
+    return userError(
+      'removed',
+      message(
+        'device.removed-read-only',
+        'This device was removed from its group. To edit notes here, add it again with a new code.',
+      ),
+    )
   }
   // A write that waited for a thread may go on after the end, when nothing is saved any more.
-  if (member.isClosed) return { kind: 'stopped', message: 'Quire is closing.' }
+  if (member.isClosed) return userError('stopped', message('device.closing', 'Quire is closing.'))
   const { trouble } = member
   // An outdated app still accepts edits: they wait in the outbox.
   if (trouble === null || trouble.kind === 'outdated') return null
-  return { kind: 'stopped', message: rejectionOf(trouble) }
+  return userError('stopped', rejectionOf(trouble))
 }
 
 /** `by`: the requesting window, which may undo the writes. */

@@ -1,5 +1,7 @@
 /** Request and response types of a device, other than those shared with windows (src-shared/ipc). */
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   Events,
   FileFacts,
@@ -189,8 +191,11 @@ export type DeviceEvent =
   /** This device joined a group under a new id. */
   | { readonly name: 'device'; readonly event: { readonly id: DeviceId } }
 
-export const noSuchNote: Refused = { kind: 'not-found', message: 'There is no such note.' }
+export const noSuchNote: Refused = userError(
+  'not-found',
+  message('note.not-found', 'This note doesn’t exist.'),
+)
 
-export function notNow(message: string): Refused {
-  return { kind: 'not-now', message }
+export function notNow(text: Text): Refused {
+  return userError('not-now', text)
 }

@@ -1,3 +1,5 @@
+import { textField } from '../../../src-shared/i18n/fields.ts'
+import { msg } from '../../../src-shared/i18n/translate.ts'
 import type { Diagnostics } from '../../../src-shared/ipc/contract.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { storeFailureMessage } from '../../cluster/failure.ts'
@@ -20,7 +22,7 @@ export function diagnosticsOf(member: Member): Diagnostics {
     store: {
       ...store,
       behind: Math.max(0, index - store.index),
-      ...(storeFailure === null ? {} : { failure: storeFailureMessage(storeFailure) }),
+      ...(storeFailure === null ? {} : textField('failure', storeFailureMessage(storeFailure))),
     },
     outbox: courier.sizes,
     stateHash: { index, hash: digestHex(machine.state.digest), compared: comparison.last },
@@ -49,14 +51,14 @@ export function diagnosticLines(diagnostics: Diagnostics): readonly [string, str
   const { compared } = stateHash
   const waiting = outbox.oldest === null ? 'nothing' : `${outbox.commands} since ${outbox.oldest}`
   return [
-    ['Disk', disk],
-    ['Log', `${log.first} to ${log.last}, ${log.entries} entries`],
-    ['Snapshot', `at ${snapshot.index}, ${snapshot.entriesSince} entries ago`],
-    ['Note files', `complete to ${store.index}, ${store.waiting} notes waiting`],
-    ['Outbox', waiting],
-    ['State hash', stateHash.hash],
+    [msg('Disk'), disk],
+    [msg('Log'), `${log.first} to ${log.last}, ${log.entries} entries`],
+    [msg('Snapshot'), `at ${snapshot.index}, ${snapshot.entriesSince} entries ago`],
+    [msg('Note files'), `complete to ${store.index}, ${store.waiting} notes waiting`],
+    [msg('Outbox'), waiting],
+    [msg('State hash'), stateHash.hash],
     [
-      'Compared',
+      msg('Compared'),
       compared === null
         ? 'not yet'
         : `${compared.verdict} at ${compared.index} with ${compared.with.join(', ')}, ${compared.at}`,

@@ -1,17 +1,20 @@
 import { join } from 'node:path'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   Consequences,
   DoctorReport,
   Drastic,
+  Reached,
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../../src-shared/members/member.ts'
 import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
 import { examined } from '../../cluster/discovery/network-diagnosis.ts'
 import { isLeftBehind } from '../../cluster/failure.ts'
-import { removalConsequences } from '../../cluster/status-sentence.ts'
+import { consequences, removalConsequences } from '../../cluster/removal.ts'
 import { cleanName } from '../../identity/name.ts'
 import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../../pairing/recovery.ts'
 import type { Memberships } from '../membership/current-membership.ts'
@@ -44,7 +47,7 @@ export class GroupApi {
   }
 
   /** Tries to reach a member at "HOST:PORT", remembers the address, and describes the result. */
-  reach(id: DeviceId, address: string): Promise<Outcome<{ readonly detail: string }, Refused>> {
+  reach(id: DeviceId, address: string): Promise<Outcome<Reached, Refused>> {
     return this.#allowed((member) => member.reaching.at(id, address))
   }
 
@@ -52,7 +55,7 @@ export class GroupApi {
     const clean = cleanName(name)
     return this.#allowed(async ({ group }) =>
       clean === ''
-        ? fail({ kind: 'malformed', message: 'A name has letters in it.' })
+        ? fail(userError('malformed', message('group.name-empty', 'Enter a name for the device.')))
         : group.rename(id, clean),
     )
   }
@@ -102,7 +105,7 @@ export class GroupApi {
     const refused = refusalToRecover(member)
     const name = this.#ports.name()
     if (refused?.kind === 'stopped') {
-      return { allowed: false, lines: [refused.message], confirm: name }
+      return { ...consequences(false, [causeOf(refused)]), confirm: name }
     }
     const view = this.#view(member)
     // In a dispute a leader is of no use: no member accepts anything.

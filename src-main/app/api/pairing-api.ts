@@ -2,6 +2,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby, PairingState } from '../../../src-shared/ipc/contract.ts'
 import type { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
 import type { Credential } from '../../identity/credential.ts'
@@ -38,10 +40,13 @@ export interface PairingPorts {
   tell(state: PairingState): void
 }
 
-const beingAdded: Refused = {
-  kind: 'not-now',
-  message: 'This device is being added to another one at this moment, and adds none.',
-}
+const beingAdded: Refused = userError(
+  'not-now',
+  message(
+    'pairing.busy-joining',
+    'This device is joining another group right now. Try again when that is done.',
+  ),
+)
 
 /** The API for both sides of pairing. Also decides when the peer port is open. */
 export class PairingApi {
@@ -168,8 +173,16 @@ export class PairingApi {
     }
     this.stop()
     const at = this.#ports.listener.addresses[0] ?? ''
-    const message = `This device cannot be reached at ${at}: another program uses the port.`
-    return fail({ kind: 'not-now', message })
+    return fail(
+      userError(
+        'not-now',
+        message(
+          'pairing.port-taken',
+          'Another program is using the port at {address}. Quit it and try again.',
+          { address: at },
+        ),
+      ),
+    )
   }
 
   async close(): Promise<PairingState> {

@@ -1,4 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { msg } from '../../../src-shared/i18n/translate.ts'
 import type {
   DeviceRole,
   Diagnostics,
@@ -7,6 +9,7 @@ import type {
   SteadyStatus,
 } from '../../../src-shared/ipc/contract.ts'
 import { currentMembers, sortedMembers, votersWish } from '../../../src-shared/members/table.ts'
+import { troubleText } from '../../cluster/failure.ts'
 import { type GroupView, sentence } from '../../cluster/status-sentence.ts'
 import { votingOf } from '../../cluster/voting.ts'
 import type { Parent } from '../../data-dir/parent-file.ts'
@@ -23,8 +26,8 @@ export interface StatusAbout {
   readonly peerAddress: string
   readonly dataDir: string
   readonly parent: Parent | null
-  readonly caution: string | null
-  readonly loss: string | null
+  readonly caution: Text | null
+  readonly loss: Text | null
   readonly upgrade?: UpgradeNotice | null
   /** Whether the member is running but unreachable. */
   isApart(id: DeviceId): boolean
@@ -35,7 +38,7 @@ export function statusOf(about: StatusAbout): Status {
   const { member, name, version, caution, loss } = about
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.courier.sizes
-  const trouble = member.trouble?.message ?? null
+  const trouble = troubleText(member.trouble)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
@@ -51,12 +54,12 @@ export function statusOf(about: StatusAbout): Status {
     voting: votingStatus(member),
     notes: { total: member.view.total },
     outbox: { pending: commands, oldest },
-    trouble,
-    caution,
-    loss,
-    ...(about.upgrade ? { upgrade: upgradeMessage(about.upgrade) } : {}),
+    ...textField('trouble', trouble),
+    ...textField('caution', caution),
+    ...textField('loss', loss),
+    ...(about.upgrade ? textField('upgrade', upgradeMessage(about.upgrade)) : {}),
     keptNotes: member.keptNotes.all,
-    sentence: sentence(groupView(about, commands)),
+    ...textField('sentence', sentence(groupView(about, commands))),
     steady: steadyOf(about),
     version,
     details: detailsOf(about, hardState, diagnostics),
@@ -81,7 +84,7 @@ function steadyOf(about: GroupAbout): SteadyStatus {
     return { ...each, holdsAll }
   })
   return {
-    sentence: sentence({ ...view, members, isWaiting }),
+    ...textField('sentence', sentence({ ...view, members, isWaiting })),
     isWaiting,
     whole: members.filter(({ holdsAll }) => holdsAll === true).map(({ id }) => id),
   }
@@ -95,12 +98,13 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
       ...each,
       isDisowned: member.outdatedMembers.has(each.id),
       isApart: isApart(each.id),
+      awayHours: member.roster.awayHours(each.id),
     })),
     leaderId: member.leaderId,
     isFileOnItsWay: member.attachments.isOnTheWay,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
-    trouble: member.trouble?.message ?? null,
+    trouble: troubleText(member.trouble),
     removed: member.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
 }
@@ -167,26 +171,26 @@ function detailsOf(
   const { identity, machine, replica } = member
   const { voters, learners } = replica.confState
   const details: readonly [string, string][] = [
-    ['Version', version],
-    ['Formats read', formatsOf(member)],
-    ['Format in use', String(machine.state.format)],
-    ['Device id', identity.nodeId],
-    ['Group id', identity.clusterId],
+    [msg('Version'), version],
+    [msg('Supported formats'), formatsOf(member)],
+    [msg('Format in use'), String(machine.state.format)],
+    [msg('Device ID'), identity.nodeId],
+    [msg('Group ID'), identity.clusterId],
     [
-      'Recovered from',
-      parent === null ? 'no other group' : `${parent.clusterId} at ${parent.index}, ${parent.at}`,
+      msg('Recovered from'),
+      parent === null ? 'none' : `${parent.clusterId} at ${parent.index}, ${parent.at}`,
     ],
-    ['Start', String(identity.bootCounter)],
-    ['Leader', member.leaderId ?? 'none'],
-    ['Term', String(term)],
-    ['Committed', String(commit)],
-    ['Applied', String(machine.index)],
+    [msg('Starts'), String(identity.bootCounter)],
+    [msg('Leader'), member.leaderId ?? 'none'],
+    [msg('Term'), String(term)],
+    [msg('Committed'), String(commit)],
+    [msg('Applied'), String(machine.index)],
     ...diagnosticLines(diagnostics),
-    ['Voters', voters.join(', ')],
-    ['Learners', learners.join(', ') || 'none'],
-    ['Peer address', peerAddress],
-    ['Data directory', dataDir],
-    ['Notices', member.notices.join(' ') || 'none'],
+    [msg('Voters'), voters.join(', ')],
+    [msg('Learners'), learners.join(', ') || 'none'],
+    [msg('Peer address'), peerAddress],
+    [msg('Data directory'), dataDir],
+    [msg('Notices'), member.notices.join(' ') || 'none'],
   ]
   return details.map(([label, value]) => ({ label, value }))
 }

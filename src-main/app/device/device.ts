@@ -5,6 +5,8 @@ import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { listOf, quoted, sentences } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { FirstRow, Status, WindowId } from '../../../src-shared/ipc/contract.ts'
 import { FileApi } from '../../attachments/file-api.ts'
 import { Contents } from '../../attachments/storage/contents.ts'
@@ -92,7 +94,7 @@ export class Install {
   readonly group: GroupApi
   #settings: DeviceSettings
   readonly #settingsFile: RewrittenFile
-  #cutOff: string | null = null
+  #cutOff: Message | null = null
   /** Not stored: after another crash, the same words report a new loss. */
   #dismissedLoss: string | null = null
   /** Ends the delay in `show`. */
@@ -295,7 +297,7 @@ export class Install {
     if (notice === 'caution') this.#keep({ isCautionRead: true })
     else if (notice === 'upgrade') this.#memberships.dismissUpgrade()
     else if (notice === 'keptNotes') this.#memberships.current.keptNotes.dismiss()
-    else this.#dismissedLoss = this.#loss()
+    else this.#dismissedLoss = this.#loss()?.text ?? null
     this.#events.status()
   }
 
@@ -335,9 +337,9 @@ export class Install {
     })
   }
 
-  #loss(): string | null {
-    const losses = [this.#memberships.current.loss, this.#cutOff]
-    return losses.filter((each) => each !== null).join(' ') || null
+  #loss(): Message | null {
+    const { loss } = this.#memberships.current
+    return loss === null ? this.#cutOff : sentences(loss, this.#cutOff)
   }
 
   #status(): Status {
@@ -350,7 +352,7 @@ export class Install {
       dataDir: this.#ports.dataDir,
       parent: this.#memberships.parent,
       caution: this.#settings.isCautionRead ? null : this.#ports.caution,
-      loss: loss === this.#dismissedLoss ? null : loss,
+      loss: loss?.text === this.#dismissedLoss ? null : loss,
       upgrade: this.#memberships.upgrade,
       isApart: this.#neighbourhood.isApart,
     })
@@ -394,14 +396,13 @@ export class Install {
   }
 }
 
-function cutOffWords(names: readonly string[]): string | null {
+function cutOffWords(names: readonly string[]): Message | null {
   if (names.length === 0) return null
-  const [first, ...others] = names.slice(0, cutOffNamesMax).map((name) => `“${name}”`)
-  const more = names.length > cutOffNamesMax ? ` and ${names.length - cutOffNamesMax} more` : ''
-  const all = `${[first, ...others].join(', ')}${more}`
-  return names.length === 1
-    ? `${all} was being added when Quire stopped, and is not here. Add it again.`
-    : `${all} were being added when Quire stopped, and are not here. Add them again.`
+  return message(
+    'loss.attachments',
+    'Quire stopped while adding {files}. Add {count, plural, one {it} other {them}} again.',
+    { files: listOf(names.map(quoted), cutOffNamesMax), count: names.length },
+  )
 }
 
 /** Keeps the sentence readable. */

@@ -9,6 +9,8 @@ import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { causeOf, type Text, TextError, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/contract.ts'
 import type { Contents } from '../../attachments/storage/contents.ts'
 import type { KeptRemoval } from '../../data-dir/device-settings.ts'
@@ -98,7 +100,7 @@ export interface Entering {
   /** Name of the device that adds this one. */
   readonly host: string
   /** Resolves when the new membership has taken over or was abandoned. The error is a message for the user. */
-  readonly ended: Promise<Outcome<null, string>>
+  readonly ended: Promise<Outcome<null, Text>>
 }
 
 /** Fallback interval for checking a join; normally an event ends the wait. */
@@ -204,12 +206,17 @@ export class Memberships {
       isSilent || !before.isAlone() || before.machine.index >= before.filesExtent.last
     if (!(await before.conditions.until(isWhole, replayMs))) {
       await before.close()
-      return fail({ kind: 'disk', message: 'The notes could not be read to their end in time.' })
+      return fail(
+        userError(
+          'disk',
+          message('start.read-timeout', 'Reading the notes took too long. Try again.'),
+        ),
+      )
     }
     const recovered = await this.recover()
     if (recovered.ok) return ok(null)
     await this.current.close()
-    return fail({ kind: 'disk', message: recovered.error })
+    return fail(userError('disk', recovered.error))
   }
 
   /**
@@ -217,10 +224,13 @@ export class Memberships {
    * one. The error is a message for the user. If the group does not answer, the join continues in the background (`entering`),
    * also after a restart.
    */
-  async join({ idleMs, progressed, ...joining }: Joining): Promise<Outcome<null, string>> {
+  async join({ idleMs, progressed, ...joining }: Joining): Promise<Outcome<null, Text>> {
     const { disk, clock } = this.#ports
     // A new join empties the directory from which the takeover is just moving its files.
-    if (this.#switching !== null) return fail('This device is moving to another group already.')
+    if (this.#switching !== null)
+      return fail(
+        message('joining.switching', 'This device is already switching to another group.'),
+      )
     try {
       const { member, host, ended } = await this.#begin(joining)
       const look = () => arrivedAt(member)
@@ -228,7 +238,9 @@ export class Memberships {
       return isOver ? ended : fail(notAnswered(host))
     } catch (error) {
       await forgetJoining(disk).catch(() => undefined) // the next start cleans up
-      return fail(`This device cannot join: ${error instanceof Error ? error.message : error}.`)
+      return fail(
+        message('joining.failed', 'This device couldn’t join: {cause}.', { cause: causeOf(error) }),
+      )
     }
   }
 
@@ -286,7 +298,11 @@ export class Memberships {
       const why = error instanceof Error ? error.message : String(error)
       this.#ports.log.error(`app: joining: ${why}`)
       return fail(
-        `It was interrupted (${why}). Quit Quire and start it again: it goes on by itself.`,
+        message(
+          'joining.interrupted',
+          'Joining was interrupted ({cause}). Restart Quire to continue.',
+          { cause: why },
+        ),
       )
     })
     this.#entering = { member: joining, host: kept.host, ended }
@@ -294,10 +310,12 @@ export class Memberships {
   }
 
   /** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
-  async #entered(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
+  async #entered(joining: Member, kept: KeptInvitation): Promise<Outcome<null, Text>> {
     const { host } = kept
     const isOver = () => kept.isHeard || joining.isHeard || isTakenBack(joining)
-    const leftOff = fail(`The joining to the group of ${host} was left off.`)
+    const leftOff = fail(
+      message('joining.abandoned', 'Joining the group of {host} was cancelled.', { host }),
+    )
     while (!(await joining.conditions.until(isOver, enteringLookMs))) {
       if (joining.isClosed) return leftOff
     }
@@ -307,17 +325,20 @@ export class Memberships {
   }
 
   /** The group does not have this device any more, so the current membership goes on. */
-  async #stay({ selfId, identity }: Member, host: string): Promise<Outcome<null, string>> {
+  async #stay({ selfId, identity }: Member, host: string): Promise<Outcome<null, Text>> {
     this.#ports.log.warn(`app: ${selfId} is no member of ${identity.clusterId} any more`)
     await this.abandonJoin()
     this.current.isLeaving = false
     return fail(takenBack(host))
   }
 
-  async #moveIn(joining: Member, kept: KeptInvitation): Promise<Outcome<null, string>> {
+  async #moveIn(joining: Member, kept: KeptInvitation): Promise<Outcome<null, Text>> {
     const { disk, log } = this.#ports
     await keepInvitation(disk, { ...kept, isHeard: true })
-    if (this.#isClosed) return fail('This device is closing; it goes on at the next start.')
+    if (this.#isClosed)
+      return fail(
+        message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
+      )
     log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
     // Even if this device had no notes when it paired: the user may have written one since.
     const parent = await readParent(diskUnder(disk, joiningDir))
@@ -344,7 +365,7 @@ export class Memberships {
    * Founds a new group of one with all of this device's data, pending edits included. The old membership is moved aside
    * unchanged, as a backup. Returns the backup's path within the data directory.
    */
-  async recover(): Promise<Outcome<{ readonly backup: string }, string>> {
+  async recover(): Promise<Outcome<{ readonly backup: string }, Text>> {
     const { clock, random, listener, name } = this.#ports
     const before = this.current
     before.isLeaving = true
@@ -353,7 +374,7 @@ export class Memberships {
       await before.documents.flush()
       const at = clock.wall()
       const from = await lastStateOf(before, true)
-      if (!from.isWhole) throw new Error(olderThanLog)
+      if (!from.isWhole) throw new TextError(olderThanLog)
       const founding = await this.#beside(soloIdentity(random, name()), async (disk, identity) => {
         const { addresses } = listener
         await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
@@ -366,7 +387,7 @@ export class Memberships {
       const bring = async (): Promise<void> => {
         await bringPending(from, founding)
         // An entry committed meanwhile would be missing from both the copy and the pending commands.
-        if (!isStillLast(from, before)) throw new Error(stillMoving)
+        if (!isStillLast(from, before)) throw new TextError(stillMoving)
       }
       return this.#takeOver(founding, { bring, aside })
     }
@@ -378,7 +399,7 @@ export class Memberships {
   }
 
   /** Deletes the data of this membership and of all earlier ones, and founds an empty group of one. */
-  async erase(): Promise<Outcome<null, string>> {
+  async erase(): Promise<Outcome<null, Text>> {
     const { random, name } = this.#ports
     const before = this.current
     before.isLeaving = true
@@ -431,15 +452,19 @@ export class Memberships {
    * After a failed switch: returns to the old membership. If that is closed already, the next start finishes or undoes the
    * switch.
    */
-  async #goOnWith(before: Member, error: unknown): Promise<string> {
+  async #goOnWith(before: Member, error: unknown): Promise<Message> {
     const why = error instanceof Error ? error.message : String(error)
     this.#ports.log.error(`app: ${why}`)
     if (before.isClosed) {
-      return `It was interrupted (${why}). Quit Quire and start it again: it finishes by itself.`
+      return message(
+        'recover.interrupted',
+        'This was interrupted ({cause}). Restart Quire to finish it.',
+        { cause: why },
+      )
     }
     before.isLeaving = false
     await forgetJoining(this.#ports.disk).catch(() => undefined) // the next start cleans up
-    return `${why} Nothing was changed.`
+    return message('recover.failed', '{cause} Nothing was changed.', { cause: causeOf(error) })
   }
 
   async close(): Promise<void> {
@@ -467,7 +492,8 @@ export class Memberships {
     try {
       await how.bring(before)
       // Or the notes would stay behind in the old membership.
-      if (joining.courier.isStopped) throw new Error('The new group has stopped taking notes.')
+      if (joining.courier.isStopped)
+        throw new TextError(message('joining.stopped', 'The new group stopped accepting notes.'))
     } catch (error) {
       if (joining !== this.#entering?.member) await joining.close() // a founding is given up
       throw error
@@ -543,6 +569,11 @@ function isTakenBack(joining: Member): boolean {
   return joining.isRemoved || joining.isDisowned
 }
 
-const stillMoving = 'Another device has just answered: look again how your devices stand.'
-const olderThanLog =
-  'Some of what is on this device was written with a newer version of Quire, and only that can read it. Update Quire on this device, then recover.'
+const stillMoving = message(
+  'recover.device-returned',
+  'Another device just came online. Check your devices before you recover.',
+)
+const olderThanLog = message(
+  'recover.update-first',
+  'Some data on this device was written by a newer version of Quire. Update Quire on this device, then recover.',
+)

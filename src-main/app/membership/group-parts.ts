@@ -234,7 +234,7 @@ export function networkEvents(member: Member, inside: Inside): NetworkEvents {
       member.progress.hear(table)
       hearHours(member, inside, table)
     },
-    onAsk: (from, name, body) => member.peers.answer(from, name, body),
+    onAsk: (from, name, body) => member.peers.answerPeer(from, name, body),
     onHello: (from, { addresses, members, isJoining }) => {
       member.roster.heard(from, isJoining)
       member.conditions.check()

@@ -7,6 +7,7 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
+import type { Message } from '../../../src-shared/i18n/message.ts'
 import { hasSpoken } from '../../../src-shared/members/table.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
 import { CommitExchange } from '../../cluster/commit-exchange.ts'
@@ -339,7 +340,7 @@ export class Member {
   }
 
   /** A message about pending edits that were unreadable at this start, if any. */
-  get loss(): string | null {
+  get loss(): Message | null {
     return this.#files.loss
   }
 

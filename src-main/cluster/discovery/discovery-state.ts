@@ -2,6 +2,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { AddDevice, Refused } from '../../app/api/device-api.ts'
@@ -108,11 +110,16 @@ export class Neighbourhood {
     if (ref !== null) {
       const found = this.#heard().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)
-      return fail({ kind: 'unknown-device', message: 'This device is not nearby any more.' })
+      return fail(
+        userError(
+          'unknown-device',
+          message('pairing.not-nearby', 'That device is no longer nearby.'),
+        ),
+      )
     }
     const typed = address ?? ''
     const parsed = parseAddress(typed)
-    if (!parsed.ok) return fail({ kind: 'malformed', message: parsed.error })
+    if (!parsed.ok) return fail(userError('malformed', parsed.error))
     const found = this.#heard().find(({ addresses }) => addresses.includes(typed))
     if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
     return ok(onOurLinks(typed, this.#ports.listener.zones))

@@ -3,6 +3,8 @@
  * the facts.
  */
 import { BlockList, isIPv4 } from 'node:net'
+import { sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/contract.ts'
 import type { OwnNetwork } from '../../host/own-hosts.ts'
 import { parseAddress } from '../../net/address.ts'
@@ -24,13 +26,13 @@ export interface DoctorFacts {
   readonly multicast: MulticastFacts
   readonly members: readonly MemberFacts[]
   /** Why this device accepts no writes; null if it does. */
-  readonly trouble: string | null
+  readonly trouble: Text | null
   /** Repairs made at startup. */
   readonly notices: readonly string[]
 }
 
 export interface FirewallFacts {
-  readonly name: string
+  readonly name: Text
   /** The shell command that opens the peer port. */
   readonly command: string
 }
@@ -67,108 +69,179 @@ export function doctorReport(facts: DoctorFacts): DoctorReport {
   return { at: facts.at, findings }
 }
 
+function finding(what: Message, state: Finding['state'], detail: Text): Finding {
+  return { ...textField('what', what), state, ...textField('detail', detail) }
+}
+
 function addresses({ networks }: DoctorFacts): Finding {
-  const what = 'Addresses of this device'
+  const what = message('doctor.addresses', 'Addresses of this device')
   const shown = networks
-    .map(({ address, name, kind }) => `${address} (${name}${kind === 'tunnel' ? ', a VPN' : ''})`)
+    .map(({ address, name, kind }) => `${address} (${name}${kind === 'tunnel' ? ', VPN' : ''})`)
     .join(', ')
-  if (shown !== '') return { what, state: 'good', detail: `${shown}.` }
-  const detail =
-    'It is in no network now, so no other device can reach it. Connect it by cable or Wi-Fi.'
-  return { what, state: 'bad', detail }
+  if (shown !== '') return finding(what, 'good', `${shown}.`)
+  return finding(
+    what,
+    'bad',
+    message(
+      'doctor.no-network',
+      'This device isn’t connected to a network. Connect it by cable or Wi-Fi.',
+    ),
+  )
 }
 
 function port({ port, members, firewall }: DoctorFacts): Finding {
-  const what = 'Door for other devices'
+  const what = message('doctor.port', 'Incoming connections')
   if (port !== null) {
-    const { name, command } = firewall ?? {}
-    const detail = `Open on port ${port}, which stays the same.`
-    if (name === undefined) return { what, state: 'good', detail }
-    const how = ` Where ${name} keeps others out, this lets them in: ${command}`
-    return { what, state: 'good', detail: detail + how }
+    const open = message('doctor.port-open', 'Listening on port {port}.', { port })
+    const how =
+      firewall === null
+        ? null
+        : message(
+            'doctor.port-firewall',
+            'If {name} blocks other devices, allow them with: {command}',
+            { ...firewall },
+          )
+    return finding(what, 'good', sentences(open, how))
   }
-  if (members.length === 0) {
-    const detail = 'Closed, as it should be: nobody else is in the group, and no code is shown.'
-    return { what, state: 'good', detail }
-  }
-  const detail = 'Closed: another program may use its port. It is tried again every few seconds.'
-  return { what, state: 'bad', detail }
+  return members.length === 0
+    ? finding(what, 'good', message('doctor.port-unneeded', 'Not needed until you add a device.'))
+    : finding(
+        what,
+        'bad',
+        message(
+          'doctor.port-closed',
+          'Another program may be using Quire’s port. Quire tries again every few seconds.',
+        ),
+      )
 }
 
 function multicast({ multicast, networks }: DoctorFacts): Finding {
-  const what = 'Finding devices by itself'
+  const what = message('doctor.discovery', 'Device discovery')
   const { isOn, hearsItself, others, failures } = multicast
   if (!isOn) {
-    const detail = 'Switched off on this device. Known and typed addresses are tried all the same.'
-    return { what, state: 'warn', detail }
+    return finding(
+      what,
+      'warn',
+      message(
+        'doctor.discovery-off',
+        'Turned off on this device. Quire still tries saved addresses and those you enter.',
+      ),
+    )
   }
   if (failures.some(({ code }) => code === 'EADDRINUSE')) {
-    const detail =
-      'Another program on this device keeps UDP port 5353 for itself, over which devices find one another. Quit it, or type the address instead.'
-    return { what, state: 'bad', detail }
+    return finding(
+      what,
+      'bad',
+      message(
+        'doctor.discovery-port',
+        'Another program is using UDP port 5353, which discovery needs. Quit it, or enter the address instead.',
+      ),
+    )
   }
-  const why = failures.map(({ on, code }) => ` Calls do not get out on ${on} (${code}).`).join('')
+  const why = failures.map(({ on, code }) =>
+    message('doctor.discovery-send', 'Couldn’t send on {on} ({code}).', { on, code }),
+  )
   if (others > 0) {
-    return { what, state: why === '' ? 'good' : 'warn', detail: `${counted(others)} heard.${why}` }
+    const found = message(
+      'doctor.discovery-found',
+      '{others, plural, one {# other device} other {# other devices}} found.',
+      { others },
+    )
+    return finding(what, why.length === 0 ? 'good' : 'warn', sentences(found, ...why))
   }
   if (hearsItself) {
-    const detail = `Calls leave this device, but no other one was heard. Guest networks and some routers keep devices apart; where that is so, type the address.${why}`
-    return { what, state: 'warn', detail }
+    const isolated = message(
+      'doctor.discovery-isolated',
+      'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
+    )
+    return finding(what, 'warn', sentences(isolated, ...why))
   }
   if (networks.length === 0) {
-    return { what, state: 'bad', detail: `Not possible without a network.${why}` }
+    return finding(
+      what,
+      'bad',
+      sentences(message('doctor.discovery-no-network', 'Not possible without a network.'), ...why),
+    )
   }
-  if (why !== '') return { what, state: 'bad', detail: `Nothing was heard.${why}` }
-  const detail =
-    'Nothing was heard, not even our own call: a firewall on this device may block multicast (UDP port 5353). Type the address instead.'
-  return { what, state: 'warn', detail }
+  if (why.length > 0)
+    return finding(
+      what,
+      'bad',
+      sentences(message('doctor.discovery-none', 'No devices found.'), ...why),
+    )
+  return finding(
+    what,
+    'warn',
+    message(
+      'doctor.discovery-blocked',
+      'A firewall on this device may be blocking multicast (UDP port 5353). Enter the address instead.',
+    ),
+  )
 }
 
-function way(member: MemberFacts, { networks, firewall }: DoctorFacts): Finding {
-  const what = `Way to ${member.name}`
-  if (member.isOnline) return { what, state: 'good', detail: 'It answers.' }
-  if (member.tried.length === 0) {
-    return { what, state: 'bad', detail: 'No address of it is known. Open Quire on it.' }
+function way(
+  { name, isOnline, isHeard, tried }: MemberFacts,
+  { networks, firewall }: DoctorFacts,
+): Finding {
+  const what = message('doctor.connection', 'Connection to {name}', { name })
+  if (isOnline) return finding(what, 'good', message('doctor.connected', 'Connected.'))
+  const [first, ...others] = tried.map(({ address, result }) =>
+    sentences(
+      message('doctor.address-result', '{address}: {result}', { address, result: results[result] }),
+      elsewhere(address, result, networks),
+    ),
+  )
+  if (first === undefined)
+    return finding(
+      what,
+      'bad',
+      message('doctor.no-address', 'Its address is unknown. Open Quire on that device.'),
+    )
+  if (isHeard && tried.every(({ result }) => walls.has(result))) {
+    return finding(what, 'bad', walled(name, firewall))
   }
-  if (member.isHeard && member.tried.every(({ result }) => walls.has(result))) {
-    return { what, state: 'bad', detail: walled(member.name, firewall) }
-  }
-  const lines = member.tried.map(({ address, result }) => {
-    return `${address}: ${words[result]}${elsewhere(address, result, networks)}`
-  })
-  const isNear = member.tried.some(({ result }) => result === 'answers')
-  return { what, state: isNear ? 'warn' : 'bad', detail: `${lines.join('; ')}.` }
+  const isNear = tried.some(({ result }) => result === 'answers')
+  return finding(what, isNear ? 'warn' : 'bad', sentences(first, ...others))
 }
 
-/** Probe results that a firewall can cause, by dropping or by rejecting. */
 const walls: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
 
 /** Both devices dial each other, so both directions are blocked: by a firewall on each device, or by one between them. */
-function walled(name: string, firewall: FirewallFacts | null): string {
-  const heard = `It is awake, for it was heard just now, but no call gets through.`
+function walled(name: string, firewall: FirewallFacts | null): Message {
   if (firewall === null) {
-    return `${heard} A firewall on ${name} keeps this device out, or the network keeps its devices apart. Check the connections on ${name} as well: it says how to open its own.`
+    return message(
+      'doctor.blocked-there',
+      '{name} is online, but its firewall or the network is blocking the connection. Choose “Troubleshoot connection” on {name} to see how to allow it.',
+      { name },
+    )
   }
-  return `${heard} The firewalls of both devices are in the way, and it is enough to open one. Here that is ${firewall.name}, and this opens it: ${firewall.command}`
+  return message(
+    'doctor.blocked-both',
+    '{name} is online, but firewalls on both devices are blocking the connection. To allow it in {firewall} here, run: {command}',
+    { name, firewall: firewall.name, command: firewall.command },
+  )
 }
 
-const words: Readonly<Record<Probed, string>> = {
-  answers: 'it is there and answers just now',
-  'somebody-else': 'another device has this address now',
-  'turns-away': 'a device is there and does not take this one in, perhaps because it was removed',
-  refused: 'the machine is there, but Quire is not open on it',
-  silent: 'no answer; it is asleep or off, or a firewall keeps us out',
-  'no-way': 'no way leads there',
-  'not-ours': 'something else than Quire answers there',
+const results: Readonly<Record<Probed, Message>> = {
+  answers: message('doctor.probe-answers', 'It is responding now.'),
+  'somebody-else': message('doctor.probe-other', 'Another device has this address now.'),
+  'turns-away': message(
+    'doctor.probe-rejected',
+    'It rejected this device, which may have been removed.',
+  ),
+  refused: message('doctor.probe-refused', 'The computer is on, but Quire isn’t running.'),
+  silent: message('doctor.probe-silent', 'No response. It is offline or behind a firewall.'),
+  'no-way': message('doctor.probe-unreachable', 'The address is unreachable.'),
+  'not-ours': message('doctor.probe-not-quire', 'A program other than Quire answered.'),
 }
 
-function elsewhere(text: string, result: Probed, networks: readonly OwnNetwork[]): string {
-  if (result !== 'silent' && result !== 'no-way') return ''
+function elsewhere(text: string, result: Probed, networks: readonly OwnNetwork[]): Message | null {
+  if (result !== 'silent' && result !== 'no-way') return null
   const address = parseAddress(text)
-  if (!address.ok || !isIPv4(address.value.host) || networks.length === 0) return ''
+  if (!address.ok || !isIPv4(address.value.host) || networks.length === 0) return null
   const { host } = address.value
   const isNear = networks.some((network) => holds(network, host))
-  return isNear ? '' : ' (it lies in another network than this device)'
+  return isNear ? null : message('doctor.other-network', 'This address is on a different network.')
 }
 
 function holds({ address, prefix }: OwnNetwork, host: string): boolean {
@@ -183,38 +256,67 @@ function permission({ platform, members, multicast }: DoctorFacts): readonly Fin
   const isCutOff = members.length > 0 && members.every(({ isOnline }) => !isOnline)
   if (platform !== 'darwin' || multicast.others > 0 || !(isCutOff || members.length === 0))
     return []
-  const detail =
-    'macOS lets Quire see other devices only with permission. Look under System Settings, Privacy & Security, Local Network: Quire must be switched on there.'
-  return [{ what: 'Permission for the local network', state: 'warn', detail }]
+  return [
+    finding(
+      message('doctor.permission', 'Local network permission'),
+      'warn',
+      message(
+        'doctor.permission-macos',
+        'Quire needs permission to find other devices. Turn it on in System Settings, Privacy & Security, Local Network.',
+      ),
+    ),
+  ]
 }
 
 function clock({ name, clockAheadMs }: MemberFacts): readonly Finding[] {
   if (clockAheadMs === null) return []
-  const what = `Clock of ${name}`
+  const what = message('doctor.clock', 'Clock on {name}', { name })
   const seconds = Math.round(Math.abs(clockAheadMs) / 1_000)
-  if (seconds === 0) return [{ what, state: 'good', detail: 'The same as here.' }]
-  const side = clockAheadMs > 0 ? 'ahead of' : 'behind'
-  const detail = `${spoken(seconds)} ${side} the one here.`
-  if (seconds * 1_000 <= clockApartMsMax) return [{ what, state: 'good', detail }]
-  const harm = ' Times shown at notes may look odd; nothing else depends on it.'
-  return [{ what, state: 'warn', detail: detail + harm }]
+  if (seconds === 0)
+    return [finding(what, 'good', message('doctor.clock-same', 'Matches this device.'))]
+  const time = duration(seconds)
+  const detail =
+    clockAheadMs > 0
+      ? message('doctor.clock-ahead', '{time} ahead of this device.', { time })
+      : message('doctor.clock-behind', '{time} behind this device.', { time })
+  if (seconds * 1_000 <= clockApartMsMax) return [finding(what, 'good', detail)]
+  return [
+    finding(
+      what,
+      'warn',
+      sentences(
+        detail,
+        message('doctor.clock-effect', 'Note times may look wrong, but syncing isn’t affected.'),
+      ),
+    ),
+  ]
 }
 
 function disk({ trouble, notices }: DoctorFacts): Finding {
-  const what = 'What is kept on this device'
-  if (trouble !== null) return { what, state: 'bad', detail: trouble }
-  if (notices.length > 0) return { what, state: 'warn', detail: notices.join(' ') }
-  return { what, state: 'good', detail: 'Everything can be read and written.' }
+  const what = message('doctor.storage', 'Storage on this device')
+  if (trouble !== null) return finding(what, 'bad', trouble)
+  if (notices.length > 0) return finding(what, 'warn', notices.join(' '))
+  return finding(
+    what,
+    'good',
+    message('doctor.storage-good', 'Everything can be read and written.'),
+  )
 }
 
-function spoken(seconds: number): string {
-  if (seconds < 120) return seconds === 1 ? '1 second' : `${seconds} seconds`
+function duration(seconds: number): Message {
+  if (seconds < 120)
+    return message('time.seconds', '{count, plural, one {# second} other {# seconds}}', {
+      count: seconds,
+    })
   const minutes = Math.round(seconds / 60)
-  if (minutes < 120) return `${minutes} minutes`
+  if (minutes < 120)
+    return message('time.minutes', '{count, plural, one {# minute} other {# minutes}}', {
+      count: minutes,
+    })
   const hours = Math.round(minutes / 60)
-  return hours < 48 ? `${hours} hours` : `${Math.round(hours / 24)} days`
-}
-
-function counted(devices: number): string {
-  return devices === 1 ? '1 other device was' : `${devices} other devices were`
+  if (hours < 48)
+    return message('time.hours', '{count, plural, one {# hour} other {# hours}}', { count: hours })
+  return message('time.days', '{count, plural, one {# day} other {# days}}', {
+    count: Math.round(hours / 24),
+  })
 }

@@ -1,14 +1,16 @@
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { OwnFirewall } from '../../host/own-firewall.ts'
 
-const names: Readonly<Record<OwnFirewall, string>> = {
+const names: Readonly<Record<OwnFirewall, Text>> = {
   ufw: 'ufw',
   firewalld: 'firewalld',
-  windows: 'the firewall of Windows',
-  macos: 'the firewall of macOS',
+  windows: message('firewall.windows', 'Windows Firewall'),
+  macos: message('firewall.macos', 'the macOS firewall'),
 }
 
 /** The name as used inside a sentence. */
-export function firewallName(firewall: OwnFirewall): string {
+export function firewallName(firewall: OwnFirewall): Text {
   return names[firewall]
 }
 

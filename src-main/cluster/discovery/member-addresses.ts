@@ -2,6 +2,9 @@ import { z } from 'zod'
 import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.ts'
 import { type DeviceId, isDeviceId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { textField, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { Reached } from '../../../src-shared/ipc/contract.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Refused } from '../../app/api/device-api.ts'
@@ -54,31 +57,56 @@ export class Reaching {
   }
 
   /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
-  async at(id: DeviceId, address: string): Promise<Outcome<{ readonly detail: string }, Refused>> {
+  async at(id: DeviceId, address: string): Promise<Outcome<Reached, Refused>> {
     const { network } = this.#ports
     const record = this.#other(id)
     if (record === null) {
-      return fail({
-        kind: 'unknown-device',
-        message: 'There is no such other device in the group.',
-      })
+      return fail(
+        userError('unknown-device', message('reach.unknown', 'That device isn’t in this group.')),
+      )
     }
     const parsed = parseAddress(address)
-    if (!parsed.ok) return fail({ kind: 'malformed', message: parsed.error })
+    if (!parsed.ok) return fail(userError('malformed', parsed.error))
     const { name } = record
-    if (network.isOnline(id)) return ok({ detail: `${name} is here already.` })
+    if (network.isOnline(id))
+      return ok(
+        textField('detail', message('reach.already', '{name} is already connected.', { name })),
+      )
     const found = await network.probe(address, record.pin)
     if (found === 'somebody-else') {
-      return fail({ kind: 'unreachable', message: `Another device is at ${address}, not ${name}.` })
+      return fail(
+        userError(
+          'unreachable',
+          message('reach.other-device', 'Another device is at {address}, not {name}.', {
+            address,
+            name,
+          }),
+        ),
+      )
     }
     if (found === 'not-ours') {
-      const message = `Something else than Quire answers at ${address}.`
-      return fail({ kind: 'unreachable', message })
+      return fail(
+        userError(
+          'unreachable',
+          message('reach.not-quire', 'A program other than Quire answered at {address}.', {
+            address,
+          }),
+        ),
+      )
     }
     const linking = this.link(id, [address])
-    if (found === 'answers' && (await linking)) return ok({ detail: `${name} is here.` })
-    const detail = `Nothing of ${name} answers at ${address} yet. The address is kept, and tried again and again.`
-    return ok({ detail })
+    if (found === 'answers' && (await linking))
+      return ok(textField('detail', message('reach.connected', '{name} is connected.', { name })))
+    return ok(
+      textField(
+        'detail',
+        message(
+          'reach.silent',
+          '{name} isn’t responding at {address}. Quire will keep trying this address.',
+          { name, address },
+        ),
+      ),
+    )
   }
 
   /** Keeps the addresses, tells the others, and tries them at once. True: there is a link now. */

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import type { DoctorReport } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Member } from '../../app/membership/membership.ts'
@@ -40,7 +41,7 @@ export async function examined(member: Member, of: Examining): Promise<DoctorRep
     firewall: of.firewall,
     multicast: of.multicast,
     members,
-    trouble: member.trouble?.message ?? member.loss,
+    trouble: member.trouble === null ? member.loss : causeOf(member.trouble),
     notices: member.notices,
   })
 }

@@ -181,7 +181,7 @@ export function statusOf(status: Status) {
     backup: status.backup,
     mirror: status.mirror,
     ...(status.upgrade === undefined ? {} : { upgrade: status.upgrade }),
-    notice: keptNotesMessage(status.keptNotes ?? []),
+    notice: keptNotesMessage(status.keptNotes ?? [])?.text ?? null,
     keptNotes: status.keptNotes ?? [],
     diagnostics,
   }

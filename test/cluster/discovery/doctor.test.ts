@@ -27,7 +27,7 @@ function found(facts: Partial<DoctorFacts>, what: string) {
 
 function way(result: Probed, address = '192.168.1.9:4711', facts: Partial<DoctorFacts> = {}) {
   const away = { ...nas, isOnline: false, tried: [{ address, result }] }
-  return found({ ...facts, members: [away] }, 'Way to NAS')
+  return found({ ...facts, members: [away] }, 'Connection to NAS')
 }
 
 test('where all is well every finding is good, and no word is one for engineers', () => {
@@ -35,13 +35,15 @@ test('where all is well every finding is good, and no word is one for engineers'
   expect(report.findings.filter(({ state }) => state !== 'good')).toEqual([])
   expect(report.findings.map(({ what }) => what)).toEqual([
     'Addresses of this device',
-    'Door for other devices',
-    'Finding devices by itself',
-    'Way to NAS',
-    'Clock of NAS',
-    'What is kept on this device',
+    'Incoming connections',
+    'Device discovery',
+    'Connection to NAS',
+    'Clock on NAS',
+    'Storage on this device',
   ])
-  expect(JSON.stringify(report)).not.toMatch(/quorum|\bterm\b|learner|peer|socket|TLS/i)
+  expect(JSON.stringify(report.findings.map(({ what, detail }) => [what, detail]))).not.toMatch(
+    /quorum|\bterm\b|learner|peer|socket|TLS/i,
+  )
 })
 
 test('without a network that is what is said, and not that a firewall is to blame', () => {
@@ -52,28 +54,28 @@ test('without a network that is what is said, and not that a firewall is to blam
     others: 0,
     failures: [{ on: 'eth0', code: 'ENETUNREACH' }],
   }
-  const finding = found({ networks: [], multicast }, 'Finding devices by itself')
+  const finding = found({ networks: [], multicast }, 'Device discovery')
   expect(finding).toMatchObject({ state: 'bad' })
   expect(finding?.detail).toContain('ENETUNREACH')
   expect(finding?.detail).not.toContain('firewall')
 })
 
 test('the door is closed for a device alone, and should be open for one with members', () => {
-  expect(found({ port: null }, 'Door for other devices')?.state).toBe('good')
-  expect(found({ port: null, members: [nas] }, 'Door for other devices')?.state).toBe('bad')
+  expect(found({ port: null }, 'Incoming connections')?.state).toBe('good')
+  expect(found({ port: null, members: [nas] }, 'Incoming connections')?.state).toBe('bad')
 })
 
 test('multicast: switched off, not even our own call, only our own, and others', () => {
   const state = (multicast: Partial<DoctorFacts['multicast']>) => {
     const facts = { multicast: { ...well.multicast, others: 0, ...multicast } }
-    return found(facts, 'Finding devices by itself')
+    return found(facts, 'Device discovery')
   }
-  expect(state({ isOn: false })?.detail).toContain('Switched off')
+  expect(state({ isOn: false })?.detail).toContain('Turned off')
   expect(state({ hearsItself: false })?.detail).toContain('firewall')
-  expect(state({})?.detail).toContain('type the address')
+  expect(state({})?.detail).toContain('enter the address')
   expect(state({ others: 2 })).toMatchObject({
     state: 'good',
-    detail: '2 other devices were heard.',
+    detail: '2 other devices found.',
   })
 })
 
@@ -84,43 +86,45 @@ test('a member that is heard and cannot be called has a firewall, and ours is na
     members: [{ ...away, tried: [{ address: '192.168.1.9:4711', result }] }],
   })
   for (const result of ['silent', 'refused', 'no-way'] as const) {
-    expect(found(facts(result), 'Way to NAS')?.detail).toContain('A firewall on NAS')
+    expect(found(facts(result), 'Connection to NAS')?.detail).toContain(
+      'NAS is online, but its firewall',
+    )
   }
   const ufw = { name: 'ufw', command: 'sudo ufw allow 4711/tcp' }
-  const both = found(facts('silent', ufw), 'Way to NAS')?.detail
-  expect(both).toContain('enough to open one. Here that is ufw')
+  const both = found(facts('silent', ufw), 'Connection to NAS')?.detail
+  expect(both).toContain('To allow it in ufw here')
   expect(both).toMatch(/sudo ufw allow 4711\/tcp$/)
-  expect(found(facts('somebody-else'), 'Way to NAS')?.detail).toContain('another device')
-  expect(found({ firewall: ufw }, 'Door for other devices')?.detail).toContain(ufw.command)
+  expect(found(facts('somebody-else'), 'Connection to NAS')?.detail).toContain('Another device')
+  expect(found({ firewall: ufw }, 'Incoming connections')?.detail).toContain(ufw.command)
 })
 
 test('an interface on which no call gets out is named, also where others were heard on another one', () => {
   const failures = [{ on: 'eth1', code: 'EPERM' }]
-  const heard = found({ multicast: { ...well.multicast, failures } }, 'Finding devices by itself')
+  const heard = found({ multicast: { ...well.multicast, failures } }, 'Device discovery')
   expect(heard).toMatchObject({ state: 'warn' })
-  expect(heard?.detail).toBe('1 other device was heard. Calls do not get out on eth1 (EPERM).')
+  expect(heard?.detail).toBe('1 other device found. Couldn’t send on eth1 (EPERM).')
 })
 
 test('a program that keeps the port of multicast for itself is named before anything else', () => {
   const failures = [{ on: 'eth0', code: 'EADDRINUSE' }]
   const multicast = { isOn: true, hearsItself: false, others: 0, failures }
-  const finding = found({ multicast }, 'Finding devices by itself')
-  expect(finding?.detail).toMatch(/^Another program on this device keeps UDP port 5353/)
+  const finding = found({ multicast }, 'Device discovery')
+  expect(finding?.detail).toMatch(/^Another program is using UDP port 5353/)
 })
 
 test('each answer of an address has its words', () => {
-  expect(way('refused')?.detail).toContain('Quire is not open')
-  expect(way('silent')?.detail).toContain('asleep')
-  expect(way('somebody-else')?.detail).toContain('another device')
+  expect(way('refused')?.detail).toContain('Quire isn’t running')
+  expect(way('silent')?.detail).toContain('offline')
+  expect(way('somebody-else')?.detail).toContain('Another device')
   expect(way('turns-away')?.detail).toContain('removed')
-  expect(way('not-ours')?.detail).toContain('something else')
-  expect(way('no-way')?.detail).toContain('no way')
+  expect(way('not-ours')?.detail).toContain('other than Quire')
+  expect(way('no-way')?.detail).toContain('unreachable')
   expect(way('answers')?.state).toBe('warn')
   expect(way('silent')?.state).toBe('bad')
 })
 
 test('an address in another network is said to be one, where nothing came back', () => {
-  const hint = 'another network'
+  const hint = 'a different network'
   expect(way('silent')?.detail).not.toContain(hint)
   expect(way('silent', '192.168.2.9:4711')?.detail).toContain(hint)
   expect(way('refused', '192.168.2.9:4711')?.detail).not.toContain(hint)
@@ -140,11 +144,13 @@ test('an address in another network is said to be one, where nothing came back',
 
 test('a member of whom no address is known is said to be opened first', () => {
   const away = { ...nas, isOnline: false, tried: [] }
-  expect(found({ members: [away] }, 'Way to NAS')?.detail).toContain('Open Quire on it')
+  expect(found({ members: [away] }, 'Connection to NAS')?.detail).toContain(
+    'Open Quire on that device',
+  )
 })
 
 test('on a Mac that hears nobody the permission is named, elsewhere and where somebody is heard it is not', () => {
-  const what = 'Permission for the local network'
+  const what = 'Local network permission'
   const multicast = { ...well.multicast, others: 0 }
   const mac = { platform: 'darwin', multicast }
   expect(found(mac, what)?.state).toBe('warn')
@@ -156,19 +162,19 @@ test('on a Mac that hears nobody the permission is named, elsewhere and where so
 
 test('clocks are shown, and only above a minute apart with a word', () => {
   const clock = (clockAheadMs: number | null) =>
-    found({ members: [{ ...nas, clockAheadMs }] }, 'Clock of NAS')
+    found({ members: [{ ...nas, clockAheadMs }] }, 'Clock on NAS')
   expect(clock(null)).toBe(undefined)
-  expect(clock(1_000)?.detail).toBe('1 second ahead of the one here.')
+  expect(clock(1_000)?.detail).toBe('1 second ahead of this device.')
   expect(clock(-clockApartMsMax)).toMatchObject({
     state: 'good',
-    detail: '60 seconds behind the one here.',
+    detail: '60 seconds behind this device.',
   })
   expect(clock(clockApartMsMax + 1_000)?.state).toBe('warn')
   expect(clock(3 * 86_400_000)?.detail).toContain('3 days ahead')
 })
 
 test('a disk that takes nothing is bad, what was put right at the start a warning', () => {
-  const what = 'What is kept on this device'
+  const what = 'Storage on this device'
   expect(found({ trouble: 'The disk is full.' }, what)).toMatchObject({
     state: 'bad',
     detail: 'The disk is full.',

@@ -41,7 +41,7 @@ test('members that lost one another are told where two of them are, and tell the
   expect((await a.status()).cluster.leaderId).toBe(null)
   for (const { id, peerAddress } of [b, c]) {
     const { detail } = value(await a.group.reach(id, peerAddress))
-    expect(detail).toMatch(/^[BC] is here/)
+    expect(detail).toMatch(/^[BC] is (already )?connected/)
   }
   await house.settled([a, b, c])
   const { id } = applied(await c.notes.create({ body: 'together' }, wait))
@@ -54,7 +54,9 @@ test('what was typed is answered in words: another device, nobody, no address, n
     kind: 'unreachable',
     message: `Another device is at ${c.peerAddress}, not B.`,
   })
-  expect(value(await a.group.reach(b.id, '127.0.0.9:9')).detail).toContain('kept, and tried again')
+  expect(value(await a.group.reach(b.id, '127.0.0.9:9')).detail).toContain(
+    'keep trying this address',
+  )
   expect(refusal(await a.group.reach(b.id, 'somewhere'))).toMatchObject({ kind: 'malformed' })
   expect(refusal(await a.group.reach(a.id, b.peerAddress))).toMatchObject({
     kind: 'unknown-device',
@@ -74,6 +76,6 @@ test('the code of a member that was lost links it again: it keeps its name and i
   expect(b.id).toBe(before)
   expect(await b.pairing.state()).toMatchObject({
     state: 'joined',
-    detail: expect.stringContaining('linked again'),
+    detail: expect.stringContaining('connected again'),
   })
 })

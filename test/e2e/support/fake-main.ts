@@ -292,7 +292,7 @@ function usualAnswers(main: FakeMain): {
     'devices/add': () => ok({ id: '44' }),
     'devices/reach': ({ address }) =>
       ok({
-        detail: `Nothing of it answers at ${address} yet. The address is kept, and tried again and again.`,
+        detail: `It isn’t responding at ${address}. Quire will keep trying this address.`,
       }),
     'devices/rename': ({ id, name }) => {
       const members = state.status.members.map((member) =>

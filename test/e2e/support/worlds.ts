@@ -86,7 +86,7 @@ export const groups = {
     cluster: { ...base.cluster, leaderId: '11', commitIndex: 1, appliedIndex: 1, term: 1 },
     members: [{ ...laptop, isLeader: true, holds: 0 }],
     notes: { total: 0 },
-    sentence: 'Just write. Everything is kept on this device.',
+    sentence: 'All notes are saved on this device.',
   },
   oneAsleep: {
     ...base,
@@ -95,7 +95,7 @@ export const groups = {
       desktop,
       { ...thinkpad, online: false, holds: 1_180, matchIndex: 5_102, lastSeen: minutesAgo(140) },
     ],
-    sentence: 'All notes are safe on 2 of 3 devices. ThinkPad is asleep.',
+    sentence: 'All notes are safe (2 of 3). ThinkPad is offline and will sync later.',
   },
   noMajority: {
     ...base,
@@ -114,9 +114,9 @@ export const groups = {
       { ...thinkpad, online: false, holds: null, matchIndex: null, lastSeen: minutesAgo(190) },
     ],
     outbox: { pending: 3, oldest: minutesAgo(64) },
-    sentence: 'Desktop and ThinkPad are asleep. Your edits are kept here.',
+    sentence: 'Desktop and ThinkPad are offline. Your edits are saved here.',
     trouble:
-      'Desktop and ThinkPad are asleep. Your edits are kept here and will be shared when one of them wakes.',
+      'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
   },
   removed: {
     ...base,
@@ -126,13 +126,12 @@ export const groups = {
     outbox: { pending: 2, oldest: minutesAgo(30) },
     sentence: 'This device was removed from the group.',
     trouble:
-      'Desktop removed this device from the group. Your notes can be read and exported here; 2 edits never reached the others.',
+      'Desktop removed this device. You can still read its notes. 2 edits were never synced to your other devices.',
   },
   diskFull: {
     ...base,
     sentence: 'The disk is full. Your notes can be read.',
-    trouble:
-      'The disk of this device is full, so nothing new is taken. All that was saved is kept. Free some space, and writing goes on by itself.',
+    trouble: 'The disk is full, so changes can’t be saved. Keep Quire open and free up some space.',
   },
   versionBehind: {
     ...base,

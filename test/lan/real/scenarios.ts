@@ -190,7 +190,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
           ref,
           code,
         })
-        if (!refused.body.detail.includes('a firewall on it')) throw new Error(refused.body.detail)
+        if (!refused.body.detail.includes('A firewall on')) throw new Error(refused.body.detail)
         await cleo.device.call('DELETE', '/v1/pairing')
         const shown = await anna.device.call<{ code: string; address: string }>(
           'POST',
@@ -220,7 +220,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
         for (const { device } of machines) await device.end('SIGKILL')
         for (const { at } of machines) await ufw(lan, at, '--force', 'enable')
         for (const { device } of machines) await device.start()
-        const word = 'a firewall keeps it apart'
+        const word = 'A firewall is blocking'
         await until(
           'the firewall to be named',
           async () => (await status(anna)).sentence.includes(word),
@@ -255,8 +255,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       ['anna'],
       async (_scene, machines) => {
         const [anna] = machines as [Machine]
-        const said = await finding(anna, 'Finding devices by itself')
-        if (!said.includes('keeps UDP port 5353')) throw new Error(said)
+        const said = await finding(anna, 'Device discovery')
+        if (!said.includes('is using UDP port 5353')) throw new Error(said)
         return `“${said}”`
       },
       (lan) => hogOf5353(lan, 1),

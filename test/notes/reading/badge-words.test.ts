@@ -9,6 +9,7 @@ import {
 } from '../../../src-main/cluster/status-sentence.ts'
 import { durabilitySentence, durabilityWords } from '../../../src-renderer/notes/badge.tsx'
 import { memberWords } from '../../../src-renderer/status/member-words.ts'
+import { englishOf } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/contract.ts'
 
 interface Held {
@@ -64,13 +65,15 @@ function said(state: State): { readonly badge: string; readonly sentence: string
   })
   return {
     badge: durabilityWords(durability),
-    sentence: sentence({
-      members: [self, ...members],
-      leaderId: isLeaderless ? null : '1',
-      pending,
-      trouble,
-      removed: removedBy === undefined ? null : { by: removedBy },
-    }),
+    sentence: englishOf(
+      sentence({
+        members: [self, ...members],
+        leaderId: isLeaderless ? null : '1',
+        pending,
+        trouble,
+        removed: removedBy === undefined ? null : { by: removedBy },
+      }),
+    ),
   }
 }
 
@@ -86,7 +89,7 @@ test.each<[string, State, string, string]>([
     'one asleep',
     { others: both(10, null) },
     'Safe (2 of 3)',
-    'All notes are safe (2 of 3). ThinkPad is asleep and will catch up later.',
+    'All notes are safe (2 of 3). ThinkPad is offline and will sync later.',
   ],
   [
     'one asleep that had it before it slept',
@@ -97,25 +100,25 @@ test.each<[string, State, string, string]>([
       ],
     },
     'On all 3 devices',
-    'All notes are on all 3 devices. ThinkPad is asleep and will catch up later.',
+    'All notes are on all 3 devices. ThinkPad is offline and will sync later.',
   ],
   [
     'an edit on its way',
     { others: both(10, 10), pending: 1 },
     'Saved here',
-    '1 edit on the way to the others; saved on this device.',
+    '1 edit is saved on this device and syncing.',
   ],
   [
     'nobody else has caught up',
     { others: both(9, 3) },
     'Saved here',
-    'All notes are saved here; Desktop and ThinkPad are catching up.',
+    'All notes are saved here. Desktop and ThinkPad are catching up.',
   ],
   [
     'a minority, with edits',
     { others: both(null, null), isLeaderless: true, pending: 3 },
     'Saved here',
-    'Desktop and ThinkPad are asleep. Your edits are kept here (3 so far) and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+    'Desktop and ThinkPad are offline. 3 edits are saved here. Syncing resumes when one of them is back.',
   ],
   [
     'a minority, of what all had before',
@@ -127,49 +130,49 @@ test.each<[string, State, string, string]>([
       isLeaderless: true,
     },
     'On all 3 devices',
-    'Desktop and ThinkPad are asleep. Your edits are kept here and will be shared when one of them wakes. If none ever will, use Recover with this copy.',
+    'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
   ],
   [
     'no leader, and a majority here',
     { others: both(10, null), isLeaderless: true },
     'Safe',
-    'ThinkPad is asleep. Your edits are kept here for a moment, until another device leads.',
+    'ThinkPad is offline. Your edits are saved here. Syncing resumes in a moment.',
   ],
   [
     'no leader, and all here',
     { others: both(10, 10), isLeaderless: true },
     'On all 3 devices',
-    'Your edits are kept here while the devices agree on who leads.',
+    'Your edits are saved here. Syncing resumes in a moment.',
   ],
   [
     'two devices, and the other sleeps',
     { others: [{ name: 'Desktop', match: null }], isLeaderless: true, pending: 1 },
     'Saved here',
-    'Desktop is asleep. Your edits are kept here (1 so far) and will be shared when it wakes. If it never will, use Recover with this copy.',
+    'Desktop is offline. 1 edit is saved here. Syncing resumes when it is back.',
   ],
   [
     'removed',
     { others: both(10, 10), removedBy: 'Desktop', pending: 2 },
     'Saved here',
-    'Desktop removed this device. Its notes stay readable here. 2 edits never reached the others.',
+    'Desktop removed this device. You can still read its notes. 2 edits were never synced to your other devices.',
   ],
   [
     'the disk is full',
     { others: both(10, 10), trouble: diskTroubles.full.message },
     'On all 3 devices',
-    'The disk of this device is full. Nothing is saved until it has space again; what is on the screen is kept in memory.',
+    'The disk is full, so changes can’t be saved. Keep Quire open and free up some space.',
   ],
   [
     'the disk cannot be written',
     { others: both(10, 10), trouble: diskTroubles['read-only'].message },
     'On all 3 devices',
-    'The disk of this device cannot be written to. Nothing is saved until it can; what is on the screen is kept in memory.',
+    'The disk is read-only, so changes can’t be saved. Keep Quire open until the disk is writable again.',
   ],
   [
     'a newer version elsewhere',
     { others: both(10, 10), trouble: outdated.message },
     'On all 3 devices',
-    'Another device runs a newer version of Quire. Update Quire on this device to see what is new; your edits are kept here meanwhile.',
+    'Another device runs a newer version of Quire. Your edits are saved here; update Quire on this device to sync again.',
   ],
 ])('%s', (_, state, badge, words) => {
   expect(said(state)).toEqual({ badge, sentence: words })
@@ -182,7 +185,7 @@ test('no state says a word that only engineers know', () => {
     { others: both(9, 3) },
   ]
   for (const state of worst) {
-    expect(said(state).sentence).not.toMatch(/quorum|term|learner|voter|commit|replica|sync/i)
+    expect(said(state).sentence).not.toMatch(/quorum|term|learner|voter|commit|replica|asleep/i)
   }
 })
 
@@ -210,17 +213,18 @@ const desktop: MemberStatus = {
 }
 
 test.each<[string, Partial<MemberStatus>, string]>([
-  ['awake and leading', { isLeader: true }, 'holds 1,204 of 1,204 · leads'],
-  ['awake and behind', { holds: 1_180 }, 'holds 1,180 of 1,204'],
-  ['awake, and nobody knows what it holds', { holds: null }, 'awake'],
-  ['asleep', { online: false }, 'asleep, last heard 1 h ago'],
-  ['asleep since before we started', { online: false, lastSeen: null }, 'asleep'],
-  ['nobody who would know is heard', { online: null, holds: null }, 'not known right now'],
-  ['a newcomer', { role: 'learner', holds: 812 }, 'catching up: 812 of 1,204'],
+  ['online and  leading', { isLeader: true }, 'Up to date · Leader'],
+  ['online and  behind', { holds: 1_180 }, 'Catching up: 1,180 of 1,204'],
+  ['online, and nobody knows what it holds', { holds: null }, 'Online'],
+  ['offline', { online: false }, 'Offline · last seen 1 h ago'],
+  ['offline since before we started', { online: false, lastSeen: null }, 'Offline'],
+  ['nobody who would know is heard', { online: null, holds: null }, 'Offline · last seen 1 h ago'],
+  ['behind a firewall', { online: false, isApart: true }, 'Blocked by a firewall'],
+  ['a newcomer', { role: 'learner', holds: 812 }, 'Catching up: 812 of 1,204'],
   [
     'a newcomer that went to sleep',
     { role: 'learner', online: false },
-    'asleep, last heard 1 h ago',
+    'Offline · last seen 1 h ago',
   ],
 ])('the line of a device that is %s', (_, part, words) => {
   expect(memberWords({ ...desktop, ...part }, 1_204, now)).toBe(words)

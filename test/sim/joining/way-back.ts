@@ -12,13 +12,16 @@ const settleMsMax = 300_000
 const maimedMsMax = 20_000
 const lookMs = 5_000
 const roundsMax = 6
+const lastResort = 'if your other devices are lost'
 
 /** Where to go on from here, as the person in front of it reads it. */
 export function waysNamed({ trouble, sentence, device }: Status): readonly Way[] {
   const words = trouble ?? sentence
   const ways: Way[] = []
-  if (words.includes('start Quire again')) ways.push('restart')
-  if (words.includes('Recover')) ways.push('recover')
+  if (words.includes('restart Quire')) ways.push('restart')
+  // Who is told to wait for devices that are lost finds Recover under Devices; the sidebar names it only after a day.
+  const isRecoverNamed = words.includes('Recover') && !words.includes(lastResort)
+  if (isRecoverNamed || words.includes('Syncing resumes when')) ways.push('recover')
   if (words.includes('new code') || device.role === 'removed') ways.push('code')
   return ways
 }
@@ -113,7 +116,7 @@ async function takeWay(
 async function areAllRejected(world: JoiningWorld): Promise<boolean> {
   for (const { device } of world.kept) {
     const status = await statusOf(world, device)
-    if (!status?.trouble?.includes('If all others are lost')) return false
+    if (!status?.trouble?.includes(lastResort)) return false
   }
   return true
 }

@@ -72,8 +72,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the port closes before a refusal is said',
     file: 'src-main/identity/pairing-window.ts',
-    from: "    talk.say({ kind: 'refused', refused: 'failed', message: joined.error",
-    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    talk.say({ kind: 'refused', refused: 'failed', message: joined.error",
+    from: "    this.#refuse(talk, 'failed'",
+    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#refuse(talk, 'failed'",
     tests,
   },
   {
