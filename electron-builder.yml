@@ -17,7 +17,10 @@ extraResources:
 directories: { output: release, buildResources: src-main/shell/resources }
 asar: true
 npmRebuild: false
+afterPack: src-main/shell/resources/after-pack.mjs
 electronFuses:
+  # Changing fuses breaks the signature, and Apple Silicon starts nothing unsigned. A certificate, if there is one, signs over this.
+  resetAdHocDarwinSignature: true
   runAsNode: false
   enableCookieEncryption: true
   enableNodeOptionsEnvironmentVariable: false
@@ -36,9 +39,9 @@ linux:
   # The menu entry is named as package.json's desktopName says: Wayland knows the app by it.
   syncDesktopName: true
   category: Office
-  synopsis: Notes that every machine of yours agrees on
+  synopsis: Markdown notes that sync between your devices
   # Shown by software centres, and by menus below the name.
-  description: Every device of yours holds all notes and keeps them the same; no cloud, no account.
+  description: Keeps your notes in sync on all your devices, with no cloud and no account.
 deb:
   # Only an installed app is found by its command's name.
   desktop:
@@ -51,8 +54,10 @@ mac:
   hardenedRuntime: true
   extendInfo:
     # Without both, macOS refuses the local network without a word.
-    NSLocalNetworkUsageDescription: Quire finds your other devices on this network and keeps your notes the same on all of them.
+    NSLocalNetworkUsageDescription: Quire finds your other devices on this network and syncs your notes with them.
     NSBonjourServices: [_quire._tcp]
+    # App Nap would delay a leader's heartbeats.
+    NSAppSleepDisabled: true
 win:
   target: nsis
 nsis:

@@ -12,7 +12,7 @@ export function autostartEntry(command: readonly string[]): string {
   return `[Desktop Entry]
 Type=Application
 Name=Quire
-Comment=Keeps your notes the same on all your devices
+Comment=Keeps your notes in sync on all your devices
 Exec=${exec}
 Icon=quire
 Terminal=false

@@ -1,4 +1,4 @@
-import { leavingDetail } from '../cluster/status-sentence.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 
@@ -12,8 +12,8 @@ export interface ClosingFacts {
   readonly others: number
   /** The global shortcut for quick notes is enabled. It works only while Quire runs. */
   readonly hasKeys: boolean
-  /** A sentence about the edits that only this device has; null if there are none. */
-  readonly unsent: string | null
+  /** Edits that no other device of the group has yet. */
+  readonly unsent: number
 }
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
@@ -26,19 +26,20 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
   const { keepsRunning, hasTray, others, unsent } = standing
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
-  if (!isKeepAsked(standing)) return unsent === null ? 'quit' : quitQuestion(unsent)
+  if (!isKeepAsked(standing)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
   const why =
     others > 0
-      ? 'Your devices exchange notes only while Quire runs.'
-      : 'The keys for a quick note work only while Quire runs.'
-  const keep = hasTray ? 'Keep running' : 'Keep running, minimised'
+      ? t('Your devices sync only while Quire is running. You can change this in Settings.')
+      : t(
+          'The quick note shortcut works only while Quire is running. You can change this in Settings.',
+        )
   return {
-    message: unsent ?? 'Keep Quire running when its window is closed?',
-    detail: `${why} ${unsent === null ? '' : `${leavingDetail} `}You can change this in the File menu.`,
+    message: unsent === 0 ? t('Keep Quire running when its window is closed?') : unsentText(unsent),
+    detail: unsent === 0 ? why : `${unsentDetail()}\n\n${why}`,
     ways: [
-      ['Quit', 'quit'],
-      ['Stay', 'stay'],
-      [keep, away],
+      [t('Quit'), 'quit'],
+      [t('Cancel'), 'stay'],
+      [hasTray ? t('Keep running') : t('Minimise and keep running'), away],
     ],
     usual: away,
     cancel: 'stay',
@@ -46,15 +47,28 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
 }
 
 /** Asked before quitting if some edits are only on this device. */
-export function quitQuestion(unsent: string): Question<'quit' | 'stay'> {
+export function quitQuestion(unsent: number): Question<'quit' | 'stay'> {
   return {
-    message: unsent,
-    detail: leavingDetail,
+    message: unsentText(unsent),
+    detail: unsentDetail(),
     ways: [
-      ['Quit', 'quit'],
-      ['Stay', 'stay'],
+      [t('Quit'), 'quit'],
+      [t('Cancel'), 'stay'],
     ],
     usual: 'quit',
     cancel: 'stay',
   }
+}
+
+function unsentText(count: number): string {
+  return t(
+    '{count, plural, one {# edit is only on this device} other {# edits are only on this device}}',
+    { count },
+  )
+}
+
+function unsentDetail(): string {
+  return t(
+    'Your edits are saved here. They will sync the next time Quire connects to another device.',
+  )
 }

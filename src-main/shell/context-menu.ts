@@ -1,4 +1,5 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { outsideAddress } from './navigation.ts'
 
 export interface ContextActs {
@@ -36,16 +37,16 @@ function spelling(
 ) {
   if (!isEditable) return []
   const { checkSpelling } = acts
-  if (checkSpelling !== null) return [{ label: 'Check spelling…', click: checkSpelling }]
+  if (checkSpelling !== null) return [{ label: t('Check spelling…'), click: checkSpelling }]
   if (misspelledWord === '') return []
   const suggestions: Items = dictionarySuggestions.map((word) => ({
     label: word,
     click: () => acts.correct(word),
   }))
-  const none: Items = [{ label: 'No suggestions', enabled: false }]
+  const none: Items = [{ label: t('No suggestions'), enabled: false }]
   return [
     ...(suggestions.length === 0 ? none : suggestions),
-    { label: 'Add to dictionary', click: () => acts.learn(misspelledWord) },
+    { label: t('Add to dictionary'), click: () => acts.learn(misspelledWord) },
   ]
 }
 
@@ -53,20 +54,20 @@ function link({ linkURL }: Params, acts: ContextActs): Items {
   const address = outsideAddress(linkURL)
   if (address === null) return []
   return [
-    { label: 'Open link', click: () => acts.openLink(address) },
-    { label: 'Copy link', click: () => acts.copy(address) },
+    { label: t('Open link'), click: () => acts.openLink(address) },
+    { label: t('Copy link'), click: () => acts.copy(address) },
   ]
 }
 
 function editing({ isEditable, selectionText, editFlags }: Params): Items {
-  const copy: Items = [{ role: 'copy', enabled: editFlags.canCopy }]
+  const copy: Items = [{ role: 'copy', label: t('Copy'), enabled: editFlags.canCopy }]
   if (!isEditable) return selectionText === '' ? [] : copy
   return [
-    { role: 'cut', enabled: editFlags.canCut },
+    { role: 'cut', label: t('Cut'), enabled: editFlags.canCut },
     ...copy,
-    { role: 'paste', enabled: editFlags.canPaste },
-    { role: 'pasteAndMatchStyle', label: 'Paste as plain text', enabled: editFlags.canPaste },
+    { role: 'paste', label: t('Paste'), enabled: editFlags.canPaste },
+    { role: 'pasteAndMatchStyle', label: t('Paste as plain text'), enabled: editFlags.canPaste },
     { type: 'separator' },
-    { role: 'selectAll' },
+    { role: 'selectAll', label: t('Select all') },
   ]
 }

@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
 import type { Device } from '../app/device/open-device.ts'
-import { leavingWords } from '../cluster/status-sentence.ts'
 import { takeInbox } from '../serve/inbox.ts'
 import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
@@ -44,6 +43,7 @@ export class DesktopApp {
   /** Quitting waits for an answer from the user or from the windows. */
   #isLeaving = false
   #ending: Promise<void> | null = null
+  #shuttingDown: Promise<void> | null = null
   #hasLeft = false
   #closeChannel: (() => Promise<void>) | null = null
 
@@ -58,9 +58,13 @@ export class DesktopApp {
       mayClose: (window) => this.#isHandedOver([window]),
       remembered: () => settings.get().windows,
       changed: (placements) => settings.change({ windows: placements }),
-      opened: ({ webContents }) => this.#preferences.offerMenu(webContents),
+      opened: (window) => {
+        this.#preferences.offerMenu(window.webContents)
+        // Windows tells each window of a shutdown; the other systems tell `powerMonitor`.
+        window.on('query-session-end', (event) => this.#shutDown(event))
+      },
       closed: (contentsId) => device.windowGone(windowName(contentsId)),
-      broken: (reason) => ports.failed(new Error(`its window cannot be shown: ${reason}`)),
+      broken: (text) => ports.failed(new Error(text)),
     })
     this.#preferences = new Preferences({
       settings,
@@ -82,14 +86,11 @@ export class DesktopApp {
     })
     device.hear((event) => {
       for (const { webContents } of this.#windows.all) tell(webContents, event)
-      if (event.name === 'status') this.#tray.say(event.event.sentence)
+      if (event.name === 'status') this.#tray.say(event.event)
     })
     powerMonitor.on('suspend', () => device.sleeping())
     powerMonitor.on('resume', () => device.woke())
-    powerMonitor.on('shutdown', (event?: Electron.Event) => {
-      event?.preventDefault() // the system then waits a few seconds for us
-      void this.#endUnasked()
-    })
+    powerMonitor.on('shutdown', (event?: Electron.Event) => this.#shutDown(event))
   }
 
   async begin(wanted: StartRequest): Promise<void> {
@@ -97,7 +98,7 @@ export class DesktopApp {
     await this.#openFirst(wanted)
     if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
     // The device may still be reading its log; a window shows the list meanwhile.
-    this.#tray.say((await device.status()).sentence)
+    this.#tray.say(await device.status())
     await takeInbox(notes, device)
   }
 
@@ -130,17 +131,19 @@ export class DesktopApp {
   async #leave({ isAgreed }: { readonly isAgreed: boolean }): Promise<void> {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
-    const unsent = isAgreed ? null : (await this.#standing()).unsent
-    const answer = unsent === null ? 'quit' : await ask(quitQuestion(unsent), this.#windows.front)
+    const unsent = isAgreed ? 0 : (await this.#standing()).unsent
+    const answer = unsent === 0 ? 'quit' : await ask(quitQuestion(unsent), this.#windows.front)
     if (answer === 'quit' && (await this.#isHandedOver(this.#windows.all))) await this.#end()
     this.#isLeaving = false
   }
 
   /** During system shutdown the user cannot be asked. Pages get `shutdownMsMax` to flush their edits. */
-  async #endUnasked(): Promise<void> {
-    const handedOver = this.#handingOver.of(this.#windows.all)
-    await Promise.race([handedOver, wait(shutdownMsMax, null, { ref: false })])
-    await this.#end()
+  #shutDown(event?: Electron.Event): void {
+    event?.preventDefault() // the system then waits a few seconds for us
+    this.#shuttingDown ??= Promise.race([
+      this.#handingOver.of(this.#windows.all),
+      wait(shutdownMsMax, null, { ref: false }),
+    ]).then(() => this.#end())
   }
 
   /** Flushes the windows' edits. False: some are still unsaved and the user chose to stay. */
@@ -176,10 +179,10 @@ export class DesktopApp {
     await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
   }
 
-  async #standing(): Promise<{ readonly others: number; readonly unsent: string | null }> {
+  async #standing(): Promise<{ readonly others: number; readonly unsent: number }> {
     const { outbox, members } = await this.#ports.device.status()
     const here = members.filter(({ removed }) => !removed).length
-    return { others: here - 1, unsent: leavingWords(outbox.pending, here) }
+    return { others: here - 1, unsent: here > 1 ? outbox.pending : 0 }
   }
 
   async #mayCloseLast(window: BrowserWindow): Promise<boolean> {

@@ -9,6 +9,7 @@ import { app, dialog, shell } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { outsideFileShape } from '../../src-shared/ipc/shapes.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
@@ -20,7 +21,7 @@ export async function saveFile(
 ): Promise<Outcome<string | null, Refusal>> {
   const { hash, name } = outsideFileShape.parse(asked)
   const opened = await files.content(hash)
-  if (opened === null) return notHere
+  if (opened === null) return notHere()
   const defaultPath = join(app.getPath('downloads'), portableFileName(name))
   const { canceled, filePath } = await dialog.showSaveDialog({ defaultPath })
   return canceled || filePath === '' ? ok(null) : writeWhole(filePath, bytesOf(opened))
@@ -37,10 +38,13 @@ export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<
   const { hash, name } = outsideFileShape.parse(asked)
   const plain = portableFileName(name)
   if (!mayBeOpened(plain)) {
-    return fail({ kind: 'malformed', message: 'Files of this kind are saved, not opened.' })
+    return fail({
+      kind: 'malformed',
+      message: t('Quire doesn’t open this type of file. Save it instead.'),
+    })
   }
   const opened = await files.content(hash)
-  if (opened === null) return notHere
+  if (opened === null) return notHere()
   if (openedFolders.length === 0) app.once('quit', () => openedFolders.forEach(removeLeft))
   const folder = await mkdtemp(join(app.getPath('temp'), 'quire-'))
   openedFolders.push(folder)
@@ -65,7 +69,10 @@ export async function writeWhole(
   } catch (error) {
     await rm(part, { force: true }).catch(() => undefined)
     const why = error instanceof Error ? error.message : String(error)
-    return fail({ kind: 'not-written', message: `The file could not be written: ${why}` })
+    return fail({
+      kind: 'not-written',
+      message: t('Couldn’t save the file: {reason}', { reason: why }),
+    })
   }
 }
 
@@ -82,7 +89,6 @@ function removeLeft(folder: string): void {
   }
 }
 
-const notHere = fail<Refusal>({
-  kind: 'no-such-file',
-  message: 'This file is not on this device yet.',
-})
+function notHere(): Outcome<never, Refusal> {
+  return fail({ kind: 'no-such-file', message: t('This file isn’t on this device yet.') })
+}

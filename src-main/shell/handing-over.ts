@@ -1,4 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { leavingChannel } from './channels.ts'
 import type { Question } from './question.ts'
@@ -6,7 +7,7 @@ import type { Question } from './question.ts'
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
 export const answerMsMax = 5_000
 
-const stuck: Unconfirmed = { notes: 1, why: 'The window does not answer.' }
+const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
 
 /** Asks pages to flush their edits before they close, and collects what is still not durable. */
 export class HandingOver {
@@ -31,7 +32,7 @@ export class HandingOver {
     const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
     if (isEmpty) return Promise.resolve(null)
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.left(contents.id, stuck), answerMsMax)
+      const timer = setTimeout(() => this.left(contents.id, stuck()), answerMsMax)
       this.#waiting.set(contents.id, (unconfirmed) => {
         clearTimeout(timer)
         this.#waiting.delete(contents.id)
@@ -46,7 +47,7 @@ export class HandingOver {
 export function parseUnconfirmed(value: unknown): Unconfirmed {
   if (value === null) return null
   const { notes, why } = Object(value) as Record<string, unknown>
-  if (typeof notes !== 'number' || typeof why !== 'string') return stuck
+  if (typeof notes !== 'number' || typeof why !== 'string') return stuck()
   return { notes, why: why.slice(0, 500) }
 }
 
@@ -55,15 +56,16 @@ export function lossQuestion({
   notes,
   why,
 }: NonNullable<Unconfirmed>): Question<'wait' | 'lose' | 'stay'> {
-  const what = notes === 1 ? 'A note is not saved yet' : `${notes} notes are not saved yet`
   return {
     type: 'warning',
-    message: what,
-    detail: `${why}\n\nWhat was typed last would be lost. Wait until it is saved, or stay and copy it elsewhere.`,
+    message: t('{count, plural, one {A note isn’t saved yet} other {# notes aren’t saved yet}}', {
+      count: notes,
+    }),
+    detail: `${why}\n\n${t('If you close now, your latest changes will be lost. Wait until they are saved, or cancel and copy them somewhere else.')}`,
     ways: [
-      ['Wait', 'wait'],
-      ['Lose it', 'lose'],
-      ['Stay', 'stay'],
+      [t('Wait'), 'wait'],
+      [t('Discard changes'), 'lose'],
+      [t('Cancel'), 'stay'],
     ],
     usual: 'wait',
     cancel: 'stay',

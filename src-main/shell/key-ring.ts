@@ -13,7 +13,7 @@ const name = 'system-key-ring'
 const knownToAll = 'v10'
 
 export const keyLiesOpen =
-  'This system has no key ring, so the key of this device lies in a file that only your user can read. Whoever copies that file can pass for this device. With GNOME Keyring or KWallet set up, Quire keeps the key there from its next start.'
+  'Quire can’t use the system’s keyring, so this device’s key is stored in a file that only your account can read. Quire moves it to the keyring once one is available.'
 
 /**
  * Uses the system's key ring if there is a real one. On Linux only the ciphertext shows that: neither the desktop's name nor
@@ -33,9 +33,11 @@ export async function keyRing(storage: SafeStorage, platform: string): Promise<K
 async function seals(storage: SafeStorage, platform: string): Promise<boolean> {
   try {
     if (!(await storage.isAsyncEncryptionAvailable())) return false
-    if (platform !== 'linux') return true
+    // "Available" only means that the app is ready. Encrypting shows whether the system gave out a key.
     const probe = await storage.encryptStringAsync('probe')
-    return probe.subarray(0, knownToAll.length).toString('latin1') !== knownToAll
+    return (
+      platform !== 'linux' || probe.subarray(0, knownToAll.length).toString('latin1') !== knownToAll
+    )
   } catch {
     return false // access denied counts as no key ring
   }

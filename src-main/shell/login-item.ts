@@ -12,7 +12,7 @@ function autostartFile(): string {
 }
 
 export function opensAtLogin(platform: string): boolean {
-  if (platform !== 'linux') return app.getLoginItemSettings({ args: loginArgs() }).openAtLogin
+  if (platform !== 'linux') return app.getLoginItemSettings({ args: ownArguments() }).openAtLogin
   const file = autostartFile()
   if (!existsSync(file)) return false
   const entry = readFileSync(file, 'utf8')
@@ -22,7 +22,7 @@ export function opensAtLogin(platform: string): boolean {
 /** Throws when the folder cannot be written. */
 export function openAtLogin(platform: string, on: boolean): void {
   if (platform !== 'linux') {
-    return app.setLoginItemSettings({ openAtLogin: on, args: loginArgs() })
+    return app.setLoginItemSettings({ openAtLogin: on, args: ownArguments() })
   }
   const file = autostartFile()
   if (!on) return rmSync(file, { force: true })
@@ -35,11 +35,6 @@ export function isOpenedAtLogin(platform: string): boolean {
   return platform === 'darwin' && app.getLoginItemSettings().wasOpenedAtLogin
 }
 
-/** Windows joins the arguments into one command line without quoting them. */
-function loginArgs(): string[] {
-  return ownArguments().map((each) => (/\s/.test(each) ? `"${each}"` : each))
-}
-
 /** An update changes the path of an AppImage, so the entry would point to a missing file. */
 export function isLoginItemStale(platform: string): boolean {
   if (platform !== 'linux' || !app.isPackaged || !opensAtLogin(platform)) return false
@@ -50,8 +45,11 @@ function ownEntry(): string {
   return autostartEntry([ownProgram(), ...ownArguments()])
 }
 
-/** Includes the project folder when run from source, and the current options, so that `--data-dir` also applies at login. */
-function ownArguments(): readonly string[] {
+/**
+ * Includes the project folder when run from source, and the current options, so that `--data-dir` also applies at login. Not
+ * quoted: on Windows Electron does that, whatever its manual says (electron/electron#50016).
+ */
+function ownArguments(): string[] {
   const project = process.defaultApp ? [app.getAppPath()] : []
   const given = givenOptions(process.argv.slice(1 + project.length), process.cwd())
   return [...project, ...given, backgroundFlag]

@@ -1,40 +1,47 @@
 /** Entry point of the desktop app: chooses folders, takes the single-instance lock and handles Electron's app events. */
+
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { app, dialog } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { noteScheme } from '../../src-shared/ipc/note-link.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { addFromTerminal } from '../serve/inbox.ts'
 import type { ServeOptions } from '../serve/options.ts'
 import { deviceOptions, textToAdd, wantedBy } from './arguments.ts'
-import { appId } from './channels.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
 import { applyLanguage } from './language.ts'
 import { ownProgram } from './own-program.ts'
 import { registerScheme } from './pages.ts'
+import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
 import { askWay, openWithWays } from './starting.ts'
 
-process.umask(0o077)
 const args = process.argv.slice(process.defaultApp ? 2 : 1)
 const text = textToAdd(args)
 // npm runs scripts in the project folder; INIT_CWD is the user's working directory.
 const from = process.env.INIT_CWD ?? process.cwd()
 const options = deviceOptions(args, { from, dataDir: app.getPath('userData') })
 
+// Without this listener Electron would quit. Whether to quit is decided before the last window closes.
+app.on('window-all-closed', () => undefined)
+
 if (!options.ok) {
-  dialog.showErrorBox('Quire cannot start', options.error)
+  await applyLanguage('system')
+  dialog.showErrorBox(t('Quire couldn’t start'), options.error)
   app.exit(2)
 } else {
   const { dataDir } = options.value
   const profile = `${dataDir}-window`
   const prepared = settleProfile(profile)
   if (text !== null) void add(dataDir, text)
-  else if (!prepared.ok) void stop(prepared.error, { notes: dataDir, isStarting: true })
-  else if (app.requestSingleInstanceLock()) run(options.value, new SettingsFile(profile))
+  else if (!prepared.ok) {
+    void applyLanguage('system').then(() =>
+      stop(prepared.error, { notes: dataDir, isStarting: true }),
+    )
+  } else if (app.requestSingleInstanceLock()) run(options.value, new SettingsFile(profile))
   else app.quit() // the running instance gets our arguments through 'second-instance'
 }
 
@@ -60,7 +67,7 @@ async function add(notes: string, given: string): Promise<void> {
     process[added.ok ? 'stdout' : 'stderr'].write(`${added.ok ? added.value : added.error}\n`)
     app.exit(added.ok ? 0 : 1)
   } catch (error) {
-    process.stderr.write(`The text could not be read: ${error}\n`)
+    process.stderr.write(`Couldn’t read the text: ${error}\n`)
     app.exit(1)
   }
 }
@@ -134,16 +141,7 @@ function run(options: ServeOptions, settings: SettingsFile): void {
   // By default Electron only prints a warning, which the user does not see.
   process.on('unhandledRejection', failed)
   registerScheme()
-  if (process.platform === 'win32') {
-    // The taskbar identifies the app by the id in the installer's shortcut.
-    app.setAppUserModelId(appId)
-    // On other platforms the package registers the link scheme.
-    if (app.isPackaged) app.setAsDefaultProtocolClient(noteScheme)
-  }
-  // Wayland needs this feature for global shortcuts (Electron's page on globalShortcut).
-  if (process.env.WAYLAND_DISPLAY) {
-    app.commandLine.appendSwitch('enable-features', 'GlobalShortcutsPortal')
-  }
+  preparePlatform()
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
   const want = async (argv: readonly string[]): Promise<void> => {
@@ -158,8 +156,6 @@ function run(options: ServeOptions, settings: SettingsFile): void {
     void want([...own, address])
   })
   app.on('activate', () => void want(own))
-  // Without this listener Electron would quit. Whether to quit was decided before the last window closed.
-  app.on('window-all-closed', () => undefined)
   app.on('before-quit', (event) => {
     if (desktop !== null && !hasFailed && !desktop.mayQuit()) event.preventDefault()
   })

@@ -18,7 +18,8 @@ async function save(
   ending: string,
   make: () => Promise<Uint8Array>,
 ): Promise<Saved> {
-  if (typeof title !== 'string') return fail({ kind: 'malformed', message: 'A title is text.' })
+  if (typeof title !== 'string')
+    return fail({ kind: 'malformed', message: 'title: expected a string' })
   const { canceled, filePath } = await dialog.showSaveDialog({
     defaultPath: join(app.getPath('documents'), portableFileName(`${title}.${ending}`)),
     filters: [{ name: ending.toUpperCase(), extensions: [ending] }],
@@ -30,7 +31,8 @@ async function save(
 }
 
 export async function saveHtml(title: unknown, html: unknown): Promise<Saved> {
-  if (typeof html !== 'string') return fail({ kind: 'malformed', message: 'A page is text.' })
+  if (typeof html !== 'string')
+    return fail({ kind: 'malformed', message: 'html: expected a string' })
   return save(title, 'html', async () => Buffer.from(html))
 }
 

@@ -1,6 +1,7 @@
 import { shell } from 'electron'
+import { t } from '../../src-shared/i18n/translate.ts'
 import { outsideAddress } from './navigation.ts'
-import { ask, type Question } from './question.ts'
+import { ask, notice, type Question } from './question.ts'
 
 /** Hands an address to the system's browser or mail program. */
 export async function openOutside(text: unknown): Promise<void> {
@@ -15,13 +16,6 @@ export async function openPath(path: string): Promise<void> {
   if (why !== '') await ask(notOpened(path, why))
 }
 
-function notOpened(what: string, why: string): Question<'fine'> {
-  return {
-    type: 'info',
-    message: 'No program of this system opened it',
-    detail: `${what}\n\n${why}`,
-    ways: [['OK', 'fine']],
-    usual: 'fine',
-    cancel: 'fine',
-  }
+function notOpened(what: string, why: string): Question<'ok'> {
+  return notice(t('Couldn’t find an app to open this'), `${what}\n\n${why}`)
 }

@@ -21,7 +21,7 @@ export function registerScheme(): void {
   ])
 }
 
-/** Installs the scheme handlers and denies all permissions except clipboard writes. Call after the app is ready. */
+/** Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. */
 export function prepareSession(assets: string, files: FileApi): void {
   protocol.handle(fileScheme, async (request) => {
     const answer = await shownFile(files, request)
@@ -37,17 +37,17 @@ export function prepareSession(assets: string, files: FileApi): void {
   })
   const pages = session.defaultSession
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
-    decide(permission === copying && requestingUrl.startsWith(`${windowOrigin}/`)),
+    decide(permitted.includes(permission) && requestingUrl.startsWith(`${windowOrigin}/`)),
   )
   pages.setPermissionCheckHandler(
     (_contents, permission, origin) =>
-      permission === copying && origin.replace(/\/$/, '') === windowOrigin,
+      permitted.includes(permission) && origin.replace(/\/$/, '') === windowOrigin,
   )
   pages.setDevicePermissionHandler(() => false)
 }
 
-/** Chromium's name for `navigator.clipboard.writeText`. */
-const copying = 'clipboard-sanitized-write'
+/** For `navigator.clipboard.writeText`, and for a video's full-screen button. */
+const permitted: readonly string[] = ['clipboard-sanitized-write', 'fullscreen']
 
 function page(file: string): Response {
   const nonce = randomBytes(16).toString('base64')
@@ -69,6 +69,12 @@ export function checkSpelling(platform: string, isAgreed: boolean): void {
   if (platform === 'darwin') return
   const pages = session.defaultSession
   pages.setSpellCheckerDictionaryDownloadURL(isAgreed ? dictionaries : noDictionaries)
+  if (isAgreed) {
+    // Chromium loads dictionaries when the list of languages changes, not when checking is enabled.
+    const languages = pages.getSpellCheckerLanguages()
+    pages.setSpellCheckerLanguages([])
+    pages.setSpellCheckerLanguages(languages)
+  }
   pages.setSpellCheckerEnabled(isAgreed)
 }
 

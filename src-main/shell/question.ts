@@ -1,4 +1,10 @@
-import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
+import {
+  app,
+  BrowserWindow,
+  dialog,
+  type MessageBoxOptions,
+  type MessageBoxReturnValue,
+} from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
 
 /** A message box whose answers are names instead of button indices. */
@@ -37,10 +43,32 @@ export async function ask<Answer extends string>(
     noLink: true,
     ...(signal === undefined ? {} : { signal }),
   }
-  // A dialog attached to a hidden or minimised window would be hidden too.
-  const { response } =
-    window?.isVisible() && !window.isMinimized()
-      ? await dialog.showMessageBox(window, options)
-      : await dialog.showMessageBox(options)
+  const { response } = await showMessageBox(options, window ?? null)
   return ways[response]?.[1] ?? cancel
 }
+
+async function showMessageBox(
+  options: MessageBoxOptions,
+  window: BrowserWindow | null,
+): Promise<MessageBoxReturnValue> {
+  // A dialog attached to a hidden or minimised window would be hidden too.
+  if (window?.isVisible() && !window.isMinimized()) return dialog.showMessageBox(window, options)
+  if (process.platform !== 'darwin') return dialog.showMessageBox(options)
+  // On macOS a dialog without a parent blocks the event loop, and with it the device.
+  const parent = new BrowserWindow(dialogParent)
+  app.focus({ steal: true })
+  try {
+    return await dialog.showMessageBox(parent, options)
+  } finally {
+    parent.destroy()
+  }
+}
+
+const dialogParent = {
+  width: 400,
+  height: 360,
+  title: 'Quire',
+  resizable: false,
+  minimizable: false,
+  closable: false,
+} as const

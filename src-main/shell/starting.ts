@@ -10,8 +10,8 @@ import { openKeyQuestion, refusalQuestion, type Way } from './problem.ts'
 import { ask, type Question } from './question.ts'
 
 /**
- * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). Once `early` was called (see
- * `DeviceOptions`), a retry needs a new process ('again'), because a window is already bound to the failed device.
+ * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
+ * process, because Electron asks the key ring only once, or because a window is already bound to the failed device (`early`).
  */
 export async function openWithWays(
   options: ServeOptions,
@@ -23,9 +23,12 @@ export async function openWithWays(
     const { vault, caution } = await keyRing(safeStorage, process.platform)
     const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
     if (liesOpen && !settings.get().isOpenKeyAgreed) {
-      const way = await askWay(openKeyQuestion, { notes: dataDir, details: caution })
+      const way = await askWay(openKeyQuestion(process.platform), {
+        notes: dataDir,
+        details: caution,
+      })
       if (way === 'quit') return null
-      if (way === 'again') continue
+      if (way === 'again') return 'again'
       settings.change({ isOpenKeyAgreed: true })
     }
     let isShown = false
@@ -47,12 +50,12 @@ export async function openWithWays(
     })
     if (opened.ok) return opened.value
     const { kind, message } = opened.error
-    const way = await askWay(refusalQuestion(opened.error), {
+    const way = await askWay(refusalQuestion(opened.error, process.platform), {
       notes: dataDir,
       details: `${kind}: ${message}`,
     })
     if (way === 'quit') return null
-    if (isShown) return 'again'
+    if (isShown || (kind === 'locked' && way === 'again')) return 'again'
     isKeyLost = way === 'new-key'
   }
 }

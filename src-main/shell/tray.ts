@@ -1,7 +1,9 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
+import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
+import type { Status } from '../../src-shared/ipc/contract.ts'
 
 export interface TrayActs {
   open(): void
@@ -24,7 +26,7 @@ export function trayTemplate(sentence: string, acts: TrayActs): MenuItemConstruc
 export class TrayIcon {
   readonly #tray: Tray
   readonly #acts: TrayActs
-  #sentence: string | null = null
+  #status: Status | null = null
 
   constructor(built: string, platform: string, acts: TrayActs) {
     const file = platform === 'darwin' ? 'trayTemplate.png' : 'tray.png'
@@ -35,16 +37,17 @@ export class TrayIcon {
     if (platform !== 'darwin') this.#tray.on('click', () => acts.open())
   }
 
-  say(sentence: string): void {
-    if (sentence === this.#sentence) return
-    this.#sentence = sentence
-    this.redraw()
+  say(status: Status): void {
+    const isChanged = status.sentence !== this.#status?.sentence
+    this.#status = status
+    if (isChanged) this.redraw()
   }
 
   /** Linux shows a changed menu only when it is set again. */
   redraw(): void {
-    if (this.#sentence === null || this.#tray.isDestroyed()) return
-    this.#tray.setContextMenu(Menu.buildFromTemplate(trayTemplate(this.#sentence, this.#acts)))
+    if (this.#status === null || this.#tray.isDestroyed()) return
+    const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#acts)
+    this.#tray.setContextMenu(Menu.buildFromTemplate(template))
   }
 
   remove(): void {

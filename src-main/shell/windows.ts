@@ -1,5 +1,6 @@
 import { BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import { commandChannel } from './channels.ts'
 import { addressOf, mayNavigate, noteAt, quickNoteAddress } from './navigation.ts'
@@ -20,7 +21,7 @@ export interface WindowsPorts {
   opened(window: BrowserWindow): void
   closed(contentsId: number): void
   /** A page failed to load, or keeps crashing. */
-  broken(reason: string): void
+  broken(text: string): void
 }
 
 /** A page that crashes more than `deathsMax` times within `deathsWithinMs` is not reloaded again. */
@@ -161,11 +162,7 @@ export class Windows {
     this.#all.add(window)
     fence(window)
     this.#reopenAfterDeath(window)
-    window.once('ready-to-show', () => {
-      if (!isMinimised) return window.show()
-      window.showInactive() // a window must be shown before it can be minimised
-      window.minimize()
-    })
+    showWhenLoaded(window, isMinimised)
     window.on('close', (event) => {
       this.#remember()
       if (this.#closing.has(window)) return
@@ -183,7 +180,9 @@ export class Windows {
     window.loadURL(address).catch((error: Error) => {
       // Closing the window or opening a note also aborts a load; that is not a failure.
       const isReplaced = error.message.includes('ERR_ABORTED')
-      if (!isReplaced && !window.isDestroyed()) this.#ports.broken(error.message)
+      if (!isReplaced && !window.isDestroyed()) {
+        this.#ports.broken(t('The window couldn’t load ({reason}).', { reason: error.message }))
+      }
     })
     return window
   }
@@ -215,10 +214,25 @@ export class Windows {
       const now = performance.now()
       deaths.push(now)
       const recent = deaths.filter((at) => now - at < deathsWithinMs)
-      if (recent.length > deathsMax) this.#ports.broken(`it ended again and again (${reason})`)
+      if (recent.length > deathsMax)
+        this.#ports.broken(t('The window keeps crashing ({reason}).', { reason }))
       else window.webContents.reload()
     })
   }
+}
+
+/** Under Wayland `ready-to-show` may never come (electron/electron#48859), so the end of loading counts too. */
+function showWhenLoaded(window: BrowserWindow, isMinimised: boolean): void {
+  let isShown = false
+  const show = (): void => {
+    if (isShown || window.isDestroyed()) return
+    isShown = true
+    if (!isMinimised) return window.show()
+    window.showInactive() // a window must be shown before it can be minimised
+    window.minimize()
+  }
+  window.once('ready-to-show', show)
+  window.webContents.once('did-finish-load', show)
 }
 
 function placementOf(window: BrowserWindow): Placement {

@@ -6,9 +6,9 @@ const usual: ClosingFacts = {
   hasTray: true,
   hasKeys: false,
   others: 1,
-  unsent: null,
+  unsent: 0,
 }
-const unsent = '1 edit is only on this device.'
+const unsent = 1
 
 function answers(standing: Partial<ClosingFacts>): string | readonly string[] {
   const closing = closingOf({ ...usual, ...standing })

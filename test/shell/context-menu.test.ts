@@ -38,7 +38,7 @@ test('a misspelled word is corrected or learnt, and the text around it cut, copi
   const { names, click, did } = menu(word)
   expect(names).toEqual([
     ...['hello', 'help', 'Add to dictionary', 'separator'],
-    ...['cut', 'copy', 'paste', 'Paste as plain text', 'separator', 'selectAll'],
+    ...['Cut', 'Copy', 'Paste', 'Paste as plain text', 'separator', 'Select all'],
   ])
   click('hello')
   click('Add to dictionary')
@@ -62,5 +62,5 @@ test('a link is opened or copied when it leads outside, and nowhere else', () =>
     expect(menu({ linkURL }).names).toEqual([])
   }
   expect(menu({}).names).toEqual([])
-  expect(menu({ selectionText: 'words' }).names).toEqual(['copy'])
+  expect(menu({ selectionText: 'words' }).names).toEqual(['Copy'])
 })

@@ -137,6 +137,7 @@ test('details are copied, spelling is checked after a yes, and the tray says how
   })
   expect(await shell.answer('Download')).toContain('dictionaries')
   await shell.until('it is on', ({ stand }) => stand.spelling.enabled)
+  expect(await shell.run(({ stand }) => stand.spelling.loaded)).toEqual(['en-GB'])
 
   const tray = await shell.run(({ stand }) => stand.menus.tray?.items[0]?.label)
   expect(tray).toMatch(/saved|safe|device|note/i)
@@ -159,7 +160,7 @@ test('who closes a window whose words are not on the disk yet is told, and can w
     )
   await hold(2)
   await shell.run(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close())
-  expect(await shell.answer('Stay')).toBe('2 notes are not saved yet')
+  expect(await shell.answer('Cancel')).toBe('2 notes aren’t saved yet')
   expect(await shell.run(({ BrowserWindow }) => BrowserWindow.getAllWindows().length)).toBe(1)
   await shell.run(({ app }) => app.quit())
   await shell.until('it is asked again', ({ stand }) => stand.dialogs.length === 1)

@@ -76,9 +76,13 @@ test('a key ring that is gone always leaves a way in, and no note behind', async
   }
   // Without one nothing is written before the person has agreed.
   const none = machine.start([], { ring: null })
-  expect(await none.answer('Quit')).toBe('Keep the key of this device in a file?')
+  expect(await none.answer('Quit')).toBe('Store this device’s key in a file?')
   expect(await none.ended).toBe(0)
   expect(existsSync(join(machine.notes, 'identity/identity.json'))).toBe(false)
+
+  const retried = machine.start([], { ring: null })
+  await retried.answer('Try again')
+  expect(await retried.output).toMatch(/^again: /)
 
   const first = machine.start([], { ring: 1 })
   await first.opened()
@@ -86,14 +90,20 @@ test('a key ring that is gone always leaves a way in, and no note behind', async
   await quit(first)
   expect(vault()).toBe('system-key-ring')
 
+  // Unlocking helps only a new process, so "Try again" starts one.
+  const locked = machine.start([], { ring: null })
+  await locked.until('the dialog', ({ stand }) => stand.dialogs.length === 1)
+  await locked.run(({ stand }) => Object.assign(stand, { ring: 1 }).ring)
+  expect(await locked.answer('Try again')).toBe('This device’s key is locked')
+  expect(await locked.output).toMatch(/^again: /)
+
   const without = machine.start([], { ring: null })
-  expect(await without.answer('Try again')).toBe('The key of this device is locked')
-  await without.answer('Go on with a new key')
-  await without.answer('Keep it in a file')
+  await without.answer('Create a new key')
+  await without.answer('Store in a file')
   await without.opened()
   await textInEditor(without, 'kept through it all')
   await without.until('the caution', ({ stand }) =>
-    stand.pages[0]?.getByText('This system has no key ring').isVisible(),
+    stand.pages[0]?.getByText('can’t use the system’s keyring').isVisible(),
   )
   await quit(without)
   expect(vault()).toBe('file')
@@ -106,8 +116,8 @@ test('a key ring that is gone always leaves a way in, and no note behind', async
 
 test('an error during the start is said, with a way to look into it, and holds nothing', async () => {
   const broken = machine.start([], { ring: 1, refuses: 'tray' })
-  expect(await broken.answer('Copy details')).toBe('Quire cannot start')
-  await broken.answer('Open the folder')
+  expect(await broken.answer('Copy details')).toBe('Quire couldn’t start')
+  await broken.answer('Open data folder')
   const { copied, opened } = await broken.run(({ stand }) => ({
     copied: stand.copied,
     opened: stand.opened,

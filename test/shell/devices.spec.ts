@@ -78,13 +78,13 @@ test('who closes the last window while something is only here can stay, and the 
     }),
   )
   await close()
-  expect(await shell.answer('Stay')).toMatch(/only on this device/)
+  expect(await shell.answer('Cancel')).toMatch(/only on this device/)
   const text = await shell.run(({ stand }) => stand.pages[0]?.locator('.cm-content').innerText())
   expect(text).toContain('only on this device')
 
   // No tray shows the way back here: the window stays where it can be seen.
   await close()
-  await shell.answer('Keep running, minimised')
+  await shell.answer('Minimise and keep running')
   await shell.until('it is minimised', ({ BrowserWindow }) =>
     BrowserWindow.getAllWindows()[0]?.isMinimized(),
   )

@@ -43,6 +43,9 @@ test('a picture is shown; a document is saved, and opened as a copy that cannot 
     stand.log.find((line) => line.startsWith('saved as '))?.slice('saved as '.length),
   )
   await expect.poll(() => readFileSync(saved, 'utf8')).toBe('%PDF-1.7 any')
+  // The copy is the user's own file, with the usual permissions; the notes stay private.
+  expect(statSync(saved).mode & 0o777).toBe(0o666 & ~process.umask())
+  expect(statSync(machine.notes).mode & 0o777).toBe(0o700)
   // A program is only saved.
   expect(
     await shell.run(({ stand }) =>

@@ -26,7 +26,7 @@ class PaperRing implements Storage {
   }
 
   async isAsyncEncryptionAvailable(): Promise<boolean> {
-    return !this.isRefused
+    return true // as in Electron, whether or not the system gives out a key
   }
 
   async encryptStringAsync(plain: string): Promise<Buffer> {
@@ -57,7 +57,7 @@ test('a key ring seals, and opens what it sealed', async () => {
 test('a password that everybody knows is no key ring, and that is said', async () => {
   const { vault, caution } = await ringOf(new PaperRing(false))
   expect(vault.name).toBe(fileVault.name)
-  expect(caution).toContain('only your user can read')
+  expect(caution).toContain('only your account can read')
 })
 
 test('elsewhere than on Linux there is one ring, whatever it seals with', async () => {

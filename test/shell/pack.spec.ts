@@ -109,6 +109,7 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
   for (const name of ['Quire', 'react', '@codemirror/state', '@fontsource-variable/inter', 'ws']) {
     expect(licences).toMatch(new RegExp(`^${name}( \\d|$)`, 'm'))
   }
+  expect(existsSync(join(resources, 'icon.png'))).toBe(true)
   const packed = listPackage(join(resources, 'app.asar'), { isPack: false })
   expect(packed).toEqual(
     expect.arrayContaining([

@@ -98,7 +98,7 @@ test('started at login where no tray is shown, the window waits minimised; a que
     }),
   )
   await shell.run(({ stand }) => stand.choose('tray', 'Quit Quire'))
-  expect(await shell.answer('Lose it')).toBe('A note is not saved yet')
+  expect(await shell.answer('Discard changes')).toBe('A note isn’t saved yet')
   expect(await shell.ended).toBe(0)
 })
 
@@ -142,7 +142,7 @@ test('every failure is said: a folder that cannot be made, and an error that nob
   const file = join(machine.home, 'file')
   writeFileSync(file, '')
   const refused = machine.start(['--data-dir', join(file, 'notes')])
-  expect(await refused.answer('Quit')).toBe('Quire cannot start')
+  expect(await refused.answer('Quit')).toBe('Quire couldn’t start')
   expect(await refused.ended).toBe(1)
 
   const shell = machine.start()
@@ -150,7 +150,7 @@ test('every failure is said: a folder that cannot be made, and an error that nob
   await shell.run(() => void Promise.reject(new Error('nobody awaits it')))
   await shell.answer('Copy details')
   expect(await shell.run(({ stand }) => stand.copied[0])).toContain('nobody awaits it')
-  expect(await shell.answer('Quit')).toBe('Quire had to stop')
+  expect(await shell.answer('Quit')).toBe('Something went wrong')
   expect(await shell.ended).toBe(1)
 })
 
@@ -166,7 +166,7 @@ test('a page that dies again and again is given up, and that is said', async () 
     })
   await expect.poll(isAsked, { timeout: 0, intervals: [200] }).toBe(true)
   const detail = await shell.run(({ stand }) => stand.dialogs[0]?.detail)
-  expect(detail).toContain('it ended again and again')
-  expect(await shell.answer('Quit')).toBe('Quire had to stop')
+  expect(detail).toContain('keeps crashing')
+  expect(await shell.answer('Quit')).toBe('Something went wrong')
   expect(await shell.ended).toBe(1)
 })

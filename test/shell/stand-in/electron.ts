@@ -69,6 +69,14 @@ export const session = {
     setDevicePermissionHandler: () => undefined,
     setSpellCheckerEnabled: (enabled: boolean) => Object.assign(stand.spelling, { enabled }),
     setSpellCheckerDictionaryDownloadURL: (from: string) => Object.assign(stand.spelling, { from }),
+    getSpellCheckerLanguages: () => [...stand.spelling.languages],
+    /** Only a change of this list makes Chromium load dictionaries. */
+    setSpellCheckerLanguages: (languages: string[]) => {
+      const { spelling } = stand
+      if (languages.join() === spelling.languages.join()) return
+      spelling.languages = languages
+      spelling.loaded = spelling.from.includes('.invalid') ? [] : languages
+    },
     listWordsInSpellCheckerDictionary: async () => [...stand.spelling.words],
     removeWordFromSpellCheckerDictionary: (word: string) => {
       stand.spelling.words.splice(stand.spelling.words.indexOf(word), 1)
@@ -97,17 +105,20 @@ function showMessageBox(...given: readonly unknown[]): Promise<{ response: numbe
     return new Promise(() => undefined)
   }
   stand.asked.push(options)
+  stand.isBlocked = parent === undefined && process.platform === 'darwin'
   return new Promise((resolve) => {
     const press = (label: string): void => {
       const response = options.buttons?.indexOf(label) ?? -1
       if (response === -1) throw new Error(`no button ${label}: ${options.buttons?.join(', ')}`)
       stand.dialogs.splice(stand.dialogs.indexOf(open), 1)
+      stand.isBlocked = false
       resolve({ response })
     }
     const open = { ...options, press }
     stand.dialogs.push(open)
     options.signal?.addEventListener('abort', () => {
-      if (stand.dialogs.includes(open)) press(options.buttons?.[options.cancelId ?? 0] ?? '')
+      if (stand.dialogs.includes(open) && !stand.isBlocked)
+        press(options.buttons?.[options.cancelId ?? 0] ?? '')
     })
   })
 }
@@ -187,6 +198,10 @@ const open = async (what: string): Promise<string> => {
   return ''
 }
 export const shell = { openExternal: open, openPath: open }
+export const systemPreferences = {
+  setUserDefault: (key: string, _type: string, value: unknown) =>
+    void stand.userDefaults.set(key, value),
+}
 export const powerMonitor = new EventEmitter()
 export const screen = {
   getAllDisplays: () => {
@@ -195,15 +210,23 @@ export const screen = {
   },
 }
 
-// As in Electron's safeStorage on Linux: something always seals. v11 is a secret service's key, v10 one that everybody knows.
-const { ring } = stand.setting
+// As in Electron, the key ring is asked once in a process, and "available" says nothing about it. On Linux something always
+// seals: v11 is a secret service's key, v10 one that everybody knows. Elsewhere encrypting fails without a key.
+let firstAnswer: { readonly ring: number | null } | null = null
+function ring(): number | null {
+  firstAnswer ??= { ring: stand.ring }
+  return firstAnswer.ring
+}
 export const safeStorage = {
   isAsyncEncryptionAvailable: async () => app.isReady(),
-  encryptStringAsync: async (text: string) =>
-    Buffer.from(`${ring === null ? 'v10' : `v11${ring}`}:${Buffer.from(text).toString('hex')}`),
+  encryptStringAsync: async (text: string) => {
+    if (ring() === null && process.platform !== 'linux') throw new Error('Error while encrypting')
+    const by = ring() === null ? 'v10' : `v11${ring()}`
+    return Buffer.from(`${by}:${Buffer.from(text).toString('hex')}`)
+  },
   decryptStringAsync: async (sealed: Buffer) => {
     const [by, hex = ''] = sealed.toString().split(':')
-    if (by !== 'v10' && by !== `v11${ring}`) throw new Error('Error while decrypting')
+    if (by !== 'v10' && by !== `v11${ring()}`) throw new Error('Error while decrypting')
     return { shouldReEncrypt: false, result: Buffer.from(hex, 'hex').toString() }
   },
 }

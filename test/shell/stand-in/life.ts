@@ -23,7 +23,7 @@ export function needsReady(what: string): void {
 
 class App extends EventEmitter {
   name = 'Electron'
-  readonly isPackaged = false
+  isPackaged = false
   /** Ends what the runtime started. */
   ended: () => Promise<void> = async () => undefined
   #hasLock = false
@@ -39,7 +39,22 @@ class App extends EventEmitter {
   isReady = (): boolean => this.#isReady
   whenReady = (): Promise<void> => this.#ready
   getAppPath = (): string => process.argv[1] ?? ''
-  setAboutPanelOptions = (): void => undefined
+  /** GTK reads the icon, and cannot see into the archive. */
+  setAboutPanelOptions = ({ iconPath }: { iconPath: string }): void =>
+    stand.say(iconPath.includes('app.asar') ? 'no about icon' : `about icon ${iconPath}`)
+  focus = (): void => stand.say('app focused')
+  setLoginItemSettings = ({
+    openAtLogin,
+    args,
+  }: {
+    openAtLogin: boolean
+    args: string[]
+  }): void => {
+    stand.loginCommand = openAtLogin ? commandLine(args) : null
+  }
+  getLoginItemSettings = ({ args = [] }: { args?: string[] } = {}) => ({
+    openAtLogin: stand.loginCommand === commandLine(args),
+  })
   showAboutPanel = (): void => stand.say('about panel')
   setAppUserModelId = (): void => undefined
   readonly commandLine = { appendSwitch: (): void => undefined }
@@ -128,6 +143,13 @@ class App extends EventEmitter {
     this.emit('quit', {}, this.#exitCode)
     void this.ended().finally(() => process.exit(this.#exitCode))
   }
+}
+
+/** Electron quotes and escapes each argument for Windows (shell/browser/browser_win.cc). */
+function commandLine(args: readonly string[]): string {
+  const quoted = (arg: string) =>
+    `"${arg.replace(/(\\*)("|$)/g, (_all, slashes, quote) => `${slashes}${slashes}${quote && '\\"'}`)}"`
+  return args.map((arg) => (/[ \\"]/.test(arg) ? quoted(arg) : arg)).join(' ')
 }
 
 function isAlive(pid: number): boolean {

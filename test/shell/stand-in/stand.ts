@@ -17,6 +17,8 @@ export interface Setting {
   /** The system's key ring: a secret service with the key of this number, or none. */
   readonly ring: number | null
   readonly languages?: readonly string[]
+  /** Under Wayland a hidden window never gets `ready-to-show`. */
+  readonly isWayland?: boolean
   /** The system refuses this. */
   readonly refuses?: 'tray'
   /** The desktop shows icons in a tray; plain GNOME does not. */
@@ -33,7 +35,21 @@ class Stand extends EventEmitter {
   readonly opened: string[] = []
   readonly copied: string[] = []
   readonly shortcuts = new Map<string, () => void>()
-  readonly spelling = { enabled: true, from: 'the default', words: [] as string[] }
+  /** `loaded`: the languages whose dictionaries have been downloaded. */
+  readonly spelling = {
+    enabled: true,
+    from: 'the default',
+    words: [] as string[],
+    languages: ['en-GB'],
+    loaded: [] as string[],
+  }
+  /** The key ring as it is now; a running app keeps what it got first. */
+  ring = this.setting.ring
+  /** Windows: the command line that runs at login. */
+  loginCommand: string | null = null
+  readonly userDefaults = new Map<string, unknown>()
+  /** macOS: a dialog without a parent has stopped the event loop. */
+  isBlocked = false
   /** Another app has the keys that we ask for. */
   areKeysTaken = false
   isDark = false

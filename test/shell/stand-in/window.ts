@@ -151,6 +151,10 @@ class WebContents extends EventEmitter {
       origin: outer(origin),
     })
     await cdp.detach()
+    if (permissions.granted('fullscreen', `${origin}/`)) return
+    await page.addInitScript(
+      'Element.prototype.requestFullscreen = () => Promise.reject(new TypeError())',
+    )
   }
 }
 
@@ -219,7 +223,7 @@ export class BrowserWindow extends EventEmitter {
     await this.webContents.loadURL(address)
     const { width, height } = this.#bounds
     await this.webContents.page?.setViewportSize({ width, height })
-    this.emit('ready-to-show')
+    if (stand.setting.isWayland !== true) this.emit('ready-to-show')
   }
 
   close(): void {
