@@ -1,11 +1,13 @@
-/** The shell in a real Electron, where its runtime is on this machine; elsewhere one line says that it is not. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+/** The built app in a real Electron. Skipped without its runtime, unless QUIRE_REQUIRE_ELECTRON is set. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { _electron, type ElectronApplication } from '@playwright/test'
-import { expect, test } from 'vitest'
+import { _electron, type ElectronApplication, type Page } from '@playwright/test'
+import { afterEach, beforeEach, expect } from 'vitest'
 import { findElectron } from '../../src-main/launch/desktop-runtime.ts'
+import { SettingsFile } from '../../src-main/shell/desktop-settings.ts'
+import { testIf } from '../support/skipping.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const runtime = findElectron({
@@ -14,55 +16,81 @@ const runtime = findElectron({
   exists: existsSync,
   read: (path) => (existsSync(path) ? readFileSync(path, 'utf8') : null),
 })
+if (runtime === null && process.env.QUIRE_REQUIRE_ELECTRON) throw new Error('Electron’s runtime is missing')
+const test = testIf(runtime !== null, 'Electron’s runtime is not installed')
+const patience = { timeout: 120_000, interval: 200 }
 
-async function withApp(use: (app: ElectronApplication) => Promise<void>): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'quire-electron-'))
+let folder: string
+const running = new Set<ElectronApplication>()
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quire-electron-'))
+})
+afterEach(async () => {
+  // `exit` asks no question, whatever state a failed test has left.
+  for (const app of running) await app.evaluate(({ app }) => app.exit()).catch(() => undefined)
+  running.clear()
+  rmSync(folder, { recursive: true, force: true, maxRetries: 20 })
+})
+
+async function start(name: string): Promise<{ app: ElectronApplication; page: Page }> {
+  const dataDir = join(folder, name)
+  // No test can press a native dialog's button: agree beforehand to a key file, for machines without a keyring.
+  mkdirSync(`${dataDir}-window`, { recursive: true })
+  new SettingsFile(`${dataDir}-window`).change({ isOpenKeyAgreed: true })
   const app = await _electron.launch({
-    executablePath: runtime ?? '',
-    args: [root, '--data-dir', join(folder, 'notes'), '--no-discovery', '--peer-host=127.0.0.1'],
+    executablePath: runtime,
+    args: [root, `--data-dir=${dataDir}`, `--name=${name}`, '--no-discovery', '--peer-host=127.0.0.1', '--lang=en-GB', '--use-mock-keychain'],
   })
-  try {
-    await use(app)
-  } finally {
-    await app.close()
-    rmSync(folder, { recursive: true, force: true })
-  }
+  running.add(app)
+  const page = await app.firstWindow()
+  await page.locator('.cm-content').waitFor()
+  return { app, page }
 }
 
-if (runtime === null) {
-  console.info(
-    'electron: its runtime is not on this machine; the tests in a real window did not run',
-  )
-  test('without the runtime the shell’s tests are those of its rules and its data', () => {
-    expect(existsSync(join(root, 'src-main/shell/main.ts'))).toBe(true)
-  })
-} else {
-  test('the window opens on our own page, sandboxed, with the contract and nothing of Node', async () => {
-    await withApp(async (app) => {
-      const page = await app.firstWindow()
-      expect(page.url()).toBe('quire://window/')
-      await page.getByRole('textbox').first().waitFor()
-      const seen = await page.evaluate(() => ({
-        quire: Object.keys((globalThis as { quire?: object }).quire ?? {}).sort(),
-        node: 'require' in globalThis || 'process' in globalThis,
-      }))
-      expect(seen.quire).toEqual([
-        ...['call', 'choose', 'export', 'hear', 'hearCommand', 'hearLeaving'],
-        ...['openLink', 'openNote'],
-      ])
-      expect(seen.node).toBe(false)
-    })
-  })
-
-  test('the page cannot leave, and opens no other window', async () => {
-    await withApp(async (app) => {
-      const page = await app.firstWindow()
-      await page.evaluate(() => {
-        location.href = 'https://example.invalid/'
-        window.open('https://example.invalid/')
-      })
-      expect(page.url()).toBe('quire://window/')
-      expect(app.windows()).toHaveLength(1)
-    })
-  })
+async function type(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').click()
+  await page.keyboard.type(text)
 }
+
+const call = (page: Page, name: string, request: unknown = null) =>
+  page.evaluate(([called, given]) => globalThis.quire.call(called, given), [name, request])
+const listed = (page: Page, text: string) =>
+  page.locator('[data-pane="list"]').getByText(text).first().waitFor(patience)
+
+test('the app starts with a visible, sandboxed window that cannot leave its page', async () => {
+  const { app, page } = await start('Laptop')
+  const isVisible = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0].isVisible())
+  await expect.poll(isVisible, patience).toBe(true)
+  expect(await page.evaluate(() => 'require' in globalThis || 'process' in globalThis)).toBe(false)
+  expect(await page.evaluate(() => globalThis.quire.preferences.getOptions())).toMatchObject({ quickNoteKeys: false })
+  await page.evaluate(() => {
+    window.open('about:blank')
+    location.href = 'quire://window/elsewhere'
+  })
+  expect((await call(page, 'status/get')).device.name).toBe('Laptop')
+  expect(page.url()).toMatch(/^quire:\/\/window\/(#.*)?$/)
+  expect(app.windows()).toHaveLength(1)
+})
+
+test('typed text is saved, and is there after a restart', async () => {
+  const { app, page } = await start('Laptop')
+  await type(page, 'Buy milk')
+  await page.getByText('Saved here').first().waitFor(patience)
+  await app.close()
+  running.delete(app)
+  expect(existsSync(join(folder, 'Laptop/lock'))).toBe(false)
+  await listed((await start('Laptop')).page, 'Buy milk')
+})
+
+test('two instances pair, and each shows what is typed in the other', async () => {
+  const { page: laptop } = await start('Laptop')
+  const { page: desktop } = await start('Desktop')
+  await type(laptop, 'Written on the laptop')
+  const { address, code } = (await call(desktop, 'pairing/open')).value
+  expect(await call(laptop, 'devices/add', { address, code, bring: false })).toMatchObject({ ok: true })
+  await listed(desktop, 'Written on the laptop')
+  await desktop.locator('[data-pane="list"]').getByText('Written on the laptop').first().click()
+  await desktop.locator('.cm-content', { hasText: 'Written on the laptop' }).waitFor(patience)
+  await type(desktop, ' and the desktop')
+  await laptop.locator('.cm-content', { hasText: 'and the desktop' }).waitFor(patience)
+})

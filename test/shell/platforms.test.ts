@@ -13,7 +13,7 @@ import { preparePlatform } from '../../src-main/shell/platform-setup.ts'
 import { Preferences } from '../../src-main/shell/preferences.ts'
 import { failureQuestion, openKeyQuestion, refusalQuestion } from '../../src-main/shell/problem.ts'
 import { ask, notice } from '../../src-main/shell/question.ts'
-import afterPack from '../../src-main/shell/resources/after-pack.mjs'
+import { afterPack } from '../../src-main/shell/resources/after-pack.mjs'
 import { setLanguage } from '../../src-shared/i18n/translate.ts'
 import { app, BrowserWindow, safeStorage, stand } from './stand-in/electron.ts'
 

@@ -13,7 +13,7 @@ const uuidCommand = 0x1b
 const headerBytes = 32
 const fatEntryBytes = 20
 
-export default async function afterPack({ electronPlatformName, appOutDir, packager }) {
+export async function afterPack({ electronPlatformName, appOutDir, packager }) {
   if (electronPlatformName !== 'darwin') return
   const { id, productFilename: name } = packager.appInfo
   const path = join(appOutDir, `${name}.app`, 'Contents/MacOS', name)
