@@ -16,7 +16,8 @@ const runtime = findElectron({
   exists: existsSync,
   read: (path) => (existsSync(path) ? readFileSync(path, 'utf8') : null),
 })
-if (runtime === null && process.env.QUIRE_REQUIRE_ELECTRON) throw new Error('Electron’s runtime is missing')
+if (runtime === null && process.env.QUIRE_REQUIRE_ELECTRON)
+  throw new Error('Electron’s runtime is missing')
 const test = testIf(runtime !== null, 'Electron’s runtime is not installed')
 const patience = { timeout: 120_000, interval: 200 }
 
@@ -39,7 +40,15 @@ async function start(name: string): Promise<{ app: ElectronApplication; page: Pa
   new SettingsFile(`${dataDir}-window`).change({ isOpenKeyAgreed: true })
   const app = await _electron.launch({
     executablePath: runtime,
-    args: [root, `--data-dir=${dataDir}`, `--name=${name}`, '--no-discovery', '--peer-host=127.0.0.1', '--lang=en-GB', '--use-mock-keychain'],
+    args: [
+      root,
+      `--data-dir=${dataDir}`,
+      `--name=${name}`,
+      '--no-discovery',
+      '--peer-host=127.0.0.1',
+      '--lang=en-GB',
+      '--use-mock-keychain',
+    ],
   })
   running.add(app)
   const page = await app.firstWindow()
@@ -59,10 +68,13 @@ const listed = (page: Page, text: string) =>
 
 test('the app starts with a visible, sandboxed window that cannot leave its page', async () => {
   const { app, page } = await start('Laptop')
-  const isVisible = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0].isVisible())
+  const isVisible = () =>
+    app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0].isVisible())
   await expect.poll(isVisible, patience).toBe(true)
   expect(await page.evaluate(() => 'require' in globalThis || 'process' in globalThis)).toBe(false)
-  expect(await page.evaluate(() => globalThis.quire.preferences.getOptions())).toMatchObject({ quickNoteKeys: false })
+  expect(await page.evaluate(() => globalThis.quire.preferences.getOptions())).toMatchObject({
+    quickNoteKeys: false,
+  })
   await page.evaluate(() => {
     window.open('about:blank')
     location.href = 'quire://window/elsewhere'
@@ -87,7 +99,9 @@ test('two instances pair, and each shows what is typed in the other', async () =
   const { page: desktop } = await start('Desktop')
   await type(laptop, 'Written on the laptop')
   const { address, code } = (await call(desktop, 'pairing/open')).value
-  expect(await call(laptop, 'devices/add', { address, code, bring: false })).toMatchObject({ ok: true })
+  expect(await call(laptop, 'devices/add', { address, code, bring: false })).toMatchObject({
+    ok: true,
+  })
   await listed(desktop, 'Written on the laptop')
   await desktop.locator('[data-pane="list"]').getByText('Written on the laptop').first().click()
   await desktop.locator('.cm-content', { hasText: 'Written on the laptop' }).waitFor(patience)

@@ -5,7 +5,13 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ZipFile } from 'yazl'
-import { HeadlessDevice, leaderOf, pair, type StatusBody, until } from '../support/headless-device.ts'
+import {
+  HeadlessDevice,
+  leaderOf,
+  pair,
+  type StatusBody,
+  until,
+} from '../support/headless-device.ts'
 import { folder, holdOpen, onWindows, prepareWine, stopWine } from './wine.ts'
 
 const windows = new HeadlessDevice('Windows', join(folder, 'Jürgen’s notes'), [], onWindows)
@@ -39,7 +45,8 @@ async function importFiles(files: Readonly<Record<string, string | Buffer>>): Pr
   return body.imported
 }
 
-const status = async () => (await windows.call<StatusBody & { trouble: unknown }>('GET', '/v1/status')).body
+const status = async () =>
+  (await windows.call<StatusBody & { trouble: unknown }>('GET', '/v1/status')).body
 const filesIn = (dir: string) =>
   readdirSync(join(windows.dataDir, dir), { withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -84,9 +91,16 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
     await linux.start()
     await write(linux, 'From Linux, before')
     const { body: shown } = await windows.call('POST', '/v1/pairing')
-    const added = await linux.call('POST', '/v1/devices', { address: shown.address, code: shown.code, notes: 'bring' })
+    const added = await linux.call('POST', '/v1/devices', {
+      address: shown.address,
+      code: shown.code,
+      notes: 'bring',
+    })
     assert.equal(added.status, 201, JSON.stringify(added.body))
-    await until('two voters', async () => (await status()).members.filter(({ role }) => role === 'voter').length === 2)
+    await until(
+      'two voters',
+      async () => (await status()).members.filter(({ role }) => role === 'voter').length === 2,
+    )
     for (const device of [windows, linux]) await write(device, `From ${device.name}, after`)
     for (const device of [windows, linux]) await expectAllNotes(device)
     const { body } = await linux.call<{ files: { path: string }[] }>('GET', '/v1/files')
@@ -108,7 +122,9 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
 
   async 'loses nothing when it is killed while writing'() {
     for (let round = 1; round <= 3; round++) {
-      const writes = Array.from({ length: 20 }, (_, at) => write(windows, `Round ${round}, note ${at}`))
+      const writes = Array.from({ length: 20 }, (_, at) =>
+        write(windows, `Round ${round}, note ${at}`),
+      )
       const settled = Promise.allSettled(writes)
       await writes[round]
       await windows.end('SIGKILL')
@@ -140,8 +156,12 @@ const steps: Readonly<Record<string, () => Promise<void>>> = {
     const release = await holdOpen([settings, ...['identity', 'outbox', 'wal'].flatMap(filesIn)])
     const before = readdirSync(windows.dataDir)
     const starting = windows.start()
-    const isReplacing = (name: string) => name.startsWith('settings.json.') && !before.includes(name)
-    await Promise.race([starting, until('the start to meet a held file', () => readdirSync(windows.dataDir).some(isReplacing))])
+    const isReplacing = (name: string) =>
+      name.startsWith('settings.json.') && !before.includes(name)
+    await Promise.race([
+      starting,
+      until('the start to meet a held file', () => readdirSync(windows.dataDir).some(isReplacing)),
+    ])
     await wait(1_000)
     await release()
     await starting
@@ -159,7 +179,9 @@ else {
       await step()
       console.log(`ok  the device on Windows ${title}`)
     }
-    console.log(`${Object.keys(steps).length} steps passed; ${written.size} notes acknowledged, none lost`)
+    console.log(
+      `${Object.keys(steps).length} steps passed; ${written.size} notes acknowledged, none lost`,
+    )
   } catch (error) {
     console.error(error, windows.errors, `\nThe devices’ folders are in ${folder}`)
     process.exitCode = 1

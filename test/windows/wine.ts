@@ -1,7 +1,15 @@
 /** Windows' own Node and Python under Wine. What is missing is installed once: Wine from Debian, the rest from conda-forge. */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -34,7 +42,18 @@ export function prepareWine(): string | null {
   for (const [name, spec] of Object.entries(programs)) {
     if (existsSync(exe(name))) continue
     if (!has('micromamba')) return `it needs micromamba, to install ${spec} for Windows`
-    run('micromamba', 'create', '-qy', '--platform', 'win-64', '-p', join(cache, name), '-c', 'conda-forge', spec)
+    run(
+      'micromamba',
+      'create',
+      '-qy',
+      '--platform',
+      'win-64',
+      '-p',
+      join(cache, name),
+      '-c',
+      'conda-forge',
+      spec,
+    )
   }
   const mark = join(prefix, 'ready')
   if (!existsSync(mark)) {
@@ -68,7 +87,10 @@ let outputs = 0
 function spawnNode(args: readonly string[]): ChildProcess {
   const file = join(folder, `output-${++outputs}.txt`)
   const descriptor = openSync(file, 'w')
-  const child = spawn('wine', [exe('node'), ...args], { env, stdio: ['ignore', descriptor, descriptor] })
+  const child = spawn('wine', [exe('node'), ...args], {
+    env,
+    stdio: ['ignore', descriptor, descriptor],
+  })
   closeSync(descriptor)
   const [stdout, stderr] = [new PassThrough(), new PassThrough()]
   let bytesRead = 0
@@ -107,7 +129,10 @@ export async function holdOpen(paths: readonly string[]): Promise<() => Promise<
   writeFileSync(`${mark}.list`, paths.map(windowsPath).join('\n'))
   writeFileSync(join(folder, 'hold.py'), holder)
   // Python refuses the Unix handles that it would inherit.
-  writeFileSync(`${mark}.bat`, `"${windowsPath(exe('python'))}" hold.py ${name} <NUL >${name}.txt 2>&1\r\n`)
+  writeFileSync(
+    `${mark}.bat`,
+    `"${windowsPath(exe('python'))}" hold.py ${name} <NUL >${name}.txt 2>&1\r\n`,
+  )
   const child = spawn('wine', ['cmd', '/c', `${name}.bat`], { env, cwd: folder, stdio: 'ignore' })
   const ended = once(child, 'exit')
   await until('the files to be held', () => existsSync(mark) || child.exitCode !== null)
