@@ -100,7 +100,7 @@ test('an alias opens its note, whose backlinks show their sentences, and a menti
 test('the graph opens a clicked note, follows new links, and is also a list', async ({ page }) => {
   const alone = await create({ title: 'Island', body: 'No links.' })
   await page.getByRole('option', { name: 'Island' }).click()
-  await button(page, 'Open local graph').click()
+  await button(page, 'Graph of this note').click()
   const canvas = page.locator('canvas')
   await expect(page.getByText('1 note, 0 links')).toBeVisible()
   await expect(canvas).toHaveAttribute('aria-busy', 'false')

@@ -36,7 +36,7 @@ export function BacklinksButtons({ id }: { readonly id: NoteId }) {
           : t('{count, plural, one {# backlink} other {# backlinks}}', { count: data.total })}
       </button>
       <IconButton
-        label={t('Open local graph')}
+        label={t('Graph of this note')}
         onClick={() => workspace.open({ kind: 'graph', around: id }, { where: 'beside' })}
       >
         <Waypoints size={14} aria-hidden />

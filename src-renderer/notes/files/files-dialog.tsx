@@ -119,13 +119,9 @@ function totalWords(files: readonly ListedFile[]): string {
 }
 
 function factsOf({ size, holders, members, isHere }: ListedFile, versions: number): string[] {
-  const facts = [
-    sizeWords(size),
-    t('On {synced} of {total, plural, one {# device} other {# devices}}', {
-      synced: holders,
-      total: members,
-    }),
-  ]
+  const facts = [sizeWords(size)]
+  if (members > 1)
+    facts.push(t('On {synced} of {total} devices', { synced: holders, total: members }))
   if (!isHere) facts.push(t('Not on this device yet'))
   if (versions > 0)
     facts.push(
