@@ -1,7 +1,7 @@
 /** Rules that neither compiler nor linter checks: which module may import which, and the limits for a file. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { dirname, join, posix, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 
 const root = resolve(import.meta.dirname, '..')
@@ -24,39 +24,47 @@ const windowPackages = [
   '@tanstack/react-virtual',
   '@base-ui/react',
 ]
-const belowShells = [
-  'raft',
-  'replica',
-  'disk',
-  'journal',
-  'net',
-  'identity',
-  'store',
-  'outbox',
-  'upgrade',
-  'host',
-].map((folder) => `src-main/${folder}`)
 
-const device = [
-  'app',
-  'attachments',
-  'backup',
-  'cluster',
-  'daily',
-  'data-dir',
-  'export',
-  'history',
-  'import/apply',
-  'links',
-  'mirror',
-  'notes',
-  'pairing',
-  'requests',
-  'search',
-  'state',
-  'tasks',
-  'threads',
-].map((folder) => `src-main/${folder}`)
+/** The modules of src-main, from the bottom up. A module imports only from the layers below its own. */
+const layers = [
+  ['raft', 'disk'],
+  ['replica'],
+  ['host', 'journal', 'identity', 'store', 'outbox'],
+  ['net'],
+  ['state', 'requests', 'search', 'tasks'],
+  ['cluster'],
+  ['notes'],
+  ['history'],
+  ['attachments', 'upgrade'],
+  ['export'],
+  ['links', 'import', 'data-dir'],
+  ['pairing', 'mirror', 'daily', 'threads'],
+  ['backup'],
+  ['app'],
+  ['serve'],
+  ['shell', 'cli'],
+  ['launch'],
+]
+
+function layerOf(name: string): number {
+  const layer = layers.findIndex((names) => names.includes(name))
+  if (layer < 0) throw new Error(`src-main/${name} is in no layer`)
+  return layer
+}
+
+function below(name: string): readonly string[] {
+  const names = layers.slice(0, layerOf(name)).flat()
+  return ['src-shared', ...names.map((each) => `src-main/${each}`)]
+}
+
+function deviceModule(name: string, ...packages: string[]): Rule {
+  return { modules: [...below(name), `src-main/${name}`], packages: ['zod', 'node:*', ...packages] }
+}
+
+/** The ways in call the device's API, whose requests and responses these modules define. */
+const apiModules = ['requests', 'cluster', 'notes', 'attachments', 'export', 'data-dir'].map(
+  (name) => `src-main/${name}`,
+)
 
 /** Everybody may import from the own folder. The most specific entry counts. */
 const rules: Readonly<Record<string, Rule>> = {
@@ -64,7 +72,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/i18n': { modules: [], packages: ['intl-messageformat'] },
   'src-shared/files': { modules: [...base, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
-    modules: [...base, 'src-shared/notes/front-matter.ts', 'src-shared/files/fold.ts'],
+    modules: base,
     packages: ['@lezer/*'],
   },
   'src-shared/notes': {
@@ -80,7 +88,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [...base, 'src-shared/notes'],
     packages: ['@codemirror/state'],
   },
-  'src-shared/notes/front-matter.ts': { modules: [], packages: ['yaml'] },
+  'src-shared/markdown/front-matter.ts': { modules: [], packages: ['yaml'] },
   'src-shared/links': {
     modules: [
       ...base,
@@ -156,7 +164,8 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: [
       ...stores,
       'src-shared/members',
-      ...['raft', 'replica', 'journal', 'identity', 'outbox', 'history'].map(
+      'src-shared/markdown/front-matter.ts',
+      ...['raft', 'replica', 'journal', 'identity', 'outbox', 'history/storage'].map(
         (name) => `src-main/${name}`,
       ),
     ],
@@ -180,23 +189,42 @@ const rules: Readonly<Record<string, Rule>> = {
       'node:*',
     ],
   },
-  ...Object.fromEntries(
-    device.map((folder) => [
-      folder,
-      {
-        modules: ['src-main/import', 'src-shared', ...belowShells, ...device],
-        packages: ['zod', 'yazl', 'yauzl', 'node:*'],
-      },
-    ]),
-  ),
+  'src-main/requests': deviceModule('requests'),
+  'src-main/state': deviceModule('state'),
+  'src-main/search': { modules: ['src-shared'], packages: [] },
+  'src-main/cluster': deviceModule('cluster'),
+  'src-main/notes': deviceModule('notes'),
+  'src-main/history': deviceModule('history'),
+  'src-main/attachments': deviceModule('attachments'),
+  'src-main/export': deviceModule('export', 'yazl'),
+  'src-main/tasks': { modules: ['src-shared'], packages: [] },
+  'src-main/links': deviceModule('links'),
+  'src-main/import/apply': deviceModule('import'),
+  'src-main/data-dir': deviceModule('data-dir'),
+  'src-main/pairing': deviceModule('pairing'),
+  'src-main/backup': deviceModule('backup'),
+  'src-main/mirror': deviceModule('mirror'),
+  'src-main/daily': deviceModule('daily'),
+  'src-main/threads': deviceModule('threads'),
+  'src-main/app': deviceModule('app'),
+  'src-main/app/membership': {
+    ...deviceModule('app'),
+    modules: [...below('app'), 'src-main/app/version.ts'],
+  },
+  'src-main/app/api': {
+    ...deviceModule('app'),
+    modules: [...below('app'), 'src-main/app/membership'],
+  },
   'src-main/serve': {
     modules: [
       'src-main/import/limits.ts',
+      'src-main/threads',
       'src-shared/notes/query.ts',
       ...base,
       'src-shared/files',
       'src-shared/ipc',
-      ...device,
+      'src-main/app',
+      ...apiModules,
       'src-main/disk',
       'src-main/host',
       'src-main/replica/ports.ts',
@@ -209,7 +237,8 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/files',
       'src-shared/ipc',
       'src-shared/notes/replicated/limits.ts',
-      ...device,
+      'src-main/app',
+      ...apiModules,
       'src-main/host/busy-retry.ts',
       'src-main/host/system-random.ts',
       'src-main/identity/vault.ts',
@@ -238,7 +267,8 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/cli/engine': {
     modules: [
       ...base,
-      ...device,
+      'src-main/app',
+      ...apiModules,
       ...['cli', 'serve', 'disk', 'journal', 'host'].map((name) => `src-main/${name}`),
     ],
     packages: ['node:*'],
@@ -250,7 +280,8 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/disk',
       'src-main/journal',
       'src-main/host',
-      ...device,
+      'src-main/app',
+      ...apiModules,
       ...base,
     ],
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
@@ -357,6 +388,74 @@ test('every file of the source imports only what its folder may import', () => {
     }
   }
   expect(broken).toEqual([])
+})
+
+/** The source files that each source file imports, for types or for values. */
+const dependencies = new Map(
+  sources.map((file) => [
+    file,
+    importsOf(file)
+      .filter((specifier) => /^\..*\.tsx?$/.test(specifier))
+      .map((specifier) => posix.join(posix.dirname(file), specifier)),
+  ]),
+)
+
+/** A folder directly under src-main, src-shared or src-renderer, or a file that lies there. */
+function moduleOf(file: string): string {
+  return file.split('/').slice(0, 2).join('/')
+}
+
+/** One path for each edge that closes a cycle. */
+function cyclesIn(graph: ReadonlyMap<string, Iterable<string>>): string[] {
+  const cycles: string[] = []
+  const done = new Set<string>()
+  const visit = (node: string, path: readonly string[]): void => {
+    if (path.includes(node)) cycles.push([...path.slice(path.indexOf(node)), node].join(' > '))
+    else if (!done.has(node)) {
+      for (const next of graph.get(node) ?? []) visit(next, [...path, node])
+      done.add(node)
+    }
+  }
+  for (const node of graph.keys()) visit(node, [])
+  return cycles
+}
+
+test('the search for cycles finds a cycle, and takes no diamond for one', () => {
+  const graph = (d: string[]) => new Map(Object.entries({ a: ['b', 'c'], b: ['d'], c: ['d'], d }))
+  expect(cyclesIn(graph([]))).toEqual([])
+  expect(cyclesIn(graph(['b']))).toEqual(['b > d > b'])
+})
+
+test('no source files import each other in a cycle, not even for types', () => {
+  expect(cyclesIn(dependencies)).toEqual([])
+})
+
+test('no modules import each other in a cycle', () => {
+  const graph = new Map<string, Set<string>>()
+  for (const [file, targets] of dependencies) {
+    const own = moduleOf(file)
+    const others = targets.map(moduleOf).filter((other) => other !== own)
+    graph.set(own, new Set([...(graph.get(own) ?? []), ...others]))
+  }
+  expect(cyclesIn(graph)).toEqual([])
+})
+
+test('a module of src-main imports only from lower layers', () => {
+  const upward: string[] = []
+  const nameOf = (file: string) => file.split('/')[1] ?? ''
+  for (const [file, targets] of dependencies) {
+    if (!lies(file, 'src-main')) continue
+    for (const target of targets) {
+      if (!lies(target, 'src-main') || moduleOf(target) === moduleOf(file)) continue
+      if (layerOf(nameOf(target)) >= layerOf(nameOf(file))) upward.push(`${file} imports ${target}`)
+    }
+  }
+  expect(upward).toEqual([])
+})
+
+test('app holds only composition, lifetimes and the API, in under 5,000 lines', () => {
+  const files = sources.filter((file) => lies(file, 'src-main/app'))
+  expect(files.map(read).join('').split('\n').length).toBeLessThan(5_000)
 })
 
 test('every import of a file of ours names its ending and exists', () => {

@@ -1,6 +1,7 @@
 /** The attachments of one membership: their names in the log, which devices hold their bytes, and which links refer to them. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import { folded } from '../../src-shared/base/fold.ts'
 import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
@@ -12,18 +13,17 @@ import {
   fileKey,
   type NamedFile,
 } from '../../src-shared/files/file.ts'
-import { folded } from '../../src-shared/files/fold.ts'
 import { FileNames, type LinkHome, linkTo } from '../../src-shared/files/links.ts'
 import type { AddedFile, FileFacts } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
 import { isAwake } from '../../src-shared/notes/resting.ts'
-import type { Refused } from '../app/api/device-api.ts'
 import type { Disk } from '../disk/disk.ts'
-import type { FilesOut } from '../export/write-zip.ts'
 import type { Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
+import type { Refused } from '../requests/errors.ts'
+import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
 import { Holders } from './holders.ts'
 import { Naming, type NamingPorts, proposeAgainMs } from './naming.ts'

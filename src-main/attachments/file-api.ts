@@ -1,4 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises'
+import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord, pathFault } from '../../src-shared/files/file.ts'
@@ -6,20 +7,34 @@ import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.
 import type { AddedFile, FileFacts, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
+import { portablePath } from '../../src-shared/notes/file-names.ts'
 import { isAwake } from '../../src-shared/notes/resting.ts'
-import { refusalOf } from '../app/api/access.ts'
-import type { Refused, Wait } from '../app/api/device-api.ts'
-import type { Member } from '../app/membership/membership.ts'
-import { portablePath } from '../export/export-paths.ts'
+import type { LocalMember } from '../cluster/local-member.ts'
+import type { History } from '../history/storage/history.ts'
 import { textsBefore } from '../history/storage/note-history.ts'
+import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
+import type { Refused } from '../requests/errors.ts'
 import { type UploadPiece, Uploads } from '../requests/uploads.ts'
+import type { Wait } from '../requests/wait.ts'
+import type { StateMachine } from '../state/machine.ts'
+import type { RestingTexts } from '../state/text-eviction.ts'
+import type { Attachments } from './attachments.ts'
 import type { ByteSource } from './storage/contents.ts'
 import { WantedPictures } from './web/requested-images.ts'
 import { type WebPicture, webPicture } from './web/web-image.ts'
 
-export interface FileApiPorts {
-  member(): Promise<Member>
+/** What the calls about attachments need of the current membership. */
+export interface FileParts {
+  readonly attachments: Attachments
+  readonly self: Pick<LocalMember, 'refusal'>
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Pick<Documents, 'get'>
+  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  readonly view: Pick<NotesView, 'all'>
+  readonly history: Pick<History, 'read'>
+  readonly conditions: ConditionWaiter
 }
 
 export interface ListFiles {
@@ -51,11 +66,11 @@ export const uploadsMax = 64
 
 export class FileApi {
   readonly wanted = new WantedPictures()
-  readonly #ports: FileApiPorts
+  readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentPiece, AddedFile>
 
-  constructor(ports: FileApiPorts) {
-    this.#ports = ports
+  constructor(parts: () => Promise<FileParts>) {
+    this.#parts = parts
     this.#uploads = new Uploads({
       take: (bytes, { note, name }) => this.#add(note, name, bytes),
       atOnceMax: uploadsMax,
@@ -74,13 +89,13 @@ export class FileApi {
 
   /** Resolves a note's links to files. */
   async look(note: NoteId, links: readonly string[]): Promise<readonly (FileFacts | null)[]> {
-    const member = await this.#ports.member()
+    const member = await this.#parts()
     return member.attachments.look(homeIn(member, note), links)
   }
 
   /** The distinct files that the text links to. */
   async of(note: NoteId, text: string): Promise<readonly FileFacts[]> {
-    const { attachments } = await this.#ports.member()
+    const { attachments } = await this.#parts()
     const found = await this.look(
       note,
       attachments.names.mayBeLinkedFrom(text) ? linksIn(text) : [],
@@ -91,12 +106,12 @@ export class FileApi {
 
   /** Like `of`, for the committed text, which it does not load. */
   async linkedFrom(note: NoteId): Promise<readonly FileFacts[]> {
-    const { attachments } = await this.#ports.member()
+    const { attachments } = await this.#parts()
     return [...new Set(attachments.links.filesOf(note))].map((file) => attachments.facts(file))
   }
 
   async list({ note, unused }: ListFiles): Promise<readonly ListedFile[]> {
-    const member = await this.#ports.member()
+    const member = await this.#parts()
     const { attachments } = member
     const notesOf = await mentions(member)
     const listed: ListedFile[] = []
@@ -111,7 +126,7 @@ export class FileApi {
 
   /** For the path of each unused file: how many older note versions link to it. */
   async inOlderVersions(): Promise<Readonly<Record<string, number>>> {
-    const member = await this.#ports.member()
+    const member = await this.#parts()
     const { attachments, machine, history } = member
     const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
     for (const { id } of unused.size === 0 ? [] : member.view.all()) {
@@ -131,7 +146,7 @@ export class FileApi {
   }
 
   async open(address: string): Promise<Outcome<OpenedFile, Refused>> {
-    const { attachments } = await this.#ports.member()
+    const { attachments } = await this.#parts()
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
     const facts = attachments.facts(record)
@@ -153,7 +168,7 @@ export class FileApi {
 
   /** Opens a file by hash, for display. Null if no file has this hash or the bytes are not on this device. */
   async content(hash: string): Promise<OpenedFile | null> {
-    const { attachments } = await this.#ports.member()
+    const { attachments } = await this.#parts()
     const record = attachments.withHash(hash)
     if (record === null || (await attachments.read(hash, 0, 0)) === null) return null
     const facts = attachments.facts(record)
@@ -162,8 +177,8 @@ export class FileApi {
 
   /** Stores under this name, or under a similar one if different content already has it. */
   async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, Refused>> {
-    const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const member = await this.#parts()
+    const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     const fault = pathFault(address)
     if (fault !== null) return fail({ kind: 'malformed', message: `It cannot be taken: ${fault}.` })
@@ -187,8 +202,8 @@ export class FileApi {
 
   /** Trashes, restores or purges a file. */
   async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, Refused>> {
-    const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const member = await this.#parts()
+    const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     const record = member.attachments.at(address)
     if (record === null) return fail(noSuchFile)
@@ -197,25 +212,28 @@ export class FileApi {
   }
 
   async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
-    const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const member = await this.#parts()
+    const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     return member.attachments.add(homeIn(member, note), name, bytes)
   }
 }
 
-function homeIn(member: Member, note: NoteId): LinkHome {
+function homeIn(member: FileParts, note: NoteId): LinkHome {
   return homeOfNote(shownNote(member, note)?.origin ?? null)
 }
 
-function shownNote({ documents, machine }: Member, id: NoteId): Pick<NoteDraft, 'origin'> | null {
+function shownNote(
+  { documents, machine }: FileParts,
+  id: NoteId,
+): Pick<NoteDraft, 'origin'> | null {
   const document = documents.get(id)
   const draft = document === undefined ? null : draftOfDocument(document)
   return draft ?? machine.state.notes.get(id) ?? null
 }
 
 /** Maps each file to the notes that link to it. Expensive: loads every text. */
-async function mentions(member: Member): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
+async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, readonly NoteId[]>> {
   const { texts, documents, machine, attachments, view } = member
   await texts.wakeAll()
   // The files as they are now, so that one that is added meanwhile does not look unused.

@@ -15,6 +15,7 @@ import {
   replaceFile,
   syncFound,
 } from '../disk/durable.ts'
+import { namesDir } from '../notes/stored-list.ts'
 import type { Log } from '../replica/ports.ts'
 
 export interface NamingPorts {
@@ -36,8 +37,6 @@ export interface NamingPorts {
   changed(): void
 }
 
-/** Holds one numbered file for each uncommitted command, and the lists of writing/stored-list.ts. */
-export const namesDir = 'names'
 /** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
 export const proposeAgainMs = 2_000
 /** How long to wait for a name to commit before falling back to a name with a hash suffix, which cannot collide. */

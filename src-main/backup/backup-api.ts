@@ -13,15 +13,35 @@ import { shownFields } from '../../src-shared/notes/fields.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
 import { isAwake } from '../../src-shared/notes/resting.ts'
 import { headOf } from '../../src-shared/notes/title.ts'
-import { type Access, writesOf } from '../app/api/access.ts'
-import { notNow, type Refused, type Written } from '../app/api/device-api.ts'
-import type { Member } from '../app/membership/membership.ts'
+import type { Attachments } from '../attachments/attachments.ts'
 import { filesShownIn } from '../export/export-files.ts'
+import type { History } from '../history/storage/history.ts'
+import type { Identity } from '../identity/identity.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
+import type { Written } from '../notes/writes/write-requests.ts'
+import type { Writes } from '../notes/writes/writes.ts'
 import { bringFiles } from '../pairing/migration/migrate-attachments.ts'
+import type { Replica } from '../replica/replica.ts'
+import type { Refused } from '../requests/errors.ts'
+import { notNow } from '../requests/errors.ts'
+import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
 import { BackupError, explained } from './errors.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
 import type { BackupSource } from './write.ts'
+
+/** What backups need of the current membership. */
+export interface BackupParts {
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly machine: Pick<StateMachine, 'state' | 'index' | 'freeze'>
+  readonly replica: Pick<Replica, 'logEnd'>
+  readonly documents: Pick<Documents, 'withPending'>
+  readonly view: Pick<NotesView, 'summary'>
+  readonly history: Pick<History, 'frames'>
+  readonly attachments: Pick<Attachments, 'naming' | 'read' | 'stream' | 'store' | 'named'>
+  writes(): Writes
+}
 
 type Result<T> = Promise<Outcome<T, Refused>>
 
@@ -29,13 +49,13 @@ const saved = { ms: 0 }
 
 /** The API for backups, and for restoring notes from one into the running group. */
 export class BackupApi {
-  readonly #access: Access
+  readonly #parts: () => Promise<BackupParts>
   readonly backups: Backups
 
-  constructor(access: Access, ports: Omit<BackupsPorts, 'source' | 'clock'>) {
-    this.#access = access
-    const source = async () => sourceOf(await access.member())
-    this.backups = new Backups({ ...ports, clock: access.clock, source })
+  constructor(parts: () => Promise<BackupParts>, ports: Omit<BackupsPorts, 'source'>) {
+    this.#parts = parts
+    const source = async () => sourceOf(await parts())
+    this.backups = new Backups({ ...ports, source })
   }
 
   list(folder: string | null): Promise<readonly BackupInfo[]> {
@@ -80,8 +100,8 @@ export class BackupApi {
   }
 
   async #restoreNote(backup: OpenedBackup, id: NoteId, draft: NoteDraft): Promise<NoteId> {
-    const member = await this.#access.member()
-    const writes = writesOf(member, this.#access.clock)
+    const member = await this.#parts()
+    const writes = member.writes()
     const { title, tags, fields, origin, createdAt } = draft
     const body = await withFilesRestored(backup, member, draft)
     if (member.view.summary(id) === null) {
@@ -101,7 +121,7 @@ function sourceOf({
   history,
   identity,
   replica,
-}: Member): BackupSource {
+}: BackupParts): BackupSource {
   const pendingFiles = attachments.naming.pending
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
   const isTrashed = new Map(
@@ -154,7 +174,7 @@ function notesIn({ state, pending }: OpenedBackup): readonly BackedUpNote[] {
 /** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */
 async function withFilesRestored(
   backup: OpenedBackup,
-  member: Member,
+  member: BackupParts,
   { text, origin }: NoteDraft,
 ): Promise<string> {
   const { attachments, identity } = member

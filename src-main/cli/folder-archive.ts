@@ -6,9 +6,23 @@ import { pipeline } from 'node:stream/promises'
 import { promisify } from 'node:util'
 import { pack } from 'tar-stream'
 import { type Entry, type Options, open as openZip, type ZipFile } from 'yauzl'
+import type { ImportReport } from '../../src-shared/ipc/contract.ts'
 import { isLeftOut, isNoteFile } from '../../src-shared/notes/file-names.ts'
 import { CommandError } from './command.ts'
-import type { ImportSource } from './commands/import.ts'
+
+/** A file, or a folder as an archive. */
+export interface ImportSource {
+  readonly name: string
+  /** Tells the files of this import from those of the same path in another. */
+  readonly source: string
+  /** Exact for a file. */
+  readonly size: number
+  /** How many notes to expect; null if unknown. */
+  readonly notes: number | null
+  /** Files that cannot be sent. */
+  readonly refused: ImportReport['refused']
+  read(): AsyncIterable<Uint8Array>
+}
 
 /** Its presence tells an Obsidian vault from an export that looks alike. */
 const vaultMark = /^\.obsidian\/(app\.json)?$/

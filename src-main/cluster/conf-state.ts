@@ -1,7 +1,12 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import type { MemberEntry } from '../../src-shared/members/member.ts'
-import type { Removal } from '../app/membership/membership-options.ts'
 import type { ConfState } from '../raft/entry.ts'
+
+export interface Removal {
+  /** Log index of the removal; 0: unknown. */
+  readonly index: number
+  readonly by: DeviceId | null
+}
 
 /** All other members, including the outgoing voters of a joint configuration. */
 export function othersIn(

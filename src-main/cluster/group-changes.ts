@@ -11,10 +11,10 @@ import {
   addressLengthMax,
   type MemberEntry,
 } from '../../src-shared/members/member.ts'
-import type { Refused } from '../app/api/device-api.ts'
-import type { AskRefused } from '../net/network.ts'
+import type { AskRefused } from '../net/member-messages.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
+import type { Refused } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
 import { refusalToRemove } from './removal.ts'
 import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'

@@ -7,7 +7,7 @@ import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile, syncDirOrFail } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import type { PastLife } from '../net/hello-verdict.ts'
-import type { StatusTable } from '../net/network.ts'
+import type { StatusTable } from '../net/member-messages.ts'
 import type { Log } from '../replica/ports.ts'
 
 /** Stored with the identity, so that both move together. */

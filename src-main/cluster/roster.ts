@@ -11,7 +11,7 @@ import {
   sortedMembers,
   votersWish,
 } from '../../src-shared/members/table.ts'
-import type { HoursOn, StatusRow } from '../net/network.ts'
+import type { HoursOn, StatusRow } from '../net/member-messages.ts'
 import type { ConfState, NodeId } from '../raft/entry.ts'
 import type { RaftStatus } from '../raft/raw-node.ts'
 import { successor } from '../replica/successor.ts'

@@ -5,7 +5,7 @@ import { writeJson } from '../../src-shared/base/json.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
-import type { HoursOn } from '../net/network.ts'
+import type { HoursOn } from '../net/member-messages.ts'
 import type { Log } from '../replica/ports.ts'
 import { dayHours } from './roles.ts'
 

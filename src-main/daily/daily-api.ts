@@ -1,31 +1,46 @@
+import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import { localTimeOf } from '../../src-shared/daily/local-time.ts'
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { TaskPage, TasksRequest } from '../../src-shared/ipc/daily-calls.ts'
-import { type Access, writesOf } from '../app/api/access.ts'
-import { notNow, type Refused, type Wait, type Written } from '../app/api/device-api.ts'
 import { notesWithOpenTasks } from '../links/link-queries.ts'
+import type { Links } from '../links/links.ts'
 import { withTextEdits } from '../links/text-edits.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
+import type { Written } from '../notes/writes/write-requests.ts'
+import type { Writes } from '../notes/writes/writes.ts'
+import type { Refused } from '../requests/errors.ts'
+import { notNow } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
 import { tickEdits } from '../tasks/note-tasks.ts'
 import { TaskList } from '../tasks/task-list.ts'
 import { type DailyPorts, type OpenedDay, openDailyNote } from './daily-note.ts'
 
+/** What daily notes and tasks need of the current membership. */
+export interface DailyParts {
+  readonly clock: Clock
+  readonly view: Pick<NotesView, 'all' | 'summary'>
+  readonly documents: Pick<Documents, 'isGiven'>
+  readonly links: Pick<Links, 'index' | 'notes' | 'slices'>
+  writes(): Writes
+}
+
 /** The API for daily notes and tasks. */
 export class DailyApi {
-  readonly #access: Access
+  readonly #parts: () => Promise<DailyParts>
   /** One for each membership, because log indexes start again in another group. */
   readonly #lists = new WeakMap<object, TaskList>()
 
-  constructor(access: Access) {
-    this.#access = access
+  constructor(parts: () => Promise<DailyParts>) {
+    this.#parts = parts
   }
 
   async open(day: Calls['daily/open']['ask'], wait: Wait): Promise<Outcome<OpenedDay, Refused>> {
-    const { clock } = this.#access
-    const member = await this.#access.member()
-    const { view, documents, links } = member
-    const writes = writesOf(member, clock)
+    const member = await this.#parts()
+    const { clock, view, documents, links } = member
+    const writes = member.writes()
     const ports: DailyPorts = {
       all: () => view.all(),
       note: (id) => view.summary(id),
@@ -39,7 +54,7 @@ export class DailyApi {
   }
 
   async tasks(request: TasksRequest): Promise<TaskPage> {
-    const member = await this.#access.member()
+    const member = await this.#parts()
     const { view, links } = member
     const list = this.#lists.get(member) ?? new TaskList()
     this.#lists.set(member, list)
@@ -56,7 +71,7 @@ export class DailyApi {
     { id, key, done }: Calls['tasks/tick']['ask'],
     wait: Wait,
   ): Promise<Outcome<Written, Refused>> {
-    const writes = writesOf(await this.#access.member(), this.#access.clock)
+    const writes = (await this.#parts()).writes()
     return writes.change(
       id,
       (document, at) => {

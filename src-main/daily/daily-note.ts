@@ -10,7 +10,8 @@ import { templateMark } from '../../src-shared/notes/editing/template-creation.t
 import { tagsMax } from '../../src-shared/notes/replicated/limits.ts'
 import { sha256Hex } from '../../src-shared/notes/replicated/sha256.ts'
 import { isInNotebook } from '../../src-shared/notes/scope.ts'
-import type { Refused, Written } from '../app/api/device-api.ts'
+import type { Written } from '../notes/writes/write-requests.ts'
+import type { Refused } from '../requests/errors.ts'
 
 type Listed = Pick<NoteSummary, 'id' | 'title' | 'notebook' | 'tags' | 'trashed'>
 type Writing = Promise<Outcome<Written, Refused>>

@@ -1,22 +1,30 @@
-import type { DeviceId } from '../../src-shared/base/ids.ts'
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
+import type { Random } from '../../src-shared/base/random.ts'
 import {
   addressesMax,
   type MemberEntry,
   type MemberTable,
 } from '../../src-shared/members/member.ts'
+import type { LogPlace } from '../../src-shared/notes/replicated/chain.ts'
+import type { NotesState } from '../../src-shared/notes/replicated/state.ts'
 import { freeze, putMembers } from '../../src-shared/notes/replicated/state.ts'
-import type { MembershipsPorts } from '../app/membership/current-membership.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { Identity } from '../identity/identity.ts'
 import { openJournal } from '../journal/open.ts'
-import type { LastState } from '../pairing/migration/last-state.ts'
 import type { ConfState } from '../raft/entry.ts'
 import { emptyConfState } from '../raft/log/memory-storage.ts'
 import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
 import { writeParent } from './parent-file.ts'
 
 export interface Founding {
-  readonly from: Pick<LastState, 'state' | 'clusterId' | 'agreedIndex' | 'logEnd'>
+  readonly from: {
+    readonly clusterId: ClusterId
+    readonly state: NotesState
+    /** The last index known to be committed. */
+    readonly agreedIndex: number
+    readonly logEnd: LogPlace
+  }
   /** The founder's identity in the new group. */
   readonly identity: Identity
   readonly name: string
@@ -32,7 +40,7 @@ export interface Founding {
  */
 export async function foundFrom(
   disk: Disk,
-  ports: Pick<MembershipsPorts, 'clock' | 'random'>,
+  ports: { readonly clock: Clock; readonly random: Random },
   founding: Founding,
 ): Promise<void> {
   const { from, at } = founding

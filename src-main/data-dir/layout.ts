@@ -1,3 +1,4 @@
+import type { HostDisk } from '../disk/disk.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import {
   readSmallFile,
@@ -9,8 +10,9 @@ import {
 } from '../disk/durable.ts'
 import { setAsideDir } from '../journal/mend.ts'
 import { withRoom } from '../journal/reserve.ts'
-import { mirrorDir } from '../mirror/records.ts'
 import { litterIn } from './stale-files.ts'
+
+export const mirrorDir = 'mirror'
 
 /**
  * The directories of a membership. The current membership is at the top of the data directory; one that is being joined is built
@@ -37,12 +39,6 @@ const oldDir = 'old'
 export const intentFile = 'switch.json'
 const intentVersion = 1
 const copiedBytes = 256 * 1024
-
-/** A disk that can close its cached file handles, which would otherwise follow a renamed directory. */
-export interface HostDisk extends Disk {
-  /** The disk stays usable; it reopens files on demand. */
-  close(): Promise<void>
-}
 
 interface Intent {
   readonly version: number

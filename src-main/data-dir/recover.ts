@@ -5,7 +5,6 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { Translatable } from '../../src-shared/i18n/fields.ts'
 import type { Message } from '../../src-shared/i18n/message.ts'
-import type { MemberLimits } from '../app/membership/membership-options.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
 import { Hours, hourMs } from '../cluster/uptime.ts'
@@ -52,6 +51,16 @@ export interface RecoverRefused extends Translatable<'message'> {
   readonly message: string
 }
 
+/** Default: the production limits. */
+export interface StorageLimits {
+  /** Length of an hour in the uptime statistics. */
+  readonly hourMs: number
+  /** How long the store delays writing note files while edits keep coming. */
+  readonly putOffMs: number
+  readonly segmentBytes: number
+  readonly outboxGarbageBytes: number
+}
+
 export interface RecoverOptions {
   readonly disk: Disk
   readonly clock: Clock
@@ -59,10 +68,7 @@ export interface RecoverOptions {
   readonly log: Log
   readonly machine: StateMachine
   readonly offload?: Offload
-  readonly limits?: Pick<
-    MemberLimits,
-    'segmentBytes' | 'outboxGarbageBytes' | 'hourMs' | 'putOffMs'
-  >
+  readonly limits?: StorageLimits
 }
 
 /** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */

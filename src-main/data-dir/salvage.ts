@@ -6,10 +6,10 @@ import {
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { awakeNote, type NotesState, newState } from '../../src-shared/notes/replicated/state.ts'
+import type { FilesOut } from '../attachments/exported-files.ts'
 import { contentIn, isSoundIn } from '../attachments/storage/content-file.ts'
 import type { Disk } from '../disk/disk.ts'
 import { type ExportedNote, exportedNote } from '../export/export-paths.ts'
-import type { FilesOut } from '../export/write-zip.ts'
 import { isFirstRelease } from '../identity/identity.ts'
 import { salvage } from '../journal/salvage.ts'
 import { openOutbox } from '../outbox/outbox.ts'

@@ -50,3 +50,9 @@ export class DiskFailed extends Error {
     this.file = file
   }
 }
+
+/** A disk that can close its cached file handles, which would otherwise follow a renamed directory. */
+export interface HostDisk extends Disk {
+  /** The disk stays usable; it reopens files on demand. */
+  close(): Promise<void>
+}

@@ -1,17 +1,11 @@
+import { folded } from '../../src-shared/base/fold.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { addressOf, sourceOf } from '../../src-shared/files/file.ts'
-import { folded } from '../../src-shared/files/fold.ts'
 import { type FileMatch, FileNames, linksIn } from '../../src-shared/files/links.ts'
 import { joinedPath } from '../../src-shared/markdown/paths.ts'
-import { manifestName } from '../../src-shared/notes/file-names.ts'
+import { manifestName, portablePath } from '../../src-shared/notes/file-names.ts'
 import { homeOfNote } from '../notes/note-home.ts'
-import {
-  type ExportedNote,
-  type ExportPath,
-  foldersOf,
-  originPath,
-  portablePath,
-} from './export-paths.ts'
+import { type ExportedNote, type ExportPath, foldersOf, originPath } from './export-paths.ts'
 
 export interface ExportedFile {
   /** Path inside the export. */

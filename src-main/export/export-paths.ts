@@ -7,7 +7,8 @@ import { type FieldValues, shownFields } from '../../src-shared/notes/fields.ts'
 import {
   avoidReservedName,
   notebookOfPath,
-  noteEndings,
+  portableName,
+  splitNoteEnding,
 } from '../../src-shared/notes/file-names.ts'
 import { type FieldMap, withField } from '../../src-shared/notes/replicated/field-map.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -104,25 +105,13 @@ function wantedPath(note: NamedNote): string {
   const path = originPath(note)
   const own = path?.slice(path.lastIndexOf('/') + 1)
   const isTitled = own === undefined || note.names?.[renamedField] === true
-  const name = isTitled ? fileNameOf(note) + (parted(own ?? '').ending || '.md') : everywhere(own)
+  const name = isTitled
+    ? fileNameOf(note) + (splitNoteEnding(own ?? '').ending || '.md')
+    : portableName(own)
   const kept = keptPath(note)
-  if (kept !== null) return [...kept.split('/').slice(0, -1).map(everywhere), name].join('/')
+  if (kept !== null) return [...kept.split('/').slice(0, -1).map(portableName), name].join('/')
   const folders = note.notebook?.split('/').map((title) => fileNameOf({ title, body: '' })) ?? []
   return [...folders, name].join('/')
-}
-
-/** Changes an attachment's path as far as needed to be valid on every system. Keeps the extension. */
-export function portablePath(path: string): string {
-  const changed = (part: string) => part.split('/').map(everywhere).join('/')
-  if (changed(path) === path) return path
-  const [ending = ''] = /(?<=[^/])\.\w+$/.exec(path) ?? []
-  return changed(path.slice(0, path.length - ending.length)) + ending
-}
-
-/** Changes a file or folder name as far as needed to be valid on every system. */
-function everywhere(name: string): string {
-  const { stem, ending } = parted(name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'))
-  return `${avoidReservedName(stem)}${ending}`
 }
 
 /** Null if the note was written in Quire, or if its path (which may come from another device) fails validation. */
@@ -177,7 +166,7 @@ class Taken {
   }
 
   numbered(wanted: string): string {
-    const { stem, ending } = parted(wanted)
+    const { stem, ending } = splitNoteEnding(wanted)
     const key = folded(wanted)
     for (let number = this.#numbers.get(key) ?? 1; ; number++) {
       const path = number === 1 ? wanted : `${stem} (${number})${ending}`
@@ -190,11 +179,4 @@ class Taken {
 
 function folded(path: string): string {
   return path.normalize('NFC').toLowerCase()
-}
-
-function parted(path: string): { stem: string; ending: string } {
-  const lower = path.toLowerCase()
-  const ending = noteEndings.find((each) => lower.endsWith(each)) ?? ''
-  const at = path.length - ending.length
-  return { stem: path.slice(0, at), ending: path.slice(at) }
 }

@@ -3,7 +3,6 @@ import { fromUtf8, toUtf8 } from '../../src-shared/base/utf8.ts'
 import { isNoteFile, noteEndings } from '../../src-shared/notes/file-names.ts'
 import { checkedName, tooLong } from '../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
-import type { Reason } from '../import/refusal.ts'
 
 /*
  * Converts between a Markdown file and a note's text without any normalisation, so that an export returns the same bytes. Line
@@ -17,22 +16,22 @@ export interface MarkdownText {
 }
 
 /** Like `checkedName`, and also requires the extension of a note. */
-export function checkedPath(path: string): Outcome<string, Reason> {
+export function checkedPath(path: string): Outcome<string, string> {
   const checked = checkedName(path)
   return checked.ok && !isNoteFile(checked.value) ? fail(noText) : checked
 }
 
 /** Classifies a file that arrives outside an export, by its extension. Other note formats need their importer. */
-export function kindOfFile(path: string): 'note' | 'attachment' | { readonly reason: Reason } {
+export function kindOfFile(path: string): 'note' | 'attachment' | { readonly reason: string } {
   if (isNoteFile(path)) return 'note'
   if (/\.json$/i.test(path)) return { reason: 'It is JSON, but no export that Quire can read.' }
   const isExport = /\.(jex|enex|bear2bk|html)$/i.test(path)
   return isExport ? { reason: 'It is not Markdown: import it by itself.' } : 'attachment'
 }
 
-const noText: Reason = `It is not Markdown or plain text (${noteEndings.join(', ')}).`
+const noText = `It is not Markdown or plain text (${noteEndings.join(', ')}).`
 
-export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Reason> {
+export function decodedMarkdown(bytes: Uint8Array): Outcome<MarkdownText, string> {
   const bom = isPrefix([0xef, 0xbb, 0xbf], bytes)
   const body = bom ? bytes.subarray(3) : bytes
   if (body.length > mergedBodyBytesMax) return fail(tooLong)

@@ -8,13 +8,14 @@ import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { isNoteFile } from '../../src-shared/notes/file-names.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
+  awake,
   copyString,
   type HeldNote,
   isAwake,
   type RestingNote,
 } from '../../src-shared/notes/resting.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
-import { type ExportedNote, exportedNote } from './export-paths.ts'
+import { chosenNote, type ExportedNote, exportedNote } from './export-paths.ts'
 
 export interface NoteSource {
   ids(): readonly NoteId[]
@@ -22,6 +23,19 @@ export interface NoteSource {
   pending(id: NoteId): PendingNote | undefined
   /** Reads an evicted text, and leaves it evicted. */
   whole(note: RestingNote): Promise<Note>
+}
+
+/** The named notes, or all outside the trash, with their pending edits. Their texts must be in memory. */
+export function* exportedNotes(
+  source: NoteSource,
+  named: readonly NoteId[] | null = null,
+): Iterable<ExportedNote> {
+  const take = named === null ? exportedNote : chosenNote
+  for (const id of named ?? source.ids()) {
+    const note = source.note(id)
+    const exported = take(id, note === undefined ? null : awake(note), source.pending(id) ?? null)
+    if (exported !== null) yield exported
+  }
 }
 
 /** Captures the note as it is now. The function gives it with its text, or null if it is in the trash or gone. */

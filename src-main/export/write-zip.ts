@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
-import type { FileRecord } from '../../src-shared/files/file.ts'
 import { fieldsIn } from '../../src-shared/notes/fields.ts'
 import { manifestName } from '../../src-shared/notes/file-names.ts'
 import { textHash } from '../../src-shared/notes/replicated/forgetting.ts'
+import type { FilesOut } from '../attachments/exported-files.ts'
 import { exportFiles } from './export-files.ts'
 import { ExportLinks } from './export-links.ts'
 import { type ExportedNote, exportPaths } from './export-paths.ts'
@@ -12,14 +12,6 @@ import { encodedMarkdown } from './markdown-file.ts'
 
 /** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'
-
-/** Pictures and attachments, as an export needs them. */
-export interface FilesOut {
-  readonly records: Iterable<FileRecord>
-  /** Whether the bytes are on this device and match their hash. */
-  isHere(file: FileRecord): Promise<boolean>
-  stream(file: FileRecord): AsyncIterable<Uint8Array>
-}
 
 const noFiles: FilesOut = {
   records: [],

@@ -9,13 +9,22 @@ import {
   textHash,
 } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
-import { type ListVersions, noSuchNote, type Refused } from '../app/api/device-api.ts'
 import type { Documents } from '../notes/editing/documents.ts'
+import type { Refused } from '../requests/errors.ts'
+import { noSuchNote } from '../requests/errors.ts'
 import type { PastFetcher } from './history-fetcher.ts'
 import { type ReviewedPast, withMerges } from './remerge.ts'
 import { reviewsOf } from './reviews.ts'
 import type { History } from './storage/history.ts'
 import { hasTextAt, type NotePast, textAt, versionsOf } from './storage/note-history.ts'
+
+export interface ListVersions {
+  /** 1 to `listLimitMax`. */
+  readonly limit: number
+  readonly cursor: string | null
+}
+
+export const historyPageVersions = 500
 
 export interface PastViewPorts {
   /** Loads the note's text if needed. */

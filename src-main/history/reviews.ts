@@ -14,9 +14,21 @@ import {
   replacing,
   type Section,
 } from '../../src-shared/notes/replicated/splice.ts'
-import type { Refused } from '../app/api/device-api.ts'
+import type { Written } from '../notes/writes/write-requests.ts'
+import { reviewedElsewhere } from '../notes/writes/write-requests.ts'
+import type { Writes } from '../notes/writes/writes.ts'
+import type { Refused } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
 import type { Conflict, ReviewedPast } from './remerge.ts'
 import { changesBetween, type NotePast, pastWith } from './storage/note-history.ts'
+
+export interface ResolveReview {
+  /** `Review.id`. */
+  readonly review: string
+  readonly as: ReviewChoice
+  /** One for each place, in order; absent: the same for all. */
+  readonly places?: readonly PlaceChoice[] | undefined
+}
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
 export const contextLengthMax = 60
@@ -107,6 +119,18 @@ export interface Ask {
   readonly places?: readonly PlaceChoice[] | undefined
 }
 
+/** Ends the review of a merge; `past` is the note's. */
+export function resolveReview(
+  writes: Pick<Writes, 'changeAmended'>,
+  past: ReviewedPast,
+  { review: id, as, places }: ResolveReview,
+  wait: Wait,
+): Promise<Outcome<Written, Refused>> {
+  const choose = (document: Document, at: string) =>
+    withChoice(past, document, { id, as, places }, at)
+  return writes.changeAmended(past.note.id, choose, wait)
+}
+
 /** The document with the review resolved. A chosen text replaces only the range of its conflict. */
 export function withChoice(
   past: ReviewedPast,
@@ -152,11 +176,6 @@ function chosen(
 function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | undefined): string {
   if (as === 'mine' || as === 'theirs') return place[as]
   return typeof as === 'object' ? as.text : now
-}
-
-export const reviewedElsewhere: Refused = {
-  kind: 'not-now',
-  message: 'This was reviewed already, here or on another device.',
 }
 
 const notKnown: Refused = {

@@ -1,5 +1,5 @@
 import type { Scratch } from './containers/scratch.ts'
-import type { RefusedFile } from './refusal.ts'
+import type { ImportWarning, RefusedFile } from './refusal.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
 export interface SourceEntry {
@@ -58,13 +58,6 @@ export interface SourceFile {
 export interface SourceAttachment {
   readonly path: string
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
-}
-
-/** Something was imported, but not quite as it was. */
-export interface ImportWarning {
-  readonly kind: 'warning'
-  readonly path: string
-  readonly reason: string
 }
 
 export type ImportItem =

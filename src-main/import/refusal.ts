@@ -1,4 +1,9 @@
-import type { ImportWarning } from './importer.ts'
+/** Something was imported, but not quite as it was. */
+export interface ImportWarning {
+  readonly kind: 'warning'
+  readonly path: string
+  readonly reason: string
+}
 
 /** One sentence for the user, without the path. */
 export type Reason = string

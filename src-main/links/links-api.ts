@@ -3,9 +3,13 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import { inlineTagsUndo, type Renamed } from '../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../src-shared/links/anchors.ts'
-import { type Access, writesOf } from '../app/api/access.ts'
-import { noSuchNote, notNow, type Refused, type Wait } from '../app/api/device-api.ts'
-import type { Links } from '../app/membership/link-parts.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { Writes } from '../notes/writes/writes.ts'
+import type { Refused } from '../requests/errors.ts'
+import { noSuchNote, notNow } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
+import type { RestingTexts } from '../state/text-eviction.ts'
 import { findBacklinks, findMentions, mentionEdits, withSentences } from './backlinks.ts'
 import { exportPlaces } from './export-locations.ts'
 import {
@@ -15,8 +19,18 @@ import {
   resolveLinks,
   tagCounts,
 } from './link-queries.ts'
+import type { Links } from './links.ts'
 import { listLinks, type NoteLinks } from './outgoing-links.ts'
 import { withTextEdits } from './text-edits.ts'
+
+/** What the calls about links need of the current membership. */
+export interface LinksApiParts {
+  readonly links: Links
+  readonly attachments: Pick<Attachments, 'names' | 'records'>
+  readonly documents: Pick<Documents, 'get'>
+  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  writes(): Writes
+}
 
 type Request<N extends keyof Calls> = Calls[N]['ask']
 type Response<N extends keyof Calls> = Promise<Calls[N]['answer']>
@@ -24,14 +38,14 @@ type Renaming = Promise<Outcome<Renamed, Refused>>
 
 /** The API for links between notes, and for renames. */
 export class LinksApi {
-  readonly #access: Access
+  readonly #parts: () => Promise<LinksApiParts>
 
-  constructor(access: Access) {
-    this.#access = access
+  constructor(parts: () => Promise<LinksApiParts>) {
+    this.#parts = parts
   }
 
   async of(id: NoteId): Promise<Outcome<NoteLinks, Refused>> {
-    const { links, attachments } = await this.#access.member()
+    const { links, attachments } = await this.#parts()
     const places = (text: string) => exportPlaces({ ...links, attachments }, id, text)
     const listed = await listLinks(links, id, places)
     return listed === null ? fail(noSuchNote) : ok(listed)
@@ -46,7 +60,7 @@ export class LinksApi {
   }
 
   async mentions(request: Request<'links/mentions'>): Response<'links/mentions'> {
-    const { links, texts } = await this.#access.member()
+    const { links, texts } = await this.#parts()
     await texts.wakeAll() // as for a search: reading them one by one would take seconds
     return findMentions(links, request)
   }
@@ -121,15 +135,15 @@ export class LinksApi {
 
   /** Whether the group has applied the pending edits of these notes within the wait. */
   async areApplied(ids: readonly NoteId[], wait: Wait): Promise<boolean> {
-    const member = await this.#access.member()
-    const writes = writesOf(member, this.#access.clock)
+    const member = await this.#parts()
+    const writes = member.writes()
     const pending = ids.filter((id) => member.documents.get(id) !== undefined)
     const results = await Promise.all(pending.map((id) => writes.change(id, ok, wait)))
     return results.every((result) => !result.ok || result.value.state === 'applied')
   }
 
   async #links(): Promise<Links> {
-    return (await this.#access.member()).links
+    return (await this.#parts()).links
   }
 }
 

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { shownFields } from '../../src-shared/notes/fields.ts'
-import type { Refused } from '../app/api/device-api.ts'
+import type { Refused } from '../requests/errors.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { Renames } from './renames.ts'
 import type { TypedTitles } from './typed-titles.ts'

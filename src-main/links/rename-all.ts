@@ -1,24 +1,37 @@
 /** Renames a notebook together with the links that name it, and a tag together with its uses in texts. */
+
+import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { type NameChange, renamedName } from '../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../src-shared/notes/scope.ts'
-import type { Refused, Wait } from '../app/api/device-api.ts'
-import type { Member } from '../app/membership/membership.ts'
-import type { RenamedNames } from '../notes/renaming/renames.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import type { RenamedNames, Renames } from '../notes/renaming/renames.ts'
+import type { Refused } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
+import type { StateMachine } from '../state/machine.ts'
+import type { Links } from './links.ts'
 
-type Parts = Pick<Member, 'renames' | 'links' | 'conditions' | 'documents' | 'machine'>
+/** What renaming a notebook or a tag needs of the membership. */
+export interface RenameParts {
+  readonly renames: Pick<Renames, 'rename' | 'isRenaming'>
+  readonly links: Pick<Links, 'index' | 'tags' | 'renames'>
+  readonly documents: Pick<Documents, 'get'>
+  readonly machine: Pick<StateMachine, 'index'>
+  readonly conditions: ConditionWaiter
+}
+
 type Renaming = Promise<Outcome<RenamedNames, Refused>>
 
 const saved = { ms: 0 } as const
 
-export function renameAll(parts: Parts, change: NameChange, wait: Wait): Renaming {
+export function renameAll(parts: RenameParts, change: NameChange, wait: Wait): Renaming {
   return change.what === 'tag'
     ? renameTag(parts, change, wait)
     : renameNotebook(parts, change, wait)
 }
 
-async function renameTag(parts: Parts, change: NameChange, wait: Wait): Renaming {
+async function renameTag(parts: RenameParts, change: NameChange, wait: Wait): Renaming {
   const { renames, links } = parts
   const inline = await links.tags.affected(change)
   if (!inline.ok) return inline
@@ -31,7 +44,7 @@ async function renameTag(parts: Parts, change: NameChange, wait: Wait): Renaming
   return ok({ notes, index: await appliedAt(parts, notes, wait) })
 }
 
-async function renameNotebook(parts: Parts, change: NameChange, wait: Wait): Renaming {
+async function renameNotebook(parts: RenameParts, change: NameChange, wait: Wait): Renaming {
   const { index } = parts.links
   await index.read()
   const moves = [...index.names.notes()].flatMap((note) => {
@@ -54,7 +67,11 @@ async function renameNotebook(parts: Parts, change: NameChange, wait: Wait): Ren
 }
 
 /** A log index up to which the group has the rename and these notes' edits; null: not within the wait. */
-async function appliedAt(parts: Parts, ids: readonly NoteId[], wait: Wait): Promise<number | null> {
+async function appliedAt(
+  parts: RenameParts,
+  ids: readonly NoteId[],
+  wait: Wait,
+): Promise<number | null> {
   const { renames, conditions, documents, machine } = parts
   const isPending = (id: NoteId) => (documents.get(id)?.pending.commands.length ?? 0) > 0
   const isApplied = () => !renames.isRenaming && !ids.some(isPending)

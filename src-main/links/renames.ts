@@ -10,10 +10,11 @@ import { inverted, repairEdits } from '../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-names.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import { titleFault } from '../../src-shared/notes/replicated/command-check.ts'
-import { noSuchNote, notNow, type Refused } from '../app/api/device-api.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { doesNotFit, withWishes } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
+import type { Refused } from '../requests/errors.ts'
+import { noSuchNote, notNow } from '../requests/errors.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
 import {
   type NameChange,

@@ -9,7 +9,7 @@ import {
 } from '../../src-shared/links/inline-tags.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import { isUnderTag } from '../../src-shared/notes/scope.ts'
-import type { Refused } from '../app/api/device-api.ts'
+import type { Refused } from '../requests/errors.ts'
 import type { RenamesPorts } from './renames.ts'
 import { withFormerName, withTextEdits } from './text-edits.ts'
 

@@ -1,17 +1,35 @@
 import { isAbsolute, resolve } from 'node:path'
 import { z } from 'zod'
+import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
-import { type Access, noteSourceOf, writesOf } from '../app/api/access.ts'
-import { type DeviceEvent, notNow, type Refused } from '../app/api/device-api.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { makeDurableDir, readSmallFile, removeForGood, replaceFile } from '../disk/durable.ts'
+import type { NoteSource } from '../export/note-outlines.ts'
 import { isWithin } from '../host/paths.ts'
+import type { Links } from '../links/links.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
+import type { Writes } from '../notes/writes/writes.ts'
+import type { Refused } from '../requests/errors.ts'
+import { notNow } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
 import type { MirroredNotes } from './ports.ts'
-import { forgetRecords, mirrorDir, mirrorVersion } from './records.ts'
+import { forgetRecords, mirrorVersion } from './records.ts'
+
+/** What the mirror needs of the current membership. */
+export interface MirrorParts {
+  readonly source: NoteSource
+  readonly offload: Offload
+  readonly attachments: Attachments
+  readonly view: Pick<NotesView, 'summary'>
+  readonly links: Pick<Links, 'renames'>
+  writes(): Writes
+}
 
 const settingsFile = `${mirrorDir}/settings.json`
 const settingsSchema = z.object({
@@ -20,14 +38,14 @@ const settingsSchema = z.object({
   fileSystem: z.number(),
 })
 
-export interface MirrorApiPorts extends Access {
+export interface MirrorApiPorts {
+  readonly clock: Clock
+  parts(): Promise<MirrorParts>
   readonly dataDir: string
   readonly disk: Disk
   readonly install: string
-  subscribe(
-    listener: (event: DeviceEvent) => void,
-    names: readonly DeviceEvent['name'][],
-  ): () => void
+  /** Returns the function that unsubscribes. */
+  subscribe(mirror: Pick<Mirror, 'changed' | 'reset'>): () => void
   changed(): void
 }
 
@@ -130,14 +148,7 @@ export class MirrorApi {
       changed,
     })
     this.#mirror = mirror
-    this.#unsubscribe = subscribe(
-      ({ name, event }) => {
-        if (name === 'notes') mirror.changed([...event.changed.map(({ id }) => id), ...event.gone])
-        else if (name === 'files') mirror.changed(null)
-        else mirror.reset()
-      },
-      ['notes', 'files', 'device'],
-    )
+    this.#unsubscribe = subscribe(mirror)
   }
 
   async #stop(): Promise<void> {
@@ -148,13 +159,12 @@ export class MirrorApi {
 
   async #notes(): Promise<MirroredNotes> {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
-    const member = await this.#ports.member()
-    const { attachments, offload, view, links } = member
+    const member = await this.#ports.parts()
+    const { source, attachments, offload, view, links } = member
     const { clock } = this.#ports
-    const source = noteSourceOf(member)
     return mirroredNotes({
       ...{ source, attachments, offload, clock },
-      writes: writesOf(member, clock),
+      writes: member.writes(),
       renames: links.renames,
       isTrashed: (id: NoteId) => view.summary(id)?.trashed ?? null,
     })

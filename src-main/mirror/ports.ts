@@ -1,7 +1,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import type { FilesOut } from '../attachments/exported-files.ts'
 import type { ExportedNote } from '../export/export-paths.ts'
 import type { MarkdownText } from '../export/markdown-file.ts'
-import type { FilesOut } from '../export/write-zip.ts'
 
 /** The notes, as the mirror needs them. A write resolves when it is durable, and rejects with `MirrorError` if it is refused. */
 export interface MirroredNotes {

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { isNoteId } from '../../src-shared/base/ids.ts'
+import { mirrorDir } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   makeDurableDir,
@@ -11,7 +12,6 @@ import {
   syncDirOrFail,
 } from '../disk/durable.ts'
 
-export const mirrorDir = 'mirror'
 export const mirrorVersion = 1
 
 const contentSchema = z.object({

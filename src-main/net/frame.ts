@@ -23,7 +23,7 @@ import {
   snapshotChunkBytes,
   statusBytesMax,
 } from './limits.ts'
-import type { AskRefused, HoursOn, StatusRow, StatusTable } from './network.ts'
+import type { AskRefused, HoursOn, StatusRow, StatusTable } from './member-messages.ts'
 
 export type AskAnswer = Outcome<unknown, AskRefused>
 

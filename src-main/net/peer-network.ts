@@ -25,7 +25,8 @@ import {
   statusBytesMax,
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
-import type { AskFailed, ClocksRead, PeerNetworkOptions, StatusTable } from './network.ts'
+import type { StatusTable } from './member-messages.ts'
+import type { AskFailed, ClocksRead, PeerNetworkOptions } from './network.ts'
 import { PeerMember } from './peer.ts'
 import { PeerAddresses, type Search } from './peer-addresses.ts'
 import { type PipeIn, type PipeOut, Pipes } from './pipes.ts'

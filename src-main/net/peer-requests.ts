@@ -2,7 +2,8 @@ import type { z } from 'zod'
 import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type { AskFailed, AskRefused } from './network.ts'
+import type { AskRefused } from './member-messages.ts'
+import type { AskFailed } from './network.ts'
 
 export interface PeersPorts {
   /** The other members that are connected. */

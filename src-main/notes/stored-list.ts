@@ -1,9 +1,11 @@
 import { z } from 'zod'
 import { readJson, writeJson } from '../../src-shared/base/json.ts'
-import { namesDir } from '../attachments/naming.ts'
 import type { Disk } from '../disk/disk.ts'
 import { makeDurableDir, readSmallFile, replaceFile, SyncFailed } from '../disk/durable.ts'
 import type { Log } from '../replica/ports.ts'
+
+/** Holds these lists, and one numbered file for each attachment's name that is not committed yet. */
+export const namesDir = 'names'
 
 export interface StoredListPorts {
   /** The membership's directory. */

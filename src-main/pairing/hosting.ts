@@ -4,8 +4,6 @@ import type { Random } from '../../src-shared/base/random.ts'
 import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
-import type { Refused } from '../app/api/device-api.ts'
-import type { Member } from '../app/membership/membership.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import {
   type Answering,
@@ -16,8 +14,10 @@ import {
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
 import { updateFirst } from '../identity/refusal-messages.ts'
 import type { PeerListener } from '../net/listener.ts'
+import type { Refused } from '../requests/errors.ts'
 import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
 import { burnt } from './join-messages.ts'
+import type { PairingMember } from './pairing-member.ts'
 
 export interface HostingPorts {
   readonly clock: Clock
@@ -26,7 +26,7 @@ export interface HostingPorts {
   name(): string
   /** "HOST:PORT" where a neighbour can reach this device, best first. */
   places(): readonly string[]
-  member(): Member
+  member(): PairingMember
   inviting(): InvitingPorts
   /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
   asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>>
@@ -83,7 +83,8 @@ export class Hosting {
   /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, Refused> {
     const { clock, random, listener, member } = this.#ports
-    const { leaderId, identity } = member()
+    const { self, identity } = member()
+    const { leaderId } = self
     if (leaderId === null) {
       return fail(
         userError(

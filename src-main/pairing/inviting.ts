@@ -5,9 +5,6 @@ import type { Random } from '../../src-shared/base/random.ts'
 import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { hasSpoken } from '../../src-shared/members/table.ts'
-import { refusalOf } from '../app/api/access.ts'
-import type { Refused } from '../app/api/device-api.ts'
-import type { Member } from '../app/membership/membership.ts'
 import type { Parent } from '../data-dir/parent-file.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
@@ -17,7 +14,9 @@ import { updateFirst } from '../identity/refusal-messages.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { firstAnswer, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
+import type { Refused } from '../requests/errors.ts'
 import { asRefused } from './pairing-errors.ts'
+import type { PairingMember } from './pairing-member.ts'
 
 export interface InvitingPorts {
   readonly clock: Clock
@@ -26,7 +25,7 @@ export interface InvitingPorts {
   readonly channel: ChannelOf
   /** This device's current addresses. */
   readonly addresses: readonly string[]
-  readonly member: Member
+  readonly member: PairingMember
   readonly name: string
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
@@ -79,7 +78,7 @@ export async function invite(
   const { newcomer } = paired.value
   const { present } = newcomer
   if (newcomer.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
-  const rejected = refusalOf(member)
+  const rejected = member.self.refusal()
   if (rejected !== null) {
     paired.value.abandon()
     return fail(rejected)
@@ -110,7 +109,8 @@ export async function invite(
 }
 
 /** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader to leave by. */
-export function mayJoin({ roster, isRemoved, leaderId }: Member): boolean {
+export function mayJoin({ roster, self }: PairingMember): boolean {
+  const { isRemoved, leaderId } = self
   return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
 }
 
@@ -152,7 +152,7 @@ function walledOff(name: string): Refused {
  * True if the device is a current member that only lost contact. It must keep its id, or the group would lose its vote. It is a
  * clone instead if that member is online, or if it does not know this device.
  */
-export function isLost(member: Member, { clusterId, id, others }: PresentGroup): boolean {
+export function isLost(member: PairingMember, { clusterId, id, others }: PresentGroup): boolean {
   const { identity, selfId, roster, network, outdatedMembers } = member
   if (clusterId !== identity.clusterId || !others.includes(selfId)) return false
   return roster.memberIds().includes(id) && !network.isOnline(id) && !outdatedMembers.has(id)
@@ -169,12 +169,15 @@ export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): Message | 
 }
 
 /** Why the newcomer must be updated before it can join; null if it reads the format that the group uses. */
-export function tooOld({ machine }: Member, { name, reads = 1 }: NewcomerFacts): Refused | null {
+export function tooOld(
+  { machine }: PairingMember,
+  { name, reads = 1 }: NewcomerFacts,
+): Refused | null {
   return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
 }
 
 async function whyNot(
-  member: Member,
+  member: PairingMember,
   { newcomer }: PairedNewcomer,
   bring: boolean,
 ): Promise<Refused | null> {
@@ -233,16 +236,16 @@ function sendInvitation(
 
 /** Resolves when the newcomer has answered as a member, or the group has taken its addition back. */
 async function heardFrom(
-  member: Member,
+  member: PairingMember,
   { id, name }: PairedNewcomer['newcomer'],
   answer: Answer,
 ): Promise<Outcome<null, Refused>> {
   const record = () => member.machine.state.members.get(id)
   const isGone = () => record() === undefined || record()?.removedAt !== null
   // Nobody can add this device while it waits here, and that may be its only way back.
-  const isStopped = () => refusalOf(member) !== null
+  const isStopped = () => member.self.refusal() !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
-    if (member.isRemoved) {
+    if (member.self.isRemoved) {
       return fail(
         userError(
           'removed',
@@ -252,7 +255,7 @@ async function heardFrom(
         ),
       )
     }
-    if (member.leaderId !== null && !isStopped()) continue
+    if (member.self.leaderId !== null && !isStopped()) continue
     return fail(
       userError(
         'unavailable',

@@ -1,6 +1,15 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
-import type { Member } from '../app/membership/membership.ts'
+import type { Holdings } from '../cluster/replication/replication-status.ts'
+import type { PeerNetwork } from '../net/peer-network.ts'
+import type { StateMachine } from '../state/machine.ts'
+
+/** What shows how far a new membership has caught up. */
+export interface JoiningMember {
+  readonly network: Pick<PeerNetwork, 'incoming'>
+  readonly holdings: Pick<Holdings, 'commit'>
+  readonly machine: Pick<StateMachine, 'index'>
+}
 
 /** Interval between progress updates. */
 export const arrivalLookMs = 250
@@ -40,7 +49,7 @@ export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Prom
 }
 
 /** Catch-up progress; null until the total is known. */
-export function arrivedAt(member: Member): JoiningProgress | null {
+export function arrivedAt(member: JoiningMember): JoiningProgress | null {
   const { network, holdings, machine } = member
   const { incoming } = network
   if (incoming !== null) return { unit: 'bytes', ...incoming }

@@ -17,9 +17,6 @@ import {
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../src-shared/ipc/contract.ts'
 import { commandVersion } from '../../src-shared/notes/replicated/command-codec.ts'
-import type { Refused } from '../app/api/device-api.ts'
-import type { Entering, Joining } from '../app/membership/current-membership.ts'
-import type { Member } from '../app/membership/membership.ts'
 import { nameList } from '../cluster/status-sentence.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
@@ -35,9 +32,11 @@ import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
 import { updateFirst, wrongCode } from '../identity/refusal-messages.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
+import type { Refused } from '../requests/errors.ts'
 import { type EntryByCode, mayJoin } from './inviting.ts'
 import { burnt, notAnswered } from './join-messages.ts'
 import { asRefused } from './pairing-errors.ts'
+import type { Entering, Joining, PairingMember } from './pairing-member.ts'
 
 export interface NewcomerPorts {
   readonly clock: Clock
@@ -50,7 +49,7 @@ export interface NewcomerPorts {
   /** The command that lets others in through the firewall of this machine; null: none is known to be on. */
   opening(): string | null
   /** The current membership. */
-  member(): Member
+  member(): PairingMember
   hasNotes(): boolean
   /** True while this device is adding another device. */
   isAdding(): boolean
@@ -296,7 +295,8 @@ export class Newcomer {
    * and a group of two could never commit again. A clone that never met the host counts as a different device.
    */
   #isMemberOf({ members }: Invitation, hostId: DeviceId): boolean {
-    const { selfId, roster, isRemoved, isDisowned } = this.#ports.member()
+    const { selfId, roster, self } = this.#ports.member()
+    const { isRemoved, isDisowned } = self
     const isOurs = hostId !== selfId && roster.memberIds().includes(hostId)
     if (!isOurs || isRemoved || isDisowned) return false
     return members.some(({ id, removedAt }) => id === selfId && removedAt === null)
@@ -306,7 +306,7 @@ export class Newcomer {
   #warning(): Message | null {
     const member = this.#ports.member()
     const others = member.roster.members().filter(({ isSelf }) => !isSelf)
-    if (member.isRemoved || others.length === 0) return null
+    if (member.self.isRemoved || others.length === 0) return null
     return message(
       'joining.will-leave',
       'If you use this code, this device leaves its group with {names} and takes its notes along.',
@@ -318,7 +318,8 @@ export class Newcomer {
     const { name, listener, hasNotes } = this.#ports
     const notes = { hasNotes: hasNotes(), reads: commandVersion }
     const card = { id, name: name(), addresses: listener.addresses, pin, ...notes }
-    const { selfId, identity, roster, isRemoved, isDisowned } = this.#ports.member()
+    const { selfId, identity, roster, self } = this.#ports.member()
+    const { isRemoved, isDisowned } = self
     const others = roster.memberIds().filter((each) => each !== selfId)
     if (others.length === 0 || isRemoved || isDisowned) return card
     return { ...card, present: { clusterId: identity.clusterId, id: selfId, others } }

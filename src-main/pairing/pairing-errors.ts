@@ -1,8 +1,8 @@
 /** Errors of the pairing protocol as errors of the API. */
 import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
-import type { RefusalKind, Refused } from '../app/api/device-api.ts'
 import type { PairingRefused, PairingRefusedKind } from '../identity/pairing.ts'
 import { refusalMessages, wrongCode } from '../identity/refusal-messages.ts'
+import type { RefusalKind, Refused } from '../requests/errors.ts'
 
 const kinds: Readonly<Record<PairingRefusedKind, RefusalKind>> = {
   'wrong-code': 'wrong-code',

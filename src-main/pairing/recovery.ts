@@ -1,12 +1,13 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import type { Text } from '../../src-shared/i18n/fields.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { Drastic } from '../../src-shared/ipc/contract.ts'
-import { notNow, type Refused } from '../app/api/device-api.ts'
-import type { Memberships } from '../app/membership/current-membership.ts'
-import type { Member } from '../app/membership/membership.ts'
 import { consequences } from '../cluster/removal.ts'
 import { type GroupView, nameList } from '../cluster/status-sentence.ts'
+import type { NotesView } from '../notes/reading/notes-view.ts'
+import type { Refused } from '../requests/errors.ts'
+import { notNow } from '../requests/errors.ts'
 
 /** The user confirms an irreversible action by typing this device's name. */
 function isConfirmed(typed: string, name: string): boolean {
@@ -94,24 +95,27 @@ export function erasing({ pending, removed }: GroupView, name: string): Drastic 
 }
 
 interface Asked {
-  readonly memberships: Memberships
   readonly would: Drastic
   readonly confirm: string
 }
 
 export async function recoverHere(
   asked: Asked,
+  recover: () => Promise<Outcome<{ readonly backup: string }, Text>>,
 ): Promise<Outcome<{ readonly backup: string }, Refused>> {
   const refused = refusal(asked)
   if (refused !== null) return fail(refused)
-  const recovered = await asked.memberships.recover()
+  const recovered = await recover()
   return recovered.ok ? recovered : fail(notNow(recovered.error))
 }
 
-export async function eraseHere(asked: Asked): Promise<Outcome<null, Refused>> {
+export async function eraseHere(
+  asked: Asked,
+  erase: () => Promise<Outcome<null, Text>>,
+): Promise<Outcome<null, Refused>> {
   const refused = refusal(asked)
   if (refused !== null) return fail(refused)
-  const erased = await asked.memberships.erase()
+  const erased = await erase()
   return erased.ok ? ok(null) : fail(notNow(erased.error))
 }
 
@@ -127,8 +131,8 @@ function refusal({ would, confirm }: Asked): Refused | null {
 }
 
 /** Notes with edits that never reached the others. */
-export function unsentOf(member: Member) {
-  return member.view
+export function unsentOf(view: Pick<NotesView, 'all'>) {
+  return view
     .all()
     .filter(({ pending }) => pending > 0)
     .map(({ id, title, pending, updatedAt }) => ({ id, title, pending, updatedAt }))

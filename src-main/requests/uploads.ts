@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../src-shared/ipc/contract.ts'
-import type { Refused } from '../app/api/device-api.ts'
+import type { Refused } from './errors.ts'
 
 export interface UploadPiece {
   /** Id of the upload, chosen by the window. */

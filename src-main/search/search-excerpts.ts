@@ -1,5 +1,9 @@
 /** The words under a hit's title that show why it was found. */
-import { type FrontMatter, frontMatterOf, listUnder } from '../../src-shared/notes/front-matter.ts'
+import {
+  type FrontMatter,
+  frontMatterOf,
+  listUnder,
+} from '../../src-shared/markdown/front-matter.ts'
 import type { Searchable } from '../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { TextMemo } from '../../src-shared/notes/text-memo.ts'

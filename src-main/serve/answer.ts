@@ -1,11 +1,8 @@
 import type { Outcome } from '../../src-shared/base/outcome.ts'
-import {
-  type Refused,
-  type Wait,
-  type Written,
-  waitMsDefault,
-  waitMsMax,
-} from '../app/api/device-api.ts'
+import type { Written } from '../notes/writes/write-requests.ts'
+import type { Refused } from '../requests/errors.ts'
+import type { Wait } from '../requests/wait.ts'
+import { waitMsDefault, waitMsMax } from '../requests/wait.ts'
 import { problemResponse } from './problem.ts'
 
 export function json(body: unknown, status = 200): Response {

@@ -1,4 +1,4 @@
-import type { RefusalKind } from '../app/api/device-api.ts'
+import type { RefusalKind } from '../requests/errors.ts'
 
 /** RFC 9457. `type` is stable: scripts may switch on it. */
 export interface Problem {

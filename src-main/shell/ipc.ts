@@ -7,7 +7,7 @@ import { isCallName } from '../../src-shared/ipc/calls.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { chosenNotesShape, describeIssues } from '../../src-shared/ipc/shapes.ts'
-import type { DeviceEvent } from '../app/api/device-api.ts'
+import type { DeviceEvent } from '../app/api/device-events.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
 import {

@@ -1,8 +1,8 @@
 /** Release 7101224 showed an imported note under its first line. Today it would be shown under its file's name. */
 
+import { frontMatterOf } from '../../src-shared/markdown/front-matter.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { textOf } from '../../src-shared/notes/editing/queue.ts'
-import { frontMatterOf } from '../../src-shared/notes/front-matter.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { type NotesState, putNote } from '../../src-shared/notes/replicated/state.ts'

@@ -3,9 +3,16 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { rowsOf } from './list/browse.ts'
 import type { BrowseStore } from './list/browse-store.ts'
-import type { Notes } from './notes.ts'
 import type { NotesStore } from './notes-store.ts'
 import { activePage } from './workspace/tabs.ts'
+import type { Workspace } from './workspace/workspace.ts'
+
+interface OpenableNotes {
+  readonly store: NotesStore
+  readonly browse: BrowseStore
+  readonly workspace: Workspace
+  open(id: NoteId): void
+}
 
 export function idsInList(store: NotesStore, browse: BrowseStore): readonly NoteId[] {
   const { filter, query, found, sort } = browse.get()
@@ -16,7 +23,11 @@ export function idsInList(store: NotesStore, browse: BrowseStore): readonly Note
  * After the first list arrives, opens the last used note, else the top of the list, or a draft if there are no notes. Later calls
  * only fill an empty editor: a note deleted on another device stays open until the user leaves it.
  */
-export function openSomething(notes: Notes, isFirst: boolean, leaving: WeakSet<NoteSummary>): void {
+export function openSomething(
+  notes: OpenableNotes,
+  isFirst: boolean,
+  leaving: WeakSet<NoteSummary>,
+): void {
   const { store, workspace } = notes
   const { byId } = store.get()
   workspace.closeMissing(isFirst)
@@ -29,7 +40,7 @@ export function openSomething(notes: Notes, isFirst: boolean, leaving: WeakSet<N
 
 /** The note to open when `taken` leave the list: the next remaining one below them, else above. */
 export function neighbour(
-  { store, browse }: Notes,
+  { store, browse }: OpenableNotes,
   taken: readonly NoteId[],
   leaving: WeakSet<NoteSummary>,
 ): NoteId | null {

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { IconButton } from './button.tsx'
-import { Menu, type MenuProps } from './menu.tsx'
+import { Menu } from './menu.tsx'
+import type { MenuProps } from './menu-items.ts'
 
 interface MenuButtonProps extends Pick<MenuProps, 'items' | 'onChoose'> {
   readonly label: string

@@ -2,7 +2,7 @@ import { Menu } from '@base-ui/react/menu'
 import { Check } from 'lucide-react'
 import { Fragment, useLayoutEffect, useMemo, useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { MenuProps } from './menu.tsx'
+import type { MenuProps } from './menu-items.ts'
 
 function focusFirstItem(popup: HTMLElement | null): void {
   popup?.querySelector<HTMLElement>('.menu-item')?.focus({ preventScroll: true })

@@ -1,6 +1,6 @@
 /** Templates are the notes of a notebook called Templates. */
 import type { Edit } from '../markdown/edits.ts'
-import { frontMatterOf } from '../notes/front-matter.ts'
+import { frontMatterOf } from '../markdown/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 import { formatLocalTime, type LocalTime } from './local-time.ts'
 

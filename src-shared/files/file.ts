@@ -1,6 +1,6 @@
+import { folded } from '../base/fold.ts'
 import type { DeviceId } from '../base/ids.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
-import { folded } from './fold.ts'
 
 /** A file's metadata. The log carries this and never the bytes. */
 export interface NamedFile {

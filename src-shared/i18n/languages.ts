@@ -1,5 +1,5 @@
+export type Catalogue = Readonly<Record<string, string>>
 /** The languages of the interface. */
-import type { Catalogue } from './translate.ts'
 
 /** Each by its own name, as a picker shows it. */
 export const languageNames = { en: 'English', de: 'Deutsch', 'zh-Hans': '简体中文' } as const

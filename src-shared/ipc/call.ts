@@ -1,7 +1,15 @@
 /** One row of the table of calls. */
 import type { z } from 'zod'
 import type { Outcome } from '../base/outcome.ts'
-import type { Refusal } from './contract.ts'
+import type { Translatable } from '../i18n/fields.ts'
+
+/** A refusal in words for a person: what happened, what was kept, what to do. */
+export interface Refusal extends Translatable<'message' | 'warning'> {
+  readonly kind: string
+  readonly message: string
+  /** The part of the message that the user must read before trying again. */
+  readonly warning?: string
+}
 
 export interface Call<Ask, Answer> {
   readonly ask: z.ZodType<Ask>

@@ -441,13 +441,7 @@ export interface JoiningProgress {
   readonly total: number
 }
 
-/** A refusal in words for a person: what happened, what was kept, what to do. */
-export interface Refusal extends Translatable<'message' | 'warning'> {
-  readonly kind: string
-  readonly message: string
-  /** The part of the message that the user must read before trying again. */
-  readonly warning?: string
-}
+export type { Refusal } from './call.ts'
 
 // ---- presence ----------------------------------------------------------------------------------------------------
 

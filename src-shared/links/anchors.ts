@@ -1,8 +1,9 @@
 /** The headings and blocks of a note that links lead to. */
+
+import { frontMatterOf } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
 import { blockIdsOf, headingsOf } from '../markdown/structure.ts'
-import { frontMatterOf } from '../notes/front-matter.ts'
 import { folded } from '../notes/scope.ts'
 
 export interface Anchor {

@@ -2,10 +2,10 @@
 
 import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
+import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
 import type { MarkdownLink } from '../markdown/links.ts'
 import { scanMarkdown } from '../markdown/scan.ts'
 import { distinctTags } from '../markdown/tags.ts'
-import { frontMatterOf, listUnder } from '../notes/front-matter.ts'
 import type { Anchor } from './anchors.ts'
 import type { LinkName } from './name-table.ts'
 

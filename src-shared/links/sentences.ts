@@ -1,7 +1,7 @@
 /** The sentence around a link or a mention. */
 import type { LinkContext } from '../ipc/links.ts'
+import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
-import { frontMatterOf } from '../notes/front-matter.ts'
 import { isInsidePair } from '../notes/replicated/splice.ts'
 import { plainWords } from '../notes/title.ts'
 

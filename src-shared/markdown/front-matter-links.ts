@@ -1,5 +1,5 @@
 /** Links in front matter: quoted values and list items that are wholly one link. Invalid YAML on one line hides no other. */
-import { frontMatterOf } from '../notes/front-matter.ts'
+import { frontMatterOf } from './front-matter.ts'
 import type { MarkdownLink } from './link.ts'
 import { linkAt } from './link-nodes.ts'
 import { parseMarkdown } from './parse.ts'

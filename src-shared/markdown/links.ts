@@ -1,4 +1,4 @@
-import { frontMatterOf } from '../notes/front-matter.ts'
+import { frontMatterOf } from './front-matter.ts'
 import { frontMatterLinksOf } from './front-matter-links.ts'
 import { htmlLinksIn } from './html.ts'
 import type { MarkdownLink } from './link.ts'

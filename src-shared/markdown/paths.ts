@@ -1,5 +1,5 @@
 /** How a link's path finds a note or a file. The README states the rule. */
-import { folded } from '../files/fold.ts'
+import { folded } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
 export interface Place {

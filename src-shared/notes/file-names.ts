@@ -49,3 +49,26 @@ export function avoidReservedName(name: string): string {
   if (foldersOfPrograms.has(name.toLowerCase())) return `${name}_`
   return deviceName.test(name) ? `${name.replace('.', '_')}_` : name
 }
+
+/** Changes an attachment's path as far as needed to be valid on every system. Keeps the extension. */
+export function portablePath(path: string): string {
+  const changed = (part: string) => part.split('/').map(portableName).join('/')
+  if (changed(path) === path) return path
+  const [ending = ''] = /(?<=[^/])\.\w+$/.exec(path) ?? []
+  return changed(path.slice(0, path.length - ending.length)) + ending
+}
+
+/** Changes a file or folder name as far as needed to be valid on every system. */
+export function portableName(name: string): string {
+  const { stem, ending } = splitNoteEnding(
+    name.replace(/[\\:*?"<>|\p{Cc}]/gu, '_').replace(/[. ]$/, '_'),
+  )
+  return `${avoidReservedName(stem)}${ending}`
+}
+
+export function splitNoteEnding(path: string): { stem: string; ending: string } {
+  const lower = path.toLowerCase()
+  const ending = noteEndings.find((each) => lower.endsWith(each)) ?? ''
+  const at = path.length - ending.length
+  return { stem: path.slice(0, at), ending: path.slice(at) }
+}

@@ -1,5 +1,5 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
-import { frontMatterOf, listUnder } from './front-matter.ts'
+import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
 import { patternOf } from './letter-patterns.ts'
 import { TextMemo, Words } from './text-memo.ts'
 

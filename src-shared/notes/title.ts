@@ -1,8 +1,8 @@
 /** Derives a note's title and preview. Reads only the start of the text, because a note may have a million lines. */
 import { applyEdits, spansBefore } from '../markdown/edits.ts'
+import { type FrontMatter, frontMatterOf, textUnder } from '../markdown/front-matter.ts'
 import { markupOf, plainTextOf } from '../markdown/plain-text.ts'
 import { simplePlainText } from '../markdown/simple-text.ts'
-import { type FrontMatter, frontMatterOf, textUnder } from './front-matter.ts'
 import { titleLengthMax } from './replicated/limits.ts'
 import type { Note } from './replicated/note.ts'
 import { isInsidePair } from './replicated/splice.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { DeviceEvent } from '../../src-main/app/api/device-api.ts'
+import type { DeviceEvent } from '../../src-main/app/api/device-events.ts'
 import { DeviceEvents, listGapMs } from '../../src-main/app/api/device-events.ts'
 import { HandClock } from '../net/hand-clock.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { openMembership } from '../../src-main/app/membership/membership.ts'
 import type {
   MemberNetwork,
   NetworkWiring,
 } from '../../src-main/app/membership/membership-options.ts'
-import { openMember } from '../../src-main/app/membership/open-membership.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
 import { outdatedAsk } from '../../src-main/cluster/outdated-members.ts'
 import { soloIdentity } from '../../src-main/identity/identity.ts'
@@ -26,7 +26,7 @@ async function started(disk: LyingDisk) {
   const wirings: NetworkWiring[] = []
   const asked: string[] = []
   const member = value(
-    await openMember({
+    await openMembership({
       disk,
       contents: new Contents({ disk, warn: nothing }),
       clock: new HandClock(),
@@ -49,7 +49,7 @@ async function started(disk: LyingDisk) {
       events: idle(),
     }),
   )
-  await member.start()
+  await member.lifecycle.start()
   return { member, asked, hear: wirings[0]?.events.onMessage ?? nothing }
 }
 
@@ -57,10 +57,10 @@ test('a member whose leader counts on an entry that it lacks says so and stands 
   const disk = new LyingDisk()
   await disk.makeDir('identity')
   const { member, asked, hear } = await started(disk)
-  expect(member.isDisowned).toBe(false)
+  expect(member.self.isDisowned).toBe(false)
   hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
-  expect(member.isDisowned).toBe(true)
+  expect(member.self.isDisowned).toBe(true)
   expect(asked).toEqual([`2 ${outdatedAsk}`])
-  await member.close()
-  expect((await started(disk)).member.isDisowned).toBe(true)
+  await member.lifecycle.close()
+  expect((await started(disk)).member.self.isDisowned).toBe(true)
 })

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import type { HostDisk } from '../../src-main/data-dir/layout.ts'
+import type { HostDisk } from '../../src-main/disk/disk.ts'
 import { DiskFailed, type DiskFailure } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'

@@ -2,12 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import {
-  type HostDisk,
-  joiningDir,
-  settleLayout,
-  takeOver,
-} from '../../src-main/data-dir/layout.ts'
+import { joiningDir, settleLayout, takeOver } from '../../src-main/data-dir/layout.ts'
+import type { HostDisk } from '../../src-main/disk/disk.ts'
 import { type Disk, DiskFailed } from '../../src-main/disk/disk.ts'
 import { diskUnder } from '../../src-main/disk/disk-under.ts'
 import { readSmallFile, replaceFile } from '../../src-main/disk/durable.ts'

@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import type { HostDisk } from '../../src-main/data-dir/layout.ts'
+import type { HostDisk } from '../../src-main/disk/disk.ts'
 import { applied, Household, textOf, until, wait } from '../app/support/devices.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 

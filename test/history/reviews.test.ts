@@ -1,8 +1,9 @@
 /** What a person is shown of a merge, and what a choice does to the text. */
 import { expect, test } from 'vitest'
 import { withMerges } from '../../src-main/history/remerge.ts'
-import { reviewedElsewhere, reviewsOf, withChoice } from '../../src-main/history/reviews.ts'
+import { reviewsOf, withChoice } from '../../src-main/history/reviews.ts'
 import { pastOf } from '../../src-main/history/storage/note-history.ts'
+import { reviewedElsewhere } from '../../src-main/notes/writes/write-requests.ts'
 import { noOffload, type Offload } from '../../src-shared/base/offload.ts'
 import type { PlaceChoice, Review } from '../../src-shared/ipc/contract.ts'
 import { advance } from '../../src-shared/notes/editing/advance.ts'

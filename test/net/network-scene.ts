@@ -1,6 +1,7 @@
 import type { Bye, Hello } from '../../src-main/net/hello.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
-import type { AskRefused, Lives, NetworkEvents, StatusTable } from '../../src-main/net/network.ts'
+import type { AskRefused, StatusTable } from '../../src-main/net/member-messages.ts'
+import type { Lives, NetworkEvents } from '../../src-main/net/network.ts'
 import { PeerNetwork } from '../../src-main/net/peer-network.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import type { Message } from '../../src-main/raft/message.ts'

@@ -1,8 +1,8 @@
 /** One life of a member: the app's own member on the simulator's disk, clock and network. */
 
-import type { Member as AppMember } from '../../src-main/app/membership/membership.ts'
+import type { Membership } from '../../src-main/app/membership/membership.ts'
+import { type MemberParts, openMembership } from '../../src-main/app/membership/membership.ts'
 import type { MemberLimits } from '../../src-main/app/membership/membership-options.ts'
-import { type MemberParts, openMember } from '../../src-main/app/membership/open-membership.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
 import type { Recovery } from '../../src-main/data-dir/recover.ts'
 import { createIdentity, openIdentity } from '../../src-main/identity/identity.ts'
@@ -58,7 +58,7 @@ export interface ProcessOptions {
 
 export interface Process
   extends Pick<
-    AppMember,
+    Membership,
     | 'machine'
     | 'replica'
     | 'courier'
@@ -105,7 +105,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   let look = (): void => undefined
   const contents = new Contents({ disk, warn: () => undefined })
   await contents.cutOff()
-  const opened = await openMember(
+  const opened = await openMembership(
     {
       disk,
       contents,
@@ -169,14 +169,14 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
       refusal: () => null,
     }),
     get leader() {
-      return BigInt(app.leaderId ?? 0)
+      return BigInt(app.self.leaderId ?? 0)
     },
     get isOpen() {
       return links.isStarted
     },
     receive: (message) => replica.receive(message),
   }
-  await app.start()
+  await app.lifecycle.start()
   return ok(null)
 }
 
@@ -210,7 +210,10 @@ function recoveredFrom({ storage }: Recovery): Recovered {
 }
 
 /** Members that hold something else are no better than those that throw. */
-function tellTrouble({ trouble }: AppMember, { halted, silenced }: ProcessOptions): void {
+function tellTrouble(
+  { self: { trouble } }: Membership,
+  { halted, silenced }: ProcessOptions,
+): void {
   if (trouble === null || trouble.kind === 'full' || trouble.kind === 'read-only') return
   if (trouble.kind === 'clone' || trouble.kind === 'forgetful') return silenced(trouble.kind)
   halted(trouble.cause ?? new InvariantBroken(trouble.message))

@@ -1,8 +1,9 @@
 /** The conversion of release 7101224's directories on a simulated disk: crashes, a full disk, and damage. */
 import { describe, expect, test } from 'vitest'
 import { convertDirectory } from '../../src-main/data-dir/convert.ts'
-import { type HostDisk, settleLayout } from '../../src-main/data-dir/layout.ts'
+import { settleLayout } from '../../src-main/data-dir/layout.ts'
 import { salvaged } from '../../src-main/data-dir/salvage.ts'
+import type { HostDisk } from '../../src-main/disk/disk.ts'
 import { readHistory } from '../../src-main/history/storage/history-file.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import { isFirstRelease, readIdentity } from '../../src-main/identity/identity.ts'

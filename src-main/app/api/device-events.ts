@@ -1,13 +1,31 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import { Coalesced } from '../../../src-shared/base/coalesce.ts'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import type {
+  Events,
   MemberStatus,
   NoteSummary,
   Presence,
   Status,
+  WindowId,
 } from '../../../src-shared/ipc/contract.ts'
-import type { DeviceEvent } from './device-api.ts'
+
+/** What happens on the device. The first seven are the contract's, for windows; the rest are for scripts. */
+export type DeviceEvent =
+  | { readonly name: 'status'; readonly event: Events['status'] }
+  | { readonly name: 'notes'; readonly event: Events['notes'] }
+  | { readonly name: 'pairing'; readonly event: Events['pairing'] }
+  | { readonly name: 'presence'; readonly event: Events['presence'] }
+  | { readonly name: 'files'; readonly event: Events['files'] }
+  | { readonly name: 'links'; readonly event: Events['links'] }
+  /** Only for `windows`, which have the note open. */
+  | { readonly name: 'note'; readonly event: Events['note']; readonly windows: readonly WindowId[] }
+  /** A committed change of a note was applied here. */
+  | { readonly name: 'applied'; readonly event: { readonly id: NoteId; readonly rev: number } }
+  /** A member came, went, was promoted, renamed, or came online or went offline. */
+  | { readonly name: 'member'; readonly event: MemberStatus }
+  /** This device joined a group under a new id. */
+  | { readonly name: 'device'; readonly event: { readonly id: DeviceId } }
 
 export type EventNames = readonly DeviceEvent['name'][]
 

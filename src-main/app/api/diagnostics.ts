@@ -4,13 +4,17 @@ import type { Diagnostics } from '../../../src-shared/ipc/contract.ts'
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { storeFailureMessage } from '../../cluster/failure.ts'
 import { snapshotEntries } from '../../replica/snapshots.ts'
-import type { Member } from '../membership/membership.ts'
+import type { Membership } from '../membership/membership.ts'
 
 /** The first facts needed for troubleshooting. */
-export function diagnosticsOf(member: Member): Diagnostics {
-  const { machine, comparison, courier, filesExtent } = member
+export function diagnosticsOf(member: Membership): Diagnostics {
+  const { machine, comparison, courier, files } = member
   const { index } = machine
-  const { first, last, snapshot, store, storeFailure } = filesExtent
+  const { storage, store } = files
+  const [first, last] = [storage.firstIndex(), storage.lastIndex()]
+  const snapshot = storage.snapshotMetadata().index
+  const stored = store.durableIndex()
+  const storeFailure = store.lastFailure()
   return {
     disk: diskOf(member),
     log: { first, last, entries: Math.max(0, last - first + 1) },
@@ -20,8 +24,9 @@ export function diagnosticsOf(member: Member): Diagnostics {
       entriesMax: snapshotEntries,
     },
     store: {
-      ...store,
-      behind: Math.max(0, index - store.index),
+      index: stored,
+      waiting: store.waiting(),
+      behind: Math.max(0, index - stored),
       ...(storeFailure === null ? {} : textField('failure', storeFailureMessage(storeFailure))),
     },
     outbox: courier.sizes,
@@ -29,8 +34,8 @@ export function diagnosticsOf(member: Member): Diagnostics {
   }
 }
 
-function diskOf({ trouble, filesExtent }: Member): Diagnostics['disk'] {
-  const kind = trouble?.kind ?? filesExtent.storeFailure?.failure
+function diskOf({ self, files }: Membership): Diagnostics['disk'] {
+  const kind = self.trouble?.kind ?? files.store.lastFailure()?.failure
   switch (kind) {
     case 'full':
     case 'read-only':

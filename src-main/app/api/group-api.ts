@@ -17,10 +17,11 @@ import { isLeftBehind } from '../../cluster/failure.ts'
 import { consequences, removalConsequences } from '../../cluster/removal.ts'
 import { cleanName } from '../../identity/name.ts'
 import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../../pairing/recovery.ts'
-import type { Memberships } from '../membership/current-membership.ts'
-import type { Member } from '../membership/membership.ts'
-import { type Access, refusalOf } from './access.ts'
-import type { Refused } from './device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
+import type { CurrentMembership } from '../membership/current-membership.ts'
+import type { Membership } from '../membership/membership.ts'
+import { eraseDevice, recoverGroup } from '../membership/start-over.ts'
+import type { Access } from './access.ts'
 import { groupView } from './status.ts'
 
 /** Before a recovery, the device waits this long in case the old group still elects a leader. */
@@ -28,7 +29,7 @@ export const recoverLookMs = 3_000
 
 export interface GroupApiPorts extends Access {
   readonly dataDir: string
-  readonly memberships: Memberships
+  readonly memberships: CurrentMembership
   readonly neighbourhood: Neighbourhood
   /** This device's name. */
   name(): string
@@ -67,7 +68,7 @@ export class GroupApi {
     return removalConsequences({
       members,
       targetId: id,
-      leaderId: member.leaderId,
+      leaderId: member.self.leaderId,
       heldNowhereElse: isSelf ? member.progress.heldOnlyHere() : 0,
       pending: isSelf ? member.courier.sizes.commands : 0,
       filesNowhereElse: member.attachments.onlyOn(id),
@@ -97,7 +98,8 @@ export class GroupApi {
   async doctor(): Promise<DoctorReport> {
     const { clock, neighbourhood, port } = this.#ports
     const member = await this.#ports.member()
-    return examined(member, { clock, port: port(), ...neighbourhood.findings() })
+    const known = { loss: member.files.loss, notices: member.notices() }
+    return examined(member, { clock, port: port(), ...known, ...neighbourhood.findings() })
   }
 
   async recovering(): Promise<Drastic> {
@@ -110,7 +112,7 @@ export class GroupApi {
     const view = this.#view(member)
     // In a dispute a leader is of no use: no member accepts anything.
     return recovering(
-      member.trouble?.kind === 'disputed' ? { ...view, leaderId: null } : view,
+      member.self.trouble?.kind === 'disputed' ? { ...view, leaderId: null } : view,
       name,
     )
   }
@@ -122,11 +124,11 @@ export class GroupApi {
     if (refused !== null) return fail(refused)
     // A device that was just started, or has just woken, may not have met the others yet.
     if ((await this.recovering()).allowed) {
-      await member.conditions.until(() => member.leaderId !== null, recoverLookMs)
+      await member.conditions.until(() => member.self.leaderId !== null, recoverLookMs)
     }
     const would = await this.recovering()
     const { memberships, dataDir } = this.#ports
-    const recovered = await recoverHere({ memberships, would, confirm })
+    const recovered = await recoverHere({ would, confirm }, () => recoverGroup(memberships))
     return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
   }
 
@@ -136,30 +138,30 @@ export class GroupApi {
 
   async erase(confirm: string): Asked {
     const would = await this.erasing()
-    return eraseHere({ memberships: this.#ports.memberships, would, confirm })
+    return eraseHere({ would, confirm }, () => eraseDevice(this.#ports.memberships))
   }
 
   /** Notes with edits that only this device has. */
   async unsent(): Promise<readonly Unsent[]> {
-    return unsentOf(await this.#ports.member())
+    return unsentOf((await this.#ports.member()).view)
   }
 
   async #allowed<T>(
-    act: (member: Member) => Promise<Outcome<T, Refused>>,
+    act: (member: Membership) => Promise<Outcome<T, Refused>>,
   ): Promise<Outcome<T, Refused>> {
     const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const refused = member.self.refusal()
     return refused === null ? act(member) : fail(refused)
   }
 
-  #view(member: Member) {
+  #view(member: Membership) {
     const { isApart } = this.#ports.neighbourhood
     return groupView({ member, isApart }, member.courier.sizes.commands)
   }
 }
 
-function refusalToRecover(member: Member): Refused | null {
-  const refused = refusalOf(member)
-  const isWayOut = isLeftBehind(member.trouble) || member.trouble?.kind === 'disputed'
+function refusalToRecover(member: Membership): Refused | null {
+  const refused = member.self.refusal()
+  const isWayOut = isLeftBehind(member.self.trouble) || member.self.trouble?.kind === 'disputed'
   return refused?.kind === 'stopped' && isWayOut ? null : refused
 }

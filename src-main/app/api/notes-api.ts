@@ -18,24 +18,21 @@ import type { FileApi } from '../../attachments/file-api.ts'
 import { namesTag, withInlineTags } from '../../links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../links/moving.ts'
 import { renameAll } from '../../links/rename-all.ts'
+import type { ListNotes, NoteDetail, NotePage } from '../../notes/reading/note-list.ts'
 import type { RenamedNames } from '../../notes/renaming/renames.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
 import type { TextMerge } from '../../notes/writes/text-edits.ts'
+import type { ChangeText, EditNote, PutText, Written } from '../../notes/writes/write-requests.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
-import { type Access, awakened, refusalOf, writesOf } from './access.ts'
-import {
-  type ChangeText,
-  type EditNote,
-  type ListNotes,
-  type NoteDetail,
-  type NotePage,
-  noSuchNote,
-  type PutText,
-  type ReadNote,
-  type Refused,
-  type Wait,
-  type Written,
-} from './device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
+import { noSuchNote } from '../../requests/errors.ts'
+import type { Wait } from '../../requests/wait.ts'
+import { type Access, awakened } from './access.ts'
+
+export interface ReadNote {
+  /** True confirms the read with a majority, so that it includes every write committed before. */
+  readonly linearizable: boolean
+}
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
 export const readTicks = 30
@@ -136,7 +133,7 @@ export class NotesApi {
   /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */
   async takeText(id: NoteId, body: string): Promise<Outcome<null, Refused>> {
     const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     const { state } = member.machine
     const isTaken = state.notes.has(id) || state.purged.has(id)
@@ -172,7 +169,7 @@ export class NotesApi {
   /** Tries every edit, and returns the first refusal. Resolves when all are saved here. */
   async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, Refused>> {
     const member = await this.#ports.member()
-    const writes = writesOf(member, this.#ports.clock)
+    const writes = member.writes()
     let refused: Refused | undefined
     const write = async () => {
       const results = await Promise.all(
@@ -215,7 +212,7 @@ export class NotesApi {
     write: (writes: Writes, wait: Wait) => Writing,
   ): Writing {
     const member = await this.#ports.member()
-    const writes = writesOf(member, this.#ports.clock)
+    const writes = member.writes()
     const moves = movesAmong(member.links, [{ id, notebook }])
     if (moves.length === 0) return write(writes, wait)
     const moved = await withLinksRepaired(member.links, moves, () => write(writes, { ms: 0 }))
@@ -223,7 +220,7 @@ export class NotesApi {
   }
 
   async #writes(): Promise<Writes> {
-    return writesOf(await this.#ports.member(), this.#ports.clock)
+    return (await this.#ports.member()).writes()
   }
 }
 

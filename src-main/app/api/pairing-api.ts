@@ -16,10 +16,18 @@ import { Newcomer } from '../../pairing/joiner.ts'
 import { Listening } from '../../pairing/listening.ts'
 import { hasNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Log } from '../../replica/ports.ts'
-import type { Memberships } from '../membership/current-membership.ts'
-import type { Member } from '../membership/membership.ts'
-import { refusalOf } from './access.ts'
-import type { AddDevice, Refused } from './device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
+import type { CurrentMembership } from '../membership/current-membership.ts'
+import { joinGroup } from '../membership/join.ts'
+import type { Membership } from '../membership/membership.ts'
+
+export interface AddDevice {
+  /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
+  readonly ref: string | null
+  readonly address: string | null
+  readonly code: string
+  readonly bring: boolean
+}
 
 export interface PairingPorts {
   /** The user has named no peer port. */
@@ -30,7 +38,7 @@ export interface PairingPorts {
   readonly log: Log
   readonly listener: PeerListener
   readonly channel: ChannelOf
-  readonly memberships: Memberships
+  readonly memberships: CurrentMembership
   readonly neighbourhood: Neighbourhood
   name(): string
   /** Whether code guessing was detected on this device; survives restarts. */
@@ -81,7 +89,7 @@ export class PairingApi {
       addsAnother: () => this.#adding > 1,
       isGuessedAt: ports.isGuessedAt,
       guessedAt: ports.guessedAt,
-      join: (joining) => memberships.join(joining),
+      join: (joining) => joinGroup(memberships, joining),
       entering: () => memberships.entering,
       tell,
       changed,
@@ -192,7 +200,7 @@ export class PairingApi {
 
   /** Shows a code on a member, for a new device that cannot be reached; `answer` admits the device that entered it. */
   async host(): Promise<Outcome<PairingState, Refused>> {
-    const refused = refusalOf(await this.#ports.memberships.settled())
+    const refused = (await this.#ports.memberships.settled()).self.refusal()
     if (refused !== null) return fail(refused)
     if (this.#newcomer.close().state === 'joining') return fail(beingAdded)
     return this.#listenFor(() => this.#hosting.open())
@@ -209,8 +217,8 @@ export class PairingApi {
   async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
-    const isRejected = (member.isRemoved || member.isDisowned) && !member.isLeaving
-    const refused = isRejected ? null : refusalOf(member)
+    const isRejected = (member.self.isRemoved || member.self.isDisowned) && !member.self.isLeaving
+    const refused = isRejected ? null : member.self.refusal()
     if (refused !== null) return fail(refused)
     const addresses = this.#ports.neighbourhood.addressesOf(ask)
     if (!addresses.ok) return addresses
@@ -232,18 +240,18 @@ export class PairingApi {
   async #whyNotAdd(): Promise<Refused | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
-    const isAnswered = entering !== null && entering.member.leaderId !== null
+    const isAnswered = entering !== null && entering.member.self.leaderId !== null
     if (this.#newcomer.state.state === 'joining' || isAnswered) return beingAdded
     if (entering !== null) await memberships.abandonJoin()
     return null
   }
 
-  #invite(member: Member, { code, bring }: AddDevice, addresses: readonly string[]) {
+  #invite(member: Membership, { code, bring }: AddDevice, addresses: readonly string[]) {
     const heard = this.#ports.neighbourhood.nameAt(addresses)
     return invite(this.#inviting(member), { addresses, code, bring, heard })
   }
 
-  #inviting(member: Member): InvitingPorts {
+  #inviting(member: Membership): InvitingPorts {
     const { clock, random, log, listener, channel, memberships, name } = this.#ports
     return {
       clock,
@@ -265,7 +273,8 @@ export class PairingApi {
   #wanted(): Credential | null {
     if (this.#newcomer.credential !== null) return this.#newcomer.credential
     const { current, entering } = this.#ports.memberships
-    const { identity, roster, isRemoved, isSilent } = current
+    const { identity, roster } = current
+    const { isRemoved, isSilent } = current.self
     const isAlone = roster.memberIds().length <= 1 && !isRemoved
     if (!isSilent && (!isAlone || this.#hosting.needsPort)) return identity.credential
     return entering?.member.identity.credential ?? null

@@ -15,11 +15,11 @@ import { votingOf } from '../../cluster/voting.ts'
 import type { Parent } from '../../data-dir/parent-file.ts'
 import { cleanName } from '../../identity/name.ts'
 import { type UpgradeNotice, upgradeMessage } from '../../upgrade/upgrade-notice.ts'
-import type { Member } from '../membership/membership.ts'
+import type { Membership } from '../membership/membership.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 
 export interface StatusAbout {
-  readonly member: Member
+  readonly member: Membership
   readonly name: string
   readonly version: string
   /** "HOST:PORT" of our peer listener. */
@@ -38,7 +38,7 @@ export function statusOf(about: StatusAbout): Status {
   const { member, name, version, caution, loss } = about
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.courier.sizes
-  const trouble = troubleText(member.trouble)
+  const trouble = troubleText(member.self.trouble)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
@@ -46,7 +46,7 @@ export function statusOf(about: StatusAbout): Status {
     cluster: {
       id: member.identity.clusterId,
       term: hardState.term,
-      leaderId: member.leaderId,
+      leaderId: member.self.leaderId,
       commitIndex: hardState.commit,
       appliedIndex: member.machine.index,
     },
@@ -67,7 +67,7 @@ export function statusOf(about: StatusAbout): Status {
   }
 }
 
-function votingStatus({ roster, machine }: Member): Status['voting'] {
+function votingStatus({ roster, machine }: Membership): Status['voting'] {
   const members = roster.members().map((each) => ({ ...each, hours: roster.hoursOf(each.id) }))
   return votingOf(members, votersWish(machine.state.members)?.most ?? null)
 }
@@ -78,7 +78,7 @@ function steadyOf(about: GroupAbout): SteadyStatus {
   const { member } = about
   const { steady, progress } = member
   const isWaiting = steady.waiting > 0
-  const view = groupView(about, member.isRemoved ? member.courier.sizes.commands : 0)
+  const view = groupView(about, member.self.isRemoved ? member.courier.sizes.commands : 0)
   const members = view.members.map((each) => {
     const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, steady.index)
     return { ...each, holdsAll }
@@ -91,7 +91,7 @@ function steadyOf(about: GroupAbout): SteadyStatus {
 }
 
 export function groupView({ member, isApart }: GroupAbout, pending: number): GroupView {
-  const by = member.removal?.by ?? null
+  const by = member.self.removal?.by ?? null
   const byName = by === null ? null : (member.machine.state.members.get(by)?.name ?? null)
   return {
     members: member.roster.members().map((each) => ({
@@ -100,17 +100,17 @@ export function groupView({ member, isApart }: GroupAbout, pending: number): Gro
       isApart: isApart(each.id),
       awayHours: member.roster.awayHours(each.id),
     })),
-    leaderId: member.leaderId,
+    leaderId: member.self.leaderId,
     isFileOnItsWay: member.attachments.isOnTheWay,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,
-    trouble: troubleText(member.trouble),
-    removed: member.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
+    trouble: troubleText(member.self.trouble),
+    removed: member.self.isRemoved ? { by: byName, hasLeft: by === member.selfId } : null,
   }
 }
 
-function roleOf(member: Member): DeviceRole {
-  if (member.isRemoved) return 'removed'
+function roleOf(member: Membership): DeviceRole {
+  if (member.self.isRemoved) return 'removed'
   const self = BigInt(member.selfId)
   const { voters, votersOutgoing } = member.replica.confState
   if (!voters.includes(self) && !votersOutgoing.includes(self)) return 'learner'
@@ -128,7 +128,8 @@ function roleOf(member: Member): DeviceRole {
 
 /** Everybody who is or was in the group, by id. */
 function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[] {
-  const { roster, holdings, network, selfId, leaderId } = member
+  const { roster, holdings, network, selfId } = member
+  const { leaderId } = member.self
   const learners = new Set(member.replica.confState.learners.map(String))
   return sortedMembers(member.machine.state.members).map((record) => {
     const { id, name, removedAt } = record
@@ -152,13 +153,13 @@ function memberStatuses({ member, isApart }: GroupAbout): readonly MemberStatus[
   })
 }
 
-function holdsOf(member: Member, isSelf: boolean, matchIndex: number | null): number | null {
+function holdsOf(member: Membership, isSelf: boolean, matchIndex: number | null): number | null {
   if (isSelf) return member.byIndex.total
   return matchIndex === null ? null : member.byIndex.heldAt(matchIndex)
 }
 
 /** The command format that each member reads; shows which member holds back a newer one. */
-function formatsOf({ machine }: Member): string {
+function formatsOf({ machine }: Membership): string {
   const members = currentMembers(machine.state.members)
   return members.map(({ name, reads }) => `${name} ${reads ?? 1}`).join(', ')
 }
@@ -181,7 +182,7 @@ function detailsOf(
       parent === null ? 'none' : `${parent.clusterId} at ${parent.index}, ${parent.at}`,
     ],
     [msg('Starts'), String(identity.bootCounter)],
-    [msg('Leader'), member.leaderId ?? 'none'],
+    [msg('Leader'), member.self.leaderId ?? 'none'],
     [msg('Term'), String(term)],
     [msg('Committed'), String(commit)],
     [msg('Applied'), String(machine.index)],
@@ -190,7 +191,7 @@ function detailsOf(
     [msg('Learners'), learners.join(', ') || 'none'],
     [msg('Peer address'), peerAddress],
     [msg('Data directory'), dataDir],
-    [msg('Notices'), member.notices.join(' ') || 'none'],
+    [msg('Notices'), member.notices().join(' ') || 'none'],
   ]
   return details.map(([label, value]) => ({ label, value }))
 }

@@ -3,12 +3,18 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { filesShownIn } from '../../export/export-files.ts'
-import { outlinesOf } from '../../export/note-outlines.ts'
+import { exportedNotes, outlinesOf } from '../../export/note-outlines.ts'
 import { zipOfNotes } from '../../export/write-zip.ts'
-import type { Importing, UploadFrom } from '../../import/apply/import.ts'
+import type { ImportedFile, Importing, UploadFrom } from '../../import/apply/import.ts'
+import type { Refused } from '../../requests/errors.ts'
+import type { UploadPiece } from '../../requests/uploads.ts'
 import { Uploads } from '../../requests/uploads.ts'
-import { type Access, noteSourceOf } from './access.ts'
-import type { ImportedFile, ImportPiece, Refused } from './device-api.ts'
+import type { Access } from './access.ts'
+
+/** A piece of a zip or of an attachment. */
+export interface ImportPiece extends ImportRun, UploadPiece {
+  readonly confirmed?: boolean | undefined
+}
 
 type AttachedPiece = ImportPiece & { readonly path: string }
 
@@ -39,7 +45,7 @@ export class TransferApi {
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
     this.#importing ??= import('../../import/apply/import.ts').then(
-      ({ Importing }) => new Importing(this.#access, this.#disk),
+      ({ Importing }) => new Importing(this.#access.member, this.#disk),
     )
     return this.#importing
   }
@@ -47,28 +53,26 @@ export class TransferApi {
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
     const member = await this.#access.member()
-    const { texts, view, attachments } = member
+    const { texts, source, attachments } = member
     const { out } = attachments
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(
-        noteSourceOf(member),
-        out.records,
-        this.#access.clock,
-      )
+      const { outlines, whole } = await outlinesOf(source, out.records, this.#access.clock)
       return yield* zipOfNotes(outlines, out, whole)
     }
     for (const id of named) await texts.wake(id)
-    const notes = [...view.exported(named)]
+    const notes = [...exportedNotes(source, named)]
     yield* zipOfNotes(notes, { ...out, records: filesShownIn(notes, out.records) })
   }
 
   /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
   async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
-    const { texts, view, attachments } = await this.#access.member()
+    const { texts, source, attachments } = await this.#access.member()
     for (const id of named ?? []) await texts.wake(id)
     const { out } = attachments
     const files =
-      named === null ? [...out.records] : filesShownIn([...view.exported(named)], out.records)
+      named === null
+        ? [...out.records]
+        : filesShownIn([...exportedNotes(source, named)], out.records)
     const missing: string[] = []
     for (const file of files) {
       if (file.state === 'kept' && !(await out.isHere(file))) missing.push(file.path)

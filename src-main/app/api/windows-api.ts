@@ -3,13 +3,20 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { WindowPlace } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
-import type { Member } from '../membership/membership.ts'
-import { type Access, awakened, refusalOf } from './access.ts'
-import { type Behind, noSuchNote, type Refused } from './device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
+import { noSuchNote } from '../../requests/errors.ts'
+import type { Membership } from '../membership/membership.ts'
+import { type Access, awakened } from './access.ts'
+
+/** The window's steps are based on an older version: it must first apply the steps that it missed. */
+export interface Behind {
+  readonly kind: 'behind'
+  readonly missed: StepBatch
+}
 
 export interface WindowsApiPorts extends Access {
   /** The membership as it is, without waiting. */
-  current(): Member
+  current(): Membership
   /** Identifies this run of the process: a window's document versions are valid for one run only. */
   readonly epoch: string
   isPresenceOn(): boolean
@@ -48,11 +55,11 @@ export class WindowsApi {
     window: WindowId,
   ): Promise<Outcome<{ readonly version: number }, Refused | Behind>> {
     const member = await this.#ports.member()
-    const refused = refusalOf(member)
+    const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     const waking = awakened(member, ask.id)
     // The refusal needs a second check only after an `await`.
-    const unread = waking === null ? null : ((await waking) ?? refusalOf(member))
+    const unread = waking === null ? null : ((await waking) ?? member.self.refusal())
     if (unread !== null) return fail(unread)
     const before = member.documents.get(ask.id)
     const pushed = member.documents.push(ask, window)
@@ -123,10 +130,10 @@ export class WindowsApi {
   }
 }
 
-function isKept(member: Member, id: NoteId): Promise<Outcome<null, Refused>> {
+function isKept(member: Membership, id: NoteId): Promise<Outcome<null, Refused>> {
   return member.documents.kept(id).then(
     () => ok(null),
-    () => fail(refusalOf(member) ?? openAgain),
+    () => fail(member.self.refusal() ?? openAgain),
   )
 }
 

@@ -14,8 +14,8 @@ import { BackupApi } from '../../backup/backup-api.ts'
 import { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
 import { DailyApi } from '../../daily/daily-api.ts'
 import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import type { HostDisk } from '../../data-dir/layout.ts'
 import type { RecoverRefused } from '../../data-dir/recover.ts'
+import type { HostDisk } from '../../disk/disk.ts'
 import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import { VersionsApi } from '../../history/versions-api.ts'
 import type { Identity } from '../../identity/identity.ts'
@@ -25,9 +25,10 @@ import { MirrorApi } from '../../mirror/mirror-api.ts'
 import type { ChannelOf } from '../../net/channel.ts'
 import type { PeerListener } from '../../net/listener.ts'
 import { FirstTexts } from '../../notes/reading/first-text.ts'
+import { mayJoin } from '../../pairing/inviting.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Access } from '../api/access.ts'
-import type { DeviceEvent } from '../api/device-api.ts'
+import type { DeviceEvent } from '../api/device-events.ts'
 import { DeviceEvents } from '../api/device-events.ts'
 import { GroupApi } from '../api/group-api.ts'
 import { NotesApi } from '../api/notes-api.ts'
@@ -35,11 +36,12 @@ import { PairingApi } from '../api/pairing-api.ts'
 import { statusOf } from '../api/status.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
-import { Memberships } from '../membership/current-membership.ts'
-import type { Member } from '../membership/membership.ts'
+import { CurrentMembership } from '../membership/current-membership.ts'
+import type { Membership } from '../membership/membership.ts'
+import { openStored, openWithoutKey } from '../membership/open-current.ts'
 import { appVersion } from '../version.ts'
 
-export interface InstallPorts {
+export interface DevicePorts {
   readonly dataDir: string
   readonly disk: HostDisk
   readonly clock: Clock
@@ -75,10 +77,10 @@ const aloneMsMax = 1_000
  * The device as every shell sees it, on top of its current membership. Its API is the classes of `api/`. Callers (window-handlers.ts,
  * serve) validate the shape of a request; the API checks its meaning and returns refusals as values.
  */
-export class Install {
-  readonly #ports: InstallPorts
+export class Device {
+  readonly #ports: DevicePorts
   readonly #events: DeviceEvents
-  readonly #memberships: Memberships
+  readonly #memberships: CurrentMembership
   readonly #neighbourhood: Neighbourhood
   readonly #contents: Contents
   readonly notes: NotesApi
@@ -101,7 +103,7 @@ export class Install {
   #asked: () => void = () => undefined
   #isClosed = false
 
-  constructor(ports: InstallPorts) {
+  constructor(ports: DevicePorts) {
     this.#ports = ports
     this.#settings = ports.settings
     const { clock, random, log, listener, channel, disk, dataDir } = ports
@@ -122,21 +124,42 @@ export class Install {
     const current = () => memberships.current
     const access: Access = { clock, member: () => memberships.settled() }
     const name = () => this.#settings.name
-    this.files = new FileApi(access)
+    this.files = new FileApi(access.member)
     this.notes = new NotesApi({
       ...access,
       files: this.files,
       firstRows: () => (this.whenOpen() === null ? null : ports.firstRows),
       firstText: async (id) => (this.whenOpen() === null ? null : firstTexts.read(id)),
     })
-    this.links = new LinksApi(access)
-    this.daily = new DailyApi(access)
+    this.links = new LinksApi(access.member)
+    this.daily = new DailyApi(access.member)
     const { install } = ports.settings
     const changed = () => this.#events.status()
-    this.backup = new BackupApi(access, { dataDir, disk, random, log, install, name, changed })
-    const subscribe = this.hear.bind(this)
-    this.mirror = new MirrorApi({ ...access, dataDir, disk, install, subscribe, changed })
-    this.versions = new VersionsApi(access)
+    this.backup = new BackupApi(access.member, {
+      dataDir,
+      disk,
+      clock,
+      random,
+      log,
+      install,
+      name,
+      changed,
+    })
+    this.mirror = new MirrorApi({
+      ...{ clock, dataDir, disk, install, changed },
+      parts: access.member,
+      subscribe: (mirror) =>
+        this.hear(
+          ({ name, event }) => {
+            if (name === 'notes')
+              mirror.changed([...event.changed.map(({ id }) => id), ...event.gone])
+            else if (name === 'files') mirror.changed(null)
+            else mirror.reset()
+          },
+          ['notes', 'files', 'device'],
+        ),
+    })
+    this.versions = new VersionsApi(access.member)
     this.transfer = new TransferApi(access, disk)
     this.windows = new WindowsApi({
       ...access,
@@ -152,6 +175,7 @@ export class Install {
       listener,
       isDiscovering: ports.discovery,
       member: current,
+      mayJoin: () => mayJoin(current()),
       announced: () => this.pairing.announced(),
       changed: () => this.#events.status(),
     })
@@ -181,7 +205,7 @@ export class Install {
   }
 
   /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
-  async show(early: (device: Install) => void): Promise<void> {
+  async show(early: (device: Device) => void): Promise<void> {
     const asked = new Promise<void>((resolve) => {
       this.#asked = resolve
     })
@@ -195,8 +219,8 @@ export class Install {
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverRefused>> {
     this.#cutOff = cutOffWords(await this.#contents.cutOff())
     const opened = isKeyLost
-      ? await this.#memberships.openWithoutKey(identity)
-      : await this.#memberships.open(identity)
+      ? await openWithoutKey(this.#memberships, identity)
+      : await openStored(this.#memberships, identity)
     if (!opened.ok) return opened
     this.#memberships.begin()
     this.#events.begin()
@@ -263,7 +287,7 @@ export class Install {
   }
 
   sleeping(): void {
-    if (this.#opening === null) void this.#memberships.current.sleeping()
+    if (this.#opening === null) void this.#memberships.current.lifecycle.sleeping()
   }
 
   /** Call before any response: ends the process if another one took the directory while this one was suspended. */
@@ -273,7 +297,7 @@ export class Install {
 
   woke(): void {
     if (this.#opening !== null) return // there are no connections yet
-    this.#memberships.current.woke()
+    this.#memberships.current.lifecycle.woke()
     this.#neighbourhood.renew()
   }
 
@@ -308,9 +332,9 @@ export class Install {
     this.windows.windowGone(window)
   }
 
-  #makeMemberships(disk: HostDisk): Memberships {
+  #makeMemberships(disk: HostDisk): CurrentMembership {
     const { clock, random, log, offload, listener, channel, vault, caution } = this.#ports
-    return new Memberships({
+    return new CurrentMembership({
       disk,
       contents: this.#contents,
       clock,
@@ -338,7 +362,7 @@ export class Install {
   }
 
   #loss(): Message | null {
-    const { loss } = this.#memberships.current
+    const { loss } = this.#memberships.current.files
     return loss === null ? this.#cutOff : sentences(loss, this.#cutOff)
   }
 
@@ -372,11 +396,11 @@ export class Install {
     this.#settingsFile.changed()
   }
 
-  #startLinks({ links }: Member): void {
+  #startLinks({ links }: Membership): void {
     links.start((event) => this.#events.tell({ name: 'links', event }))
   }
 
-  #replaced(before: Member, now: Member): void {
+  #replaced(before: Membership, now: Membership): void {
     this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)
     this.#events.tell({ name: 'device', event: { id: now.selfId } })
@@ -389,7 +413,7 @@ export class Install {
   async #takeName(name: string): Promise<void> {
     const member = this.#memberships.current
     const isReady = () =>
-      member.leaderId !== null && member.machine.state.members.has(member.selfId)
+      member.self.leaderId !== null && member.machine.state.members.has(member.selfId)
     if (!(await member.conditions.until(isReady, nameWaitMs))) return
     const renamed = await this.group.rename(member.selfId, name)
     if (!renamed.ok) this.#ports.log.warn(`app: the new name waits: ${renamed.error.kind}`)

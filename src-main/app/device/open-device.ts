@@ -9,9 +9,10 @@ import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import { type HostDisk, setAside, settleLayout } from '../../data-dir/layout.ts'
+import { setAside, settleLayout } from '../../data-dir/layout.ts'
 import { notesDir } from '../../data-dir/recover.ts'
 import { clearLitter } from '../../data-dir/stale-files.ts'
+import type { HostDisk } from '../../disk/disk.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { lockDirectory } from '../../host/directory-lock.ts'
 import { openFileLog } from '../../host/file-log.ts'
@@ -41,7 +42,7 @@ import { tlsChannel } from '../../net/tls-channel.ts'
 import type { Log } from '../../replica/ports.ts'
 import { readListFile } from '../../store/list-file.ts'
 import { threads } from '../../threads/threads.ts'
-import { Install } from './device.ts'
+import { Device } from './device.ts'
 import {
   type DeviceRefused,
   identityRefusal,
@@ -50,15 +51,18 @@ import {
   partMissing,
   unusable,
 } from './open-errors.ts'
+import type { ListenAddress } from './peer-port.ts'
 import { withPort } from './peer-port.ts'
+
+export type { Device }
 
 export interface DeviceOptions {
   readonly dataDir: string
   /** A name that the user has just chosen. Absent: the stored name, else `defaultName`. */
   readonly name?: string | undefined
   readonly defaultName?: string | undefined
-  /** The peer listener's address. Host null: all addresses. Port 0: the previous port if it is free, else any. */
-  readonly listen: { readonly host: string | null; readonly port: number }
+  /** The peer listener's address. */
+  readonly listen: ListenAddress
   /** Multicast may be used to find others and be found. */
   readonly discovery: boolean
   /** Protects the device's private key. Default: a file that only its owner can read. */
@@ -85,9 +89,6 @@ export interface DeviceOptions {
   readonly offload?: Offload
   readonly channel?: ChannelOf
 }
-
-/** The device of a data directory: everything behind a shell. */
-export type Device = Install
 
 /** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
 export async function openDevice(options: DeviceOptions): Promise<Outcome<Device, DeviceRefused>> {
@@ -162,7 +163,7 @@ export async function openLocked(own: {
   const channel: ChannelOf = isOffline
     ? offlineChannel
     : (options.channel ?? ((credential) => tlsChannel(clock, credential)))
-  const listener = await withPort(options, settings.value, async (listen) => {
+  const listener = await withPort(options.listen, settings.value, async (listen) => {
     const made = new PeerListener({
       listen,
       hosts: () => ownHosts(),
@@ -176,7 +177,7 @@ export async function openLocked(own: {
   })
   if (!listener.ok) return listener
   const firstRows = isKeyLost ? null : await readListFile<FirstRow>(disk, notesDir)
-  const install = new Install({
+  const device = new Device({
     id: named.value.nodeId,
     firstRows,
     dataDir,
@@ -195,9 +196,9 @@ export async function openLocked(own: {
     caution: options.caution ?? null,
     release,
   })
-  if (firstRows !== null && options.early !== undefined) await install.show(options.early)
-  const opened = await install.open(named.value, isKeyLost)
-  return opened.ok ? ok(install) : opened
+  if (firstRows !== null && options.early !== undefined) await device.show(options.early)
+  const opened = await device.open(named.value, isKeyLost)
+  return opened.ok ? ok(device) : opened
 }
 
 /** Checks the directory lock at every timer and clock read: one of the two comes before every send. */

@@ -1,19 +1,23 @@
 import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
 import type { DeviceSettings } from '../../data-dir/device-settings.ts'
 import type { ListenRefused, PeerListener } from '../../net/listener.ts'
-import type { DeviceOptions } from './open-device.ts'
 import type { DeviceRefused } from './open-errors.ts'
+
+/** Host null: all addresses. Port 0: the previous port if it is free, else any. */
+export interface ListenAddress {
+  readonly host: string | null
+  readonly port: number
+}
 
 /**
  * Prefers the previous port, because the other members look for this device there. This only tests that the port is free: the
  * listener opens later, when peers need it.
  */
 export async function withPort(
-  options: DeviceOptions,
+  { host, port }: ListenAddress,
   settings: DeviceSettings,
-  make: (listen: DeviceOptions['listen']) => Promise<Outcome<PeerListener, ListenRefused>>,
+  make: (listen: ListenAddress) => Promise<Outcome<PeerListener, ListenRefused>>,
 ): Promise<Outcome<PeerListener, DeviceRefused>> {
-  const { host, port } = options.listen
   const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
   let why = ''
   for (const each of ports) {

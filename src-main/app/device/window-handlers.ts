@@ -2,7 +2,9 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/shapes.ts'
-import { historyPageVersions, type Refused, type Written } from '../api/device-api.ts'
+import { historyPageVersions } from '../../history/history-view.ts'
+import type { Written } from '../../notes/writes/write-requests.ts'
+import type { Refused } from '../../requests/errors.ts'
 import type { Device } from './open-device.ts'
 
 /** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */

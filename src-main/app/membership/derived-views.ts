@@ -5,12 +5,11 @@ import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { awake } from '../../../src-shared/notes/resting.ts'
 import { allOf, type NoteObserver } from '../../notes/note-observer.ts'
 import type { StateMachine } from '../../state/machine.ts'
-import type { Inside } from './context.ts'
-import type { Member } from './membership.ts'
+import type { FeatureParts } from './feature-parts.ts'
 
-export function derivedViews(member: Member, inside: Inside): NoteObserver {
+export function derivedViews(member: FeatureParts): NoteObserver {
   const { machine, byIndex, attachments } = member
-  const { events } = inside.options
+  const { events } = member.options
   const ofApplied = (view: AppliedView) => appliedObserver(machine, view)
   return allOf([
     ofApplied({
@@ -28,7 +27,7 @@ export function derivedViews(member: Member, inside: Inside): NoteObserver {
       },
     }),
     member.links.index,
-    cacheObserver(inside.firstRows()),
+    cacheObserver(member.firstRows),
     cacheObserver(member.view.searchIndex),
     cacheObserver({
       changed: (id) => events.notes([id]),

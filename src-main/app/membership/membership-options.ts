@@ -1,10 +1,12 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
+import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
 import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Contents } from '../../attachments/storage/contents.ts'
+import type { Removal } from '../../cluster/conf-state.ts'
+import type { StorageLimits } from '../../data-dir/recover.ts'
 import type { Disk } from '../../disk/disk.ts'
 import type { Identity } from '../../identity/identity.ts'
 import type { PeerNetworkOptions } from '../../net/network.ts'
@@ -55,14 +57,8 @@ export type NetworkWiring = Pick<
 export type MemberNetwork = Omit<PeerNetwork, 'cut'>
 
 /** Timing and cleanup thresholds. Only tests lower them. */
-export interface MemberLimits {
+export interface MemberLimits extends StorageLimits {
   readonly tickMs: number
-  /** Length of an hour in the uptime statistics. */
-  readonly hourMs: number
-  /** How long the store delays writing note files while edits keep coming. */
-  readonly putOffMs: number
-  readonly segmentBytes: number
-  readonly outboxGarbageBytes: number
   readonly snapshots: SnapshotLimits
   /** Null: the production limits. */
   readonly texts: TextLimits | null
@@ -81,10 +77,4 @@ export interface MemberEvents {
   files(): void
   /** This device was removed; it must not act in this group any more. */
   removed(removal: Removal): void
-}
-
-export interface Removal {
-  /** Log index of the removal; 0: unknown. */
-  readonly index: number
-  readonly by: DeviceId | null
 }

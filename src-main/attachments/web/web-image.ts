@@ -6,7 +6,7 @@ import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
-import type { Refused } from '../../app/api/device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
 
 export const webPictureBytesMax = 100 * 1024 * 1024

@@ -9,6 +9,7 @@ import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
+import type { ImportSource } from '../folder-archive.ts'
 import { counted, formatBytes, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
@@ -16,20 +17,6 @@ export interface ImportOptions {
   readonly source?: string
   readonly codePage?: string
   readonly yes?: boolean
-}
-
-/** A file, or a folder as an archive. */
-export interface ImportSource {
-  readonly name: string
-  /** Tells the files of this import from those of the same path in another. */
-  readonly source: string
-  /** Exact for a file. */
-  readonly size: number
-  /** How many notes to expect; null if unknown. */
-  readonly notes: number | null
-  /** Files that cannot be sent. */
-  readonly refused: ImportReport['refused']
-  read(): AsyncIterable<Uint8Array>
 }
 
 export const importOptions = {

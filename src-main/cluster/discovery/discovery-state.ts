@@ -6,21 +6,30 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import type { AddDevice, Refused } from '../../app/api/device-api.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import { ownFirewall } from '../../host/own-firewall.ts'
 import { nearHosts, ownNetworks, ownPlaces } from '../../host/own-hosts.ts'
+import type { Identity } from '../../identity/identity.ts'
 import { onOurLinks, parseAddress } from '../../net/address.ts'
 import { bonjourMulticast } from '../../net/bonjour.ts'
 import { type Announcement, Discovery, isNewcomer } from '../../net/discovery.ts'
 import type { PeerListener } from '../../net/listener.ts'
-import { mayJoin } from '../../pairing/inviting.ts'
+import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
+import type { Refused } from '../../requests/errors.ts'
+import type { Roster } from '../roster.ts'
 import type { FirewallFacts } from './doctor.ts'
 import { firewallName, openingCommand } from './firewall-messages.ts'
 import type { Examining } from './network-diagnosis.ts'
 import { NetworkWatcher } from './network-watcher.ts'
 import { UnreachedMembers } from './unreached-members.ts'
+
+/** What discovery needs of the current membership. */
+export interface DiscoveringMember {
+  readonly selfId: DeviceId
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly roster: Pick<Roster, 'addressBook'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'moved' | 'hint'>
+}
 
 export interface NeighbourhoodPorts {
   readonly clock: Clock
@@ -29,7 +38,9 @@ export interface NeighbourhoodPorts {
   readonly listener: PeerListener
   /** Whether multicast discovery is enabled. */
   readonly isDiscovering: boolean
-  member(): Member
+  member(): DiscoveringMember
+  /** Whether this device may join another group without leaving its own first. */
+  mayJoin(): boolean
   /** What this device announces by multicast; null while its port is closed. */
   announced(): Pick<Announcement, 'name' | 'state'> | null
   /** Called when a nearby device appears, disappears or becomes unreachable. */
@@ -92,7 +103,7 @@ export class Neighbourhood {
     const member = this.#ports.member()
     const { clusterId } = member.identity
     return this.#heard()
-      .filter((found) => isNewcomer(found, clusterId, mayJoin(member)))
+      .filter((found) => isNewcomer(found, clusterId, this.#ports.mayJoin()))
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
         return { ref, name, state: shown, address: addresses[0] ?? '' }
@@ -106,7 +117,13 @@ export class Neighbourhood {
   }
 
   /** The addresses of the device that the user selected or typed. */
-  addressesOf({ ref, address }: AddDevice): Outcome<readonly string[], Refused> {
+  addressesOf({
+    ref,
+    address,
+  }: {
+    readonly ref: string | null
+    readonly address: string | null
+  }): Outcome<readonly string[], Refused> {
     if (ref !== null) {
       const found = this.#heard().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)

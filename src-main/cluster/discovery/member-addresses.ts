@@ -7,10 +7,10 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { Reached } from '../../../src-shared/ipc/contract.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import type { Refused } from '../../app/api/device-api.ts'
 import { parseAddress } from '../../net/address.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Peers } from '../../net/peer-requests.ts'
+import type { Refused } from '../../requests/errors.ts'
 import type { AddressHints } from './address-hints.ts'
 
 /** Request by which a member tells a peer the addresses of a third member. */

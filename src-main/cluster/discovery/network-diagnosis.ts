@@ -1,16 +1,28 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import { ownNetworks } from '../../host/own-hosts.ts'
 import type { ClocksRead } from '../../net/network.ts'
+import type { PeerNetwork } from '../../net/peer-network.ts'
+import type { LocalMember } from '../local-member.ts'
+import type { Roster } from '../roster.ts'
 import {
   doctorReport,
   type FirewallFacts,
   type MemberFacts,
   type MulticastFacts,
 } from './doctor.ts'
+
+/** What the diagnosis needs of the membership. */
+export interface ExaminedMember {
+  readonly selfId: DeviceId
+  readonly self: Pick<LocalMember, 'trouble'>
+  readonly roster: Pick<Roster, 'addressBook'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'addressesOf' | 'clocksRead' | 'probe'>
+}
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
 export const triedMax = 8
@@ -20,11 +32,14 @@ export interface Examining {
   readonly port: number | null
   readonly firewall: FirewallFacts | null
   readonly multicast: MulticastFacts
+  /** About pending edits that were unreadable at this start. */
+  readonly loss: Message | null
+  readonly notices: readonly string[]
   isHeard(record: MemberRecord): boolean
 }
 
 /** Probes the offline members and gathers the facts for the connection report. */
-export async function examined(member: Member, of: Examining): Promise<DoctorReport> {
+export async function examined(member: ExaminedMember, of: Examining): Promise<DoctorReport> {
   const others = member.roster
     .addressBook()
     .filter(({ id, removedAt }) => removedAt === null && id !== member.selfId)
@@ -41,13 +56,13 @@ export async function examined(member: Member, of: Examining): Promise<DoctorRep
     firewall: of.firewall,
     multicast: of.multicast,
     members,
-    trouble: member.trouble === null ? member.loss : causeOf(member.trouble),
-    notices: member.notices,
+    trouble: member.self.trouble === null ? of.loss : causeOf(member.self.trouble),
+    notices: of.notices,
   })
 }
 
 async function factsOf(
-  { network }: Member,
+  { network }: ExaminedMember,
   record: MemberRecord,
 ): Promise<Omit<MemberFacts, 'isHeard'>> {
   const { id, name, pin } = record

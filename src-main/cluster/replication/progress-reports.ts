@@ -1,5 +1,5 @@
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
-import type { StatusRow, StatusTable } from '../../net/network.ts'
+import type { StatusRow, StatusTable } from '../../net/member-messages.ts'
 import type { RaftStatus } from '../../raft/raw-node.ts'
 import type { Hours } from '../uptime.ts'
 import type { NotesByIndex } from './notes-by-index.ts'

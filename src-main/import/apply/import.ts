@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type {
@@ -9,18 +8,32 @@ import type {
   ImportUndone,
 } from '../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
-import { type Access, refusalOf, writesOf } from '../../app/api/access.ts'
-import type { ImportedFile, Refused, ZipFrom } from '../../app/api/device-api.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import type { Disk } from '../../disk/disk.ts'
+import type { Refused } from '../../requests/errors.ts'
 import { Scratch } from '../containers/scratch.ts'
 import type { ImportItem } from '../importer.ts'
 import { type OpenedImport, openImport, spool } from '../open-import.ts'
 import { AttachmentIntake } from './attachment-importer.ts'
+import type { ImportParts } from './existing-notes.ts'
+import { knownNotes, textOf } from './existing-notes.ts'
 import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
 import { type IntakePorts, NoteIntake } from './note-importer.ts'
 import { type ImportControl, StagedImports } from './staged-imports.ts'
+
+export interface ImportedFile {
+  readonly path: string
+  readonly bytes: Uint8Array
+  /** The file's own time, ISO 8601 UTC. */
+  readonly modifiedAt?: string | undefined
+}
+
+export interface ZipFrom {
+  /** The zip's file name, or "". */
+  readonly source: string
+  /** The user confirmed the import after a `to-confirm` refusal (the zip unpacks to far more than its size). */
+  readonly isConfirmed: boolean
+}
 
 export interface UploadFrom extends ZipFrom {
   /** The file's name. */
@@ -36,16 +49,22 @@ export const undoableImportsMax = 16
 /** Imports into whichever group this device is in. */
 export class Importing {
   readonly staged: StagedImports
-  readonly #access: Access
+  readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
-  readonly #undoable = new Map<string, { readonly member: Member; readonly undo: ImportUndo }>()
+  readonly #undoable = new Map<
+    string,
+    { readonly member: ImportParts; readonly undo: ImportUndo }
+  >()
   #scratches = 0
   /** The latest multi-part import. Its parts share one index of the existing notes. */
-  #last: { readonly run: string; readonly member: Member; readonly intake: NoteIntake } | null =
-    null
+  #last: {
+    readonly run: string
+    readonly member: ImportParts
+    readonly intake: NoteIntake
+  } | null = null
 
-  constructor(access: Access, disk: Disk) {
-    this.#access = access
+  constructor(parts: () => Promise<ImportParts>, disk: Disk) {
+    this.#parts = parts
     this.#disk = disk
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
@@ -128,7 +147,7 @@ export class Importing {
     const { report, changes } = await takeAll(opened, ports, control)
     const id = randomUUID()
     const undo = new ImportUndo(changes, {
-      writes: writesOf(member, this.#access.clock),
+      writes: member.writes(),
       notes: () => member.view.all(),
       text: (id) => textOf(member, id),
     })
@@ -184,9 +203,9 @@ export class Importing {
     return ok(this.#last.intake)
   }
 
-  async #member(): Promise<Outcome<Member, Refused>> {
-    const member = await this.#access.member()
-    const refused = refusalOf(member)
+  async #member(): Promise<Outcome<ImportParts, Refused>> {
+    const member = await this.#parts()
+    const refused = member.self.refusal()
     return refused === null ? ok(member) : fail(refused)
   }
 
@@ -195,14 +214,14 @@ export class Importing {
     return new Scratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
 
-  #ports(member: Member, language: string, by?: WindowId): IntakePorts {
-    const { documents, past, view, attachments, offload } = member
+  #ports(member: ImportParts, language: string, by?: WindowId): IntakePorts {
+    const { documents, past, attachments, offload } = member
     return {
-      clock: this.#access.clock,
+      clock: member.clock,
       offload,
       language,
-      writes: writesOf(member, this.#access.clock, by),
-      known: view.files(),
+      writes: member.writes(by),
+      known: knownNotes(member),
       files: new AttachmentIntake(attachments),
       isGiven: (id) => documents.isGiven(id),
       text: (id) => textOf(member, id),
@@ -212,10 +231,6 @@ export class Importing {
       },
     }
   }
-}
-
-async function textOf({ documents, texts }: Member, id: NoteId): Promise<string | null> {
-  return documents.get(id)?.text ?? (await texts.note(id))?.body ?? null
 }
 
 function systemLanguage(): string {

@@ -1,5 +1,5 @@
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
-import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportedNote } from '../importer.ts'
 import type { Reason } from '../refusal.ts'

@@ -1,4 +1,4 @@
-import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 
 /** The fraction of the shorter text's words that must occur in the other text. */
 const sharedMin = 0.4

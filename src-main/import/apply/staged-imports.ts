@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { ImportReport, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportProgress } from '../../../src-shared/ipc/imports.ts'
-import type { Refused } from '../../app/api/device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
 import type { Scratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
 import { type ChosenFile, type OpenedImport, openImport, uploadsOf } from '../open-import.ts'

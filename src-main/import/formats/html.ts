@@ -1,7 +1,7 @@
 import { type HtmlElement, remove, selectAll } from '../../../src-shared/html/dom.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { folderOf, stemOf } from '../../../src-shared/notes/file-path.ts'
-import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
 import { warning } from '../refusal.ts'
 import { timeFrom } from '../text/dates.ts'

@@ -1,5 +1,5 @@
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../src-shared/notes/file-path.ts'
-import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
 import { refusal } from '../refusal.ts'
 import { timeFrom } from '../text/dates.ts'

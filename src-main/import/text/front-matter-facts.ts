@@ -4,7 +4,7 @@ import {
   frontMatterOf,
   listUnder,
   textUnder,
-} from '../../../src-shared/notes/front-matter.ts'
+} from '../../../src-shared/markdown/front-matter.ts'
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'

@@ -1,11 +1,11 @@
 /** Changes to the Markdown of other apps. */
 import { stringify } from 'yaml'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
-import { frontMatterOf } from '../../../src-shared/notes/front-matter.ts'
 import type { ImportItem } from '../importer.ts'
 import { listed, refusal, warning } from '../refusal.ts'
 

@@ -9,8 +9,7 @@ import {
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import type { HostDisk } from '../../data-dir/layout.ts'
-import type { Disk } from '../../disk/disk.ts'
+import type { Disk, HostDisk } from '../../disk/disk.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { recoveredFrom } from '../../journal/recovered.ts'
 import { surveyDirectory } from '../../journal/survey.ts'

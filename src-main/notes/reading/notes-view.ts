@@ -1,6 +1,6 @@
 /**
- * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page,
- * search and export must combine the two in the same way.
+ * The notes as this device shows them: the applied state with the pending commands on top. Over 300 lines, because list, page
+ * and search must combine the two in the same way.
  */
 
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -14,7 +14,6 @@ import type {
   NoteSummary,
   SearchAnswer,
 } from '../../../src-shared/ipc/contract.ts'
-import { nameFieldsIn } from '../../../src-shared/links/note-names.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { shownFields } from '../../../src-shared/notes/fields.ts'
 import { type Age, byAge, topOf } from '../../../src-shared/notes/list-order.ts'
@@ -24,20 +23,14 @@ import { awakeNote, type NotesState } from '../../../src-shared/notes/replicated
 import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
-import type { ListNotes, NoteDetail, NotePage, Refused } from '../../app/api/device-api.ts'
 import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'
-import {
-  chosenNote,
-  type ExportedNote,
-  exportedNote,
-  exportPaths,
-} from '../../export/export-paths.ts'
-import type { KnownNote } from '../../import/apply/known-files.ts'
+import type { Refused } from '../../requests/errors.ts'
 import { search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import type { Documents } from '../editing/documents.ts'
 import { AgeOrder } from './age-order.ts'
 import type { Steady } from './debounced-status.ts'
+import type { ListNotes, NoteDetail, NotePage } from './note-list.ts'
 
 export interface NotesViewPorts {
   readonly state: () => NotesState
@@ -185,33 +178,9 @@ export class NotesView {
     return { summary, body, draft, pending: summary.pending }
   }
 
-  /** All texts must be in memory, as for `page` with a query and for `exported`. */
+  /** All texts must be in memory, as for `page` with a query. */
   search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
     return search(this.searchIndex.candidates(), ask, this.#ports.clock)
-  }
-
-  /** The named notes, or all outside the trash, with their pending edits. */
-  *exported(named: readonly NoteId[] | null = null): Iterable<ExportedNote> {
-    const { state, documents } = this.#ports
-    const take = named === null ? exportedNote : chosenNote
-    for (const id of named ?? this.#ids()) {
-      const note = awakeNote(state(), id) ?? null
-      const exported = take(id, note, documents.get(id)?.pending ?? null)
-      if (exported !== null) yield exported
-    }
-  }
-
-  /** The notes outside the trash, each with its import origin and its export path. */
-  files(): KnownNote[] {
-    const { state, documents } = this.#ports
-    const notes = this.all().flatMap(({ id, title, notebook, createdAt, trashed }) => {
-      if (trashed) return []
-      const document = documents.get(id)
-      const note = document === undefined ? state().notes.get(id) : draftOfDocument(document)
-      const names = nameFieldsIn(note?.fields ?? {})
-      return { id, title, body: '', notebook, createdAt, origin: note?.origin ?? null, names }
-    })
-    return exportPaths(notes).map(({ path, note: { id, origin } }) => ({ id, origin, path }))
   }
 
   *#ids(): Iterable<NoteId> {

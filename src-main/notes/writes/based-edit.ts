@@ -20,7 +20,7 @@ import {
   replacing,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import type { Refused } from '../../app/api/device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
 /**

@@ -4,8 +4,10 @@ import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { settingsOf } from '../../../src-shared/notes/fields.ts'
-import { type EditNote, noSuchNote, type Refused } from '../../app/api/device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
+import { noSuchNote } from '../../requests/errors.ts'
 import type { Edited } from './planned-edit.ts'
+import type { EditNote } from './write-requests.ts'
 
 /** Atomic: if one wish is refused, none is applied. */
 export function withWishes(document: Document, wishes: readonly Wish[], at: string): Edited {

@@ -1,7 +1,7 @@
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import type { Refused } from '../../app/api/device-api.ts'
+import type { Refused } from '../../requests/errors.ts'
 
 export type Edited = Outcome<Document, Refused>
 

@@ -8,19 +8,10 @@ import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
-import {
-  type ChangeText,
-  type EditNote,
-  noSuchNote,
-  type PutText,
-  type Refused,
-  type ResolveReview,
-  type Wait,
-  type Written,
-} from '../../app/api/device-api.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import type { ReviewedPast } from '../../history/remerge.ts'
-import { reviewedElsewhere, withChoice } from '../../history/reviews.ts'
+import type { Refused } from '../../requests/errors.ts'
+import { noSuchNote } from '../../requests/errors.ts'
+import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
 import type { Fate, OpenNote, Waiter } from '../editing/open-note.ts'
 import { type IsLive, planChanges, planText } from './based-edit.ts'
@@ -28,6 +19,8 @@ import { planFile, type TakenFile } from './imported-file.ts'
 import { doesNotFit, wishesOf, withWishes } from './metadata-edit.ts'
 import { type Edit, offloaded } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
+import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
+import { reviewedElsewhere } from './write-requests.ts'
 
 export interface WritesPorts {
   readonly documents: Documents
@@ -114,14 +107,6 @@ export class Writes {
     return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
-  /** Ends the review of a merge; `past` is the note's. */
-  resolve(past: ReviewedPast, ask: ResolveReview, wait: Wait): Promise<Result> {
-    const { review: id, as, places } = ask
-    return this.#edit(past.note.id, wait, (document, at) =>
-      withChoice(past, document, { id, as, places }, at),
-    )
-  }
-
   edit(id: NoteId, ask: EditNote, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, (document, at) => withWishes(document, wishesOf(document, ask), at))
   }
@@ -134,6 +119,11 @@ export class Writes {
   /** Any edit, as it is: `amend` adds nothing to it. */
   change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, edit, false)
+  }
+
+  /** Any edit, with what `amend` adds to it. */
+  changeAmended(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, edit)
   }
 
   #isLive(id: NoteId): IsLive {

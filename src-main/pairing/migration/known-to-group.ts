@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import { type NotePast, textAt, textsBefore } from '../../history/storage/note-history.ts'
+import type { NewGroup } from './new-group.ts'
 
 /** For all fetches together, in ms, because the user's writes wait meanwhile. */
 const fetchingMsMax = 20_000
@@ -11,10 +11,10 @@ const fetchingMsMax = 20_000
  * group's notes tell which. They are fetched from the other members where needed.
  */
 export class KnownToGroup {
-  readonly #member: Member
+  readonly #member: NewGroup
   readonly #end: number
 
-  constructor(member: Member) {
+  constructor(member: NewGroup) {
     this.#member = member
     this.#end = member.clock.now() + fetchingMsMax
   }

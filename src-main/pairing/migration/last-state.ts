@@ -10,9 +10,30 @@ import {
   type NotesState,
   putSeries,
 } from '../../../src-shared/notes/replicated/state.ts'
-import type { Member } from '../../app/membership/membership.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import type { LocalMember } from '../../cluster/local-member.ts'
 import type { HistoryFrame } from '../../history/storage/frames.ts'
+import type { History } from '../../history/storage/history.ts'
 import { LogTail } from '../../history/storage/log-tail.ts'
+import type { Identity } from '../../identity/identity.ts'
+import type { Documents } from '../../notes/editing/documents.ts'
+import type { Replica } from '../../replica/replica.ts'
+import type { StateMachine } from '../../state/machine.ts'
+import type { RestingTexts } from '../../state/text-eviction.ts'
+
+/** The membership that is being replaced. */
+export interface OldGroup {
+  readonly selfId: DeviceId
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly self: Pick<LocalMember, 'leaderId' | 'trouble'>
+  readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
+  readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
+  readonly documents: Pick<Documents, 'withPending'>
+  readonly texts: Pick<RestingTexts, 'wakeAll'>
+  readonly attachments: Pick<Attachments, 'naming'>
+  readonly history: Pick<History, 'frames'>
+  isAlone(): boolean
+}
 
 /** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
 export interface LastState {
@@ -41,7 +62,7 @@ export interface LastState {
  * safe. Use it only for a group that can no longer commit; a live group has all committed entries, and may have replaced the
  * others. The membership is not modified, because it may still continue.
  */
-export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<LastState> {
+export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promise<LastState> {
   const { machine, replica, texts, identity, selfId, attachments, history } = member
   await texts.wakeAll()
   const state = copyOf(machine.state)
@@ -73,11 +94,14 @@ export async function lastStateOf(member: Member, isToLogEnd: boolean): Promise<
 }
 
 /** True if the group cannot have committed anything since the state was taken. */
-export function isStillLast({ agreedIndex, logEnd }: LastState, member: Member): boolean {
-  const { machine, replica, leaderId } = member
+export function isStillLast({ agreedIndex, logEnd }: LastState, member: OldGroup): boolean {
+  const { machine, replica } = member
+  const { leaderId } = member.self
   const { index, term } = replica.logEnd
   const isSame = machine.index === agreedIndex && index === logEnd.index && term === logEnd.term
-  return isSame && (leaderId === null || member.isAlone() || member.trouble?.kind === 'disputed')
+  return (
+    isSame && (leaderId === null || member.isAlone() || member.self.trouble?.kind === 'disputed')
+  )
 }
 
 function copyOf(state: NotesState): NotesState {
@@ -98,7 +122,7 @@ function copyOf(state: NotesState): NotesState {
 function applyRest(
   state: NotesState,
   tail: LogTail,
-  entries: ReturnType<Member['replica']['logAfter']>,
+  entries: ReturnType<Replica['logAfter']>,
 ): boolean {
   for (const { type, data, index, term } of entries) {
     if (type !== 'EntryNormal') continue
@@ -115,7 +139,7 @@ function applyRest(
 }
 
 /** The pending edits, without those that the log's tail has already applied to `state`. */
-function pendingOn(state: NotesState, { documents, selfId }: Member): Map<NoteId, PendingNote> {
+function pendingOn(state: NotesState, { documents, selfId }: OldGroup): Map<NoteId, PendingNote> {
   const pendings = new Map<NoteId, PendingNote>()
   for (const document of documents.withPending()) {
     const { noteId } = document

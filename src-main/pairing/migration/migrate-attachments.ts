@@ -6,14 +6,15 @@ import {
 } from '../../../src-shared/files/file.ts'
 import { FileNames, linkTo, relinked } from '../../../src-shared/files/links.ts'
 import type { Origin } from '../../../src-shared/notes/replicated/note.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import { filesShownIn } from '../../export/export-files.ts'
 import { homeOfNote } from '../../notes/note-home.ts'
 import type { LastState } from './last-state.ts'
+import type { NewGroup } from './new-group.ts'
 
 /** Rewrites a note's links to files that got a different name in the new group. */
 export type Relink = (text: string, origin: Origin | null) => string
 
+type FilesTo = Pick<NewGroup, 'identity' | 'machine' | 'attachments'>
 type FilesFrom = Pick<LastState, 'clusterId' | 'state' | 'pendingFiles'>
 
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
@@ -26,7 +27,7 @@ interface Since {
  * Names the old membership's files in the new group; the bytes are already on this device. On a name collision our file gets the
  * next free name, and the returned function updates the links.
  */
-export async function bringFiles(from: FilesFrom, to: Member, since: Since): Promise<Relink> {
+export async function bringFiles(from: FilesFrom, to: FilesTo, since: Since): Promise<Relink> {
   const { naming } = to.attachments
   const renamed = new Map<string, NamedFile>()
   const free: NamedFile[] = []
@@ -58,7 +59,7 @@ function withName(target: string, isWiki: boolean, { path }: NamedFile): string 
 /** When rejoining the same group, only pending files: the group has the others, and files deleted since must stay deleted. */
 function filesOf(
   { clusterId, state, pendingFiles }: FilesFrom,
-  to: Member,
+  to: FilesTo,
   since: Since,
 ): readonly NamedFile[] {
   if (clusterId === to.identity.clusterId) return pendingFiles

@@ -4,15 +4,13 @@ import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import { type Author, authorField } from '../../history/storage/authors.ts'
 import { pastWith } from '../../history/storage/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
 import { type OwnNote, ownNote, receiptResolvedBy } from './local-versions.ts'
+import type { NewGroup } from './new-group.ts'
 import { commonVersion, replaySince, replayWhole } from './replay.ts'
-
-export type NewGroup = Pick<Member, 'selfId' | 'documents' | 'texts' | 'machine'>
 
 export interface Sides {
   readonly from: LastState

@@ -4,7 +4,8 @@ import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { authorField } from '../../history/storage/authors.ts'
-import type { BroughtNote, NewGroup, Sides } from './migrate-history.ts'
+import type { BroughtNote, Sides } from './migrate-history.ts'
+import type { NewGroup } from './new-group.ts'
 
 /** True if an attempt before a crash already brought the note. Other members may have edited it since. */
 export function wasBrought(to: NewGroup, id: NoteId): boolean {

@@ -7,17 +7,18 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { LastSeq, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
 import { awake } from '../../../src-shared/notes/resting.ts'
-import type { Member } from '../../app/membership/membership.ts'
 import type { Parent } from '../../data-dir/parent-file.ts'
 import { planText, textAt } from '../../notes/writes/based-edit.ts'
 import { KnownToGroup } from './known-to-group.ts'
+import type { OldGroup } from './last-state.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import { bringFiles } from './migrate-attachments.ts'
 import { type BroughtNote, bringDiverged, bringWhole } from './migrate-history.ts'
 import { bringPurges, setLacking, wasBrought } from './migrate-metadata.ts'
+import type { NewGroup } from './new-group.ts'
 
 /** Whether the membership has a note with a title or text. Empty notes do not count. */
-export function hasNotes({ machine, documents }: Member): boolean {
+export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
   const isWritten = (document: Document): boolean => {
     const draft = draftOfDocument(document)
     return draft !== null && !draft.purged && (draft.title !== null || draft.text !== '')
@@ -36,7 +37,7 @@ export function hasNotes({ machine, documents }: Member): boolean {
  * its unsent edits.
  * Resolves when everything is durable in the new outbox; the old files are then no longer needed.
  */
-export async function bringAlong(before: Member, to: Member, parents: Parents): Promise<void> {
+export async function bringAlong(before: OldGroup, to: NewGroup, parents: Parents): Promise<void> {
   const isSameGroup = before.identity.clusterId === to.identity.clusterId
   const [from] = await Promise.all([lastStateOf(before, !isSameGroup), to.texts.wakeAll()])
   const shared = sharedIndex(from, to, parents)
@@ -111,7 +112,7 @@ async function bringAsNew(sides: Sides, draft: BroughtNote): Promise<void> {
 
 interface Sides {
   readonly from: LastState
-  readonly to: Member
+  readonly to: NewGroup
 }
 
 interface Move extends Sides {
@@ -151,7 +152,7 @@ export interface Parents {
 }
 
 /** The index up to which two different groups have the same log: one was recovered from the other, or both from a third. */
-function sharedIndex({ clusterId }: LastState, to: Member, parents: Parents): number {
+function sharedIndex({ clusterId }: LastState, to: NewGroup, parents: Parents): number {
   if (parents.to?.clusterId === clusterId) return parents.to.index
   if (parents.from === null) return 0
   if (parents.from.clusterId === to.identity.clusterId) return parents.from.index
@@ -183,7 +184,7 @@ function isPastOf({ from, to }: Sides, id: NoteId, shared: number): boolean {
 }
 
 /** For a device that recovers its group with its own copy. Resolves when all is durable in the new membership's outbox. */
-export async function bringPending(from: LastState, to: Member): Promise<void> {
+export async function bringPending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.wakeAll()
   await to.attachments.naming.giveAll(from.pendingFiles)
   const move = { from, to, histories: new Map() }

@@ -1,4 +1,4 @@
-import type { DeviceEvent } from '../../app/api/device-api.ts'
+import type { DeviceEvent } from '../../app/api/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Api } from '../api.ts'
 import { memberOf, statusOf } from './devices.ts'

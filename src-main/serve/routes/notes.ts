@@ -10,15 +10,11 @@ import {
   timeShape,
   titleUnitsMax,
 } from '../../../src-shared/ipc/shapes.ts'
-import {
-  type EditNote,
-  type ListNotes,
-  listLimitDefault,
-  listLimitMax,
-  type NoteDetail,
-  type Wait,
-} from '../../app/api/device-api.ts'
 import type { Device } from '../../app/device/open-device.ts'
+import type { ListNotes, NoteDetail } from '../../notes/reading/note-list.ts'
+import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
+import type { EditNote } from '../../notes/writes/write-requests.ts'
+import type { Wait } from '../../requests/wait.ts'
 import {
   badWait,
   json,

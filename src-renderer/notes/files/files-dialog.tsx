@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { folded } from '../../../src-shared/files/fold.ts'
+import { folded } from '../../../src-shared/base/fold.ts'
 import { shownAs } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ListedFile } from '../../../src-shared/ipc/contract.ts'

@@ -1,6 +1,6 @@
 import { tags } from '@lezer/highlight'
 import type { BlockContext, Line, MarkdownConfig } from '@lezer/markdown'
-import { frontMatterLengthMax, frontMatterOf } from '../../notes/front-matter.ts'
+import { frontMatterLengthMax, frontMatterOf } from '../front-matter.ts'
 import { inputOf } from './internals.ts'
 
 function parseFrontMatter(context: BlockContext, line: Line): boolean {

@@ -4,9 +4,10 @@
  *
  * [A8] A rename applies once. It redirects a command only if another device made that command before seeing the rename.
  */
+
+import { folded } from '../../base/fold.ts'
 import { type DeviceId, isDeviceId } from '../../base/ids.ts'
 import { isCount, isWallTime } from '../../base/json.ts'
-import { folded } from '../../files/fold.ts'
 import type { HeldNote } from '../resting.ts'
 import type { EditTags, NoteCommand, SetField } from './command.ts'
 import { nameFault } from './command-check.ts'

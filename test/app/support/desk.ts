@@ -68,11 +68,11 @@ export class Desk {
       {
         applied: (applied, at) => {
           this.outbox.applied(at)
-          this.documents.applied(applied)
+          this.documents.log.applied(applied)
         },
-        settled: () => this.documents.settle(),
+        settled: () => this.documents.log.settle(),
         members: () => undefined,
-        restored: () => this.documents.restored(),
+        restored: () => this.documents.log.restored(),
         outdated: () => undefined,
       },
       offload,

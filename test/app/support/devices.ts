@@ -1,12 +1,12 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Written } from '../../../src-main/app/api/device-api.ts'
 import {
   type Device,
   type DeviceOptions,
   openDevice,
 } from '../../../src-main/app/device/open-device.ts'
+import type { Written } from '../../../src-main/notes/writes/write-requests.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
 

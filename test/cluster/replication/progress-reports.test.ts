@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../src-main/cluster/replication/notes-by-index.ts'
 import { ProgressReports } from '../../../src-main/cluster/replication/progress-reports.ts'
 import { Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
-import type { StatusTable } from '../../../src-main/net/network.ts'
+import type { StatusTable } from '../../../src-main/net/member-messages.ts'
 import { commitFlushTicks } from '../../../src-main/replica/log-writer.ts'
 import { ReplicaWorld } from '../../support/replica-world.ts'
 

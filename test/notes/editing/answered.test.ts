@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import type { HostDisk } from '../../../src-main/data-dir/layout.ts'
+import type { HostDisk } from '../../../src-main/disk/disk.ts'
 import { diskRetryMs } from '../../../src-main/notes/editing/disk-retry.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { Desk, turns } from '../../app/support/desk.ts'

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import type { HostDisk } from '../../../src-main/data-dir/layout.ts'
+import type { HostDisk } from '../../../src-main/disk/disk.ts'
 import { turns } from '../../app/support/desk.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'

@@ -11,7 +11,7 @@ export const deletionsMutants: readonly Mutant[] = [
   },
   {
     name: 'a device sends its purge although it knows that the note has changed',
-    file: 'src-shared/notes/editing/preconditions.ts',
+    file: 'src-shared/notes/editing/withdrawal.ts',
     from: 'isChangedByOthers(note, client, command.seen ?? 0)',
     to: 'false',
     tests: ['test/notes/editing/outdated-purges.test.ts'],

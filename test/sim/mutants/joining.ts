@@ -36,8 +36,8 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'Recover leaves out what was never sent',
-    file: memberships,
-    from: '        await bringPending(from, founding)\n',
+    file: 'src-main/app/membership/start-over.ts',
+    from: '      await bringPending(from, founding)\n',
     to: '',
     tests,
   },
@@ -50,9 +50,9 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'the notes of a newcomer stay behind',
-    file: memberships,
-    from: '  bringAlong(before, joining',
-    to: '  void (before, joining',
+    file: 'src-main/app/membership/join.ts',
+    from: ' bringAlong(before, joining',
+    to: ' void (before, joining',
     tests,
   },
   {

@@ -30,8 +30,8 @@ const outbox: readonly Mutant[] = [
   },
   {
     name: 'a start does not know what its outbox let go of',
-    file: 'src-main/app/membership/membership.ts',
-    from: '    this.replica.learnAgreed(this.#files.agreed)\n',
+    file: 'src-main/app/membership/lifecycle.ts',
+    from: '    replica.learnAgreed(files.agreed)\n',
     to: '',
     tests: ['test/notes/editing/alone-after-a-kill.test.ts'],
   },
@@ -65,7 +65,7 @@ const outbox: readonly Mutant[] = [
   },
   {
     name: 'who waits for a command is answered by another of its number',
-    file: 'src-main/notes/editing/documents.ts',
+    file: 'src-main/notes/editing/log-follower.ts',
     from: '    renumberWaiters(open, pending)\n',
     to: '',
     tests: ['test/notes/editing/unsure.test.ts'],

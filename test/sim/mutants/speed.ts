@@ -43,8 +43,8 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a read does not wake a member',
-    file: 'src-main/app/membership/membership.ts',
-    from: 'working: () => this.ticker.wake(),',
+    file: 'src-main/app/membership/replication-parts.ts',
+    from: 'working: () => ticker.wake(),',
     to: '',
     tests: rest,
   },
@@ -113,8 +113,8 @@ export const speedMutants: readonly Mutant[] = [
   },
   {
     name: 'a snapshot does not wait for the history of an import',
-    file: 'src-main/app/membership/group-parts.ts',
-    from: '() => member.history.hasBacklog',
+    file: 'src-main/app/membership/replication-parts.ts',
+    from: '() => history.hasBacklog',
     to: '() => false',
     tests: ['test/history/history.test.ts'],
   },

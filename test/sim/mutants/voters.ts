@@ -37,8 +37,8 @@ export const votersMutants: readonly Mutant[] = [
   },
   {
     name: 'nobody hears from the others how much they are on',
-    file: 'src-main/app/membership/group-parts.ts',
-    from: 'if (table.hours !== undefined) return inside.files.hours.told(from, table.hours)',
+    file: 'src-main/app/membership/network-events.ts',
+    from: 'if (table.hours !== undefined) return member.files.hours.told(from, table.hours)',
     to: 'if (table.hours !== undefined) return',
     tests: stories,
   },

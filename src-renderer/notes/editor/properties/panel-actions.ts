@@ -1,7 +1,7 @@
 import { isolateHistory } from '@codemirror/commands'
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import { frontMatterLengthMax } from '../../../../src-shared/notes/front-matter.ts'
+import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { panelEdit, propertiesField } from './properties-state.ts'
 import type { Change } from './property-edits.ts'
 import { type Properties, type Property, readProperties } from './property-model.ts'

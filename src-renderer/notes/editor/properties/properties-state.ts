@@ -5,7 +5,7 @@ import {
   type Text,
   type Transaction,
 } from '@codemirror/state'
-import { frontMatterLengthMax } from '../../../../src-shared/notes/front-matter.ts'
+import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { modeOf } from '../preview/mode.ts'
 import { type Properties, readProperties } from './property-model.ts'
 

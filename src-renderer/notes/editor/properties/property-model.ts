@@ -2,8 +2,8 @@
 
 import { isMap, isScalar, isSeq, type Pair, type ParsedNode, parseDocument } from 'yaml'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { frontMatterOf } from '../../../../src-shared/notes/front-matter.ts'
 
 export type PropertyType = 'text' | 'list' | 'number' | 'date' | 'datetime' | 'checkbox'
 

@@ -1,9 +1,10 @@
 /** What becomes of one block of the base: it goes, stands as one text, or is kept in two versions. */
 import { type Addition, additionOf } from './additions.ts'
-import type { Block, Range } from './blocks.ts'
+import type { Block } from './blocks.ts'
 import { mergeRows } from './columns.ts'
 import { mergeWords } from './merge-words.ts'
 import type { MergedPlace, Span } from './merged-text.ts'
+import type { Range } from './pieces.ts'
 import { type Piece, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
 import { isHeadOfTable, levelOf, type Unit } from './units.ts'
 

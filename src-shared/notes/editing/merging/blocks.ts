@@ -1,14 +1,10 @@
 /** Groups the units of the base text into blocks, and finds each block's counterpart on both sides. */
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type UnitLink } from './entries.ts'
+import type { Range } from './pieces.ts'
 import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
 import { isWord, tokensOf } from './tokens.ts'
 import type { Unit } from './units.ts'
-
-export interface Range {
-  readonly from: number
-  readonly to: number
-}
 
 /** Units of one side, by index. */
 export interface Became extends Range {

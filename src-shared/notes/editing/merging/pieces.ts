@@ -1,7 +1,11 @@
 /** The pieces of the merged text, and the white space between them. */
 import { assert } from '../../../base/assert.ts'
-import type { Range } from './blocks.ts'
 import { isListed, type Unit } from './units.ts'
+
+export interface Range {
+  readonly from: number
+  readonly to: number
+}
 
 export interface TextVersion {
   readonly text: string

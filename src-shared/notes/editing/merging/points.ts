@@ -1,7 +1,8 @@
 /** Groups the insertions and conflicting versions that stand at one position of the base. */
 import { type Addition, type Placed, together } from './additions.ts'
 import { type Stretch, spanOf } from './block-result.ts'
-import type { Block, Range } from './blocks.ts'
+import type { Block } from './blocks.ts'
+import type { Range } from './pieces.ts'
 import { type Piece, structureOf, type TextVersion, type TextVersions } from './pieces.ts'
 import type { Unit } from './units.ts'
 

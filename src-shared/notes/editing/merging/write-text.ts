@@ -1,7 +1,7 @@
 import type { Stretch } from './block-result.ts'
-import type { Range } from './blocks.ts'
 import type { MergedPlace, MergedText } from './merged-text.ts'
 import { numbering } from './numbering.ts'
+import type { Range } from './pieces.ts'
 import {
   isBreakBefore,
   type Piece,

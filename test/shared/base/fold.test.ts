@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { folded } from '../../../src-shared/files/fold.ts'
+import { folded } from '../../../src-shared/base/fold.ts'
 
 test('a letter and its other case are one, as this runtime knows them', () => {
   const odd: string[] = []

@@ -6,7 +6,7 @@ import {
   structureSignsMax,
   textUnder,
   yamlTextUnitsMax,
-} from '../../../src-shared/notes/front-matter.ts'
+} from '../../../src-shared/markdown/front-matter.ts'
 import { preview } from '../../../src-shared/notes/title.ts'
 
 function matter(...lines: string[]) {

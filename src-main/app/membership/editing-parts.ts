@@ -1,0 +1,116 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import type { WindowId } from '../../../src-shared/ipc/contract.ts'
+import type { NoteSource } from '../../export/note-outlines.ts'
+import { Documents } from '../../notes/editing/documents.ts'
+import { KeptNotes } from '../../notes/editing/kept-notes.ts'
+import { longMerges } from '../../notes/editing/long-merges.ts'
+import { PresenceExchange } from '../../notes/editing/presence.ts'
+import { ProposalGate } from '../../notes/editing/proposal-gate.ts'
+import { Courier } from '../../notes/editing/proposer.ts'
+import { memberProgress } from '../../notes/renaming/member-progress.ts'
+import { Renames } from '../../notes/renaming/renames.ts'
+import type { WritesPorts } from '../../notes/writes/writes.ts'
+import { Writes } from '../../notes/writes/writes.ts'
+import { RestingTexts } from '../../state/text-eviction.ts'
+import type { ReplicationParts } from './replication-parts.ts'
+
+/** The parts that hold this device's edits, and propose them to the group. */
+export interface EditingParts extends ReplicationParts {
+  readonly courier: Courier
+  readonly documents: Documents
+  readonly presence: PresenceExchange
+  readonly texts: RestingTexts
+  readonly renames: Renames
+  readonly keptNotes: KeptNotes
+  /** All notes with their pending edits, to be read one at a time. */
+  readonly source: NoteSource
+  /** `by`: the requesting window, which may undo the writes. */
+  writes(by?: WindowId): Writes
+}
+
+/** None is called before the membership is complete. */
+export interface EditingListeners extends Required<Pick<WritesPorts, 'amend'>> {
+  /** A note's pending edits have changed. */
+  edited(id: NoteId): void
+  halt(error: unknown): void
+}
+
+/** How long one attempt to catch up waits for a majority, in ticks. */
+const catchUpTicks = 30
+
+export function createEditingParts(
+  parts: ReplicationParts,
+  { amend, edited, halt }: EditingListeners,
+): EditingParts {
+  const { options, files, machine, self, selfId, replica, peers, conditions } = parts
+  const { identity, disk, clock, random, log, offload, events } = options
+  const state = () => machine.state
+  const refusal = () => self.refusal()
+  const isClosed = () => self.isClosed
+  const catchUp = async () => (await replica.read(catchUpTicks)).ok
+  const courier: Courier = new Courier({
+    ...{ outbox: files.outbox, clock, offload, failed: halt },
+    propose: (entry) => replica.propose(entry),
+    gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
+    blocked: (why) => {
+      parts.blocked('outbox', why)
+      events.notes(courier.noteIds)
+    },
+    idle: (open) => documents.letGo(open),
+  })
+  const documents: Documents = new Documents(
+    {
+      ...{ client: selfId, state, courier, contact: parts.contact, clock, random },
+      longMerges: longMerges(offload),
+      stepped: events.stepped,
+      changed: (id) => {
+        parts.ticker.wake()
+        edited(id)
+        presence.moved(id)
+      },
+      gaveUp: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
+      notPurged: (note) => keptNotes.add(note),
+    },
+    Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
+  )
+  const presence: PresenceExchange = new PresenceExchange({
+    ...{ clock, peers, isOn: options.isPresenceOn },
+    document: (id) => documents.get(id),
+    changed: () => events.presence(),
+  })
+  const texts = new RestingTexts({
+    ...{ machine, store: files.store, journal: files.journal, clock, log, failed: halt },
+    snapshotIndex: () => files.storage.snapshotMetadata().index,
+    isOpen: (id) => documents.get(id) !== undefined,
+    limits: options.limits?.texts ?? undefined,
+  })
+  machine.restIn(texts)
+  const writes = (by?: WindowId): Writes =>
+    new Writes({
+      ...(by === undefined ? {} : { by }),
+      ...{ documents, clock, offload, refusal, amend },
+      wake: (id) => texts.wake(id),
+    })
+  const renames: Renames = new Renames({
+    ...{ disk, log, clock, random, selfId, conditions, documents },
+    ...{ state, refusal, isClosed, catchUp },
+    writes: writes(),
+    progress: memberProgress(parts),
+    applied: () => machine.index,
+    isLed: () => self.mayPropose && !self.isRemoved,
+    // A refused or lost proposal is retried.
+    propose: (entry) => void replica.propose(entry),
+    released: () => courier.proposeHeld(),
+  })
+  const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
+  const source: NoteSource = {
+    ids: () => [
+      ...machine.state.notes.keys(),
+      ...Array.from(documents.uncreated(), ({ noteId }) => noteId),
+    ],
+    note: (id) => machine.state.notes.get(id),
+    pending: (id) => documents.get(id)?.pending,
+    whole: (note) => texts.whole(note),
+  }
+  return { ...parts, courier, documents, presence, texts, renames, keptNotes, source, writes }
+}

@@ -1,0 +1,83 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { Attachments } from '../../attachments/attachments.ts'
+import { notesDir } from '../../data-dir/recover.ts'
+import { PastFetcher } from '../../history/history-fetcher.ts'
+import { PastView } from '../../history/history-view.ts'
+import type { Links } from '../../links/links.ts'
+import { createLinks } from '../../links/links.ts'
+import { Steady } from '../../notes/reading/debounced-status.ts'
+import { FirstRows } from '../../notes/reading/first-rows.ts'
+import { NotesView } from '../../notes/reading/notes-view.ts'
+import type { EditingParts } from './editing-parts.ts'
+
+/** What is built on the notes: the list and search, versions, attachments and links. */
+export interface FeatureParts extends EditingParts {
+  readonly fetcher: PastFetcher
+  readonly past: PastView
+  readonly attachments: Attachments
+  readonly steady: Steady
+  readonly view: NotesView
+  readonly firstRows: FirstRows
+  readonly links: Links
+}
+
+export function createFeatureParts(parts: EditingParts): FeatureParts {
+  const { machine, documents, texts, history, holdings, peers, roster, byIndex } = parts
+  const { disk, clock, log, offload, events } = parts.options
+  const fetcher = new PastFetcher({ history, clock, log, peers })
+  const past = new PastView({ note: (id) => texts.note(id), documents, history, fetcher, offload })
+  const attachments = createAttachments(parts)
+  const steady = new Steady({
+    clock,
+    byIndex,
+    applied: () => machine.index,
+    pending: () => parts.courier.pending,
+    notes: (ids) => events.notes(ids),
+    status: () => events.status(),
+  })
+  const view: NotesView = new NotesView({
+    ...{ documents, holdings, clock, steady },
+    state: () => machine.state,
+    group: () => ({ members: roster.memberIds(), applied: machine.index }),
+    hasFiles: (id) => attachments.hasFiles(id),
+    inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
+  })
+  const rows = (among?: Iterable<NoteId>) => view.first(among)
+  const firstRows = new FirstRows({ disk, dir: notesDir, clock, log, rows })
+  const links: Links = createLinks({
+    ...parts,
+    ...{ disk, log, random: parts.options.random, past, attachments },
+    retagged: (id) => {
+      view.searchIndex.changed(id)
+      events.notes([id])
+    },
+  })
+  return { ...parts, fetcher, past, attachments, steady, view, firstRows, links }
+}
+
+function createAttachments(parts: EditingParts): Attachments {
+  const { options, machine, self, selfId, conditions, peers, replica } = parts
+  const { disk, contents, clock, log, events } = options
+  const attachments: Attachments = new Attachments({
+    ...{ disk, contents, clock, log, selfId, conditions, peers },
+    pipes: parts.network,
+    isBeside: options.isBeside ?? false,
+    isClosed: () => self.isClosed,
+    refusal: () => self.refusal(),
+    state: () => machine.state,
+    applied: () => machine.index,
+    pending: () => parts.documents.withPending(),
+    savedCommit: () => replica.savedCommit,
+    logged: () => parts.files.storage.lastIndex(),
+    memberIds: () => parts.roster.memberIds(),
+    isLed: () => self.mayPropose && !self.isRemoved,
+    propose: (entry) => replica.propose(entry),
+    changed: () => {
+      events.files()
+      events.status()
+      // A note's badge also depends on which devices hold its attachments.
+      events.notes(attachments.links.noteIds())
+    },
+  })
+  return attachments
+}

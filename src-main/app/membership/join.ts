@@ -1,0 +1,184 @@
+/** Joining another group: a new membership catches up beside the current one, and then replaces it [E7]. */
+
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { hasSpoken } from '../../../src-shared/members/table.ts'
+import { forgetJoining, joiningDir } from '../../data-dir/layout.ts'
+import { readParent, writeParent } from '../../data-dir/parent-file.ts'
+import { diskUnder } from '../../disk/disk-under.ts'
+import { isTransient } from '../../disk/durable.ts'
+import { createIdentity, openIdentity } from '../../identity/identity.ts'
+import type { KeptInvitation } from '../../pairing/invitation-file.ts'
+import { keepInvitation, readInvitation } from '../../pairing/invitation-file.ts'
+import { notAnswered, takenBack } from '../../pairing/join-messages.ts'
+import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
+import { bringAlong } from '../../pairing/migration/migrate-notes.ts'
+import type { Joining } from '../../pairing/pairing-member.ts'
+import type { CurrentMembership, EnteringMembership } from './current-membership.ts'
+import type { Membership } from './membership.ts'
+
+/** Fallback interval for checking a join; normally an event ends the wait. */
+const enteringLookMs = 60_000
+
+/**
+ * The new membership catches up beside the old one, which is not touched until the group has committed a command from the new
+ * one. The error is a message for the user. If the group does not answer, the join continues in the background (`entering`),
+ * also after a restart.
+ */
+export async function joinGroup(
+  memberships: CurrentMembership,
+  { idleMs, progressed, ...joining }: Joining,
+): Promise<Outcome<null, Text>> {
+  const { disk, clock } = memberships.ports
+  // A new join empties the directory from which the takeover is just moving its files.
+  if (memberships.isSwitching)
+    return fail(message('joining.switching', 'This device is already switching to another group.'))
+  try {
+    const { member, host, ended } = await begin(memberships, joining)
+    const look = () => arrivedAt(member)
+    const isOver = await arrival({ clock, over: ended, idleMs, look, tell: progressed })
+    return isOver ? ended : fail(notAnswered(host))
+  } catch (error) {
+    await forgetJoining(disk).catch(() => undefined) // the next start cleans up
+    return fail(
+      message('joining.failed', 'This device couldn’t join: {cause}.', { cause: causeOf(error) }),
+    )
+  }
+}
+
+async function begin(
+  memberships: CurrentMembership,
+  { invitation, host, credential }: Omit<Joining, 'idleMs' | 'progressed'>,
+): Promise<EnteringMembership> {
+  const { disk, name, vault, clock } = memberships.ports
+  const joiningDisk = await memberships.emptyJoiningDisk()
+  const { id: nodeId, clusterId, members, parent } = invitation
+  const fields = { nodeId, clusterId, name: name(), credential }
+  const identity = await createIdentity(joiningDisk, vault, fields)
+  if (parent !== null) await writeParent(joiningDisk, { ...parent, at: clock.wall() })
+  const kept = { host, members, isHeard: false }
+  await keepInvitation(disk, kept)
+  const opened = await memberships.openOn(joiningDisk, identity, { kind: 'join', members })
+  if (!opened.ok) throw new Error(opened.error.message)
+  await opened.value.lifecycle.start()
+  return enter(memberships, opened.value, kept)
+}
+
+/** Resumes an interrupted join. If only the takeover was missing, waits for it. */
+export async function resumeJoin(memberships: CurrentMembership): Promise<void> {
+  const { disk, vault, log } = memberships.ports
+  const kept = await readInvitation(disk)
+  if (kept === null) return forgetJoining(disk)
+  const joiningDisk = diskUnder(disk, joiningDir)
+  const identity = await openIdentity(joiningDisk, vault).catch((cause: unknown) => {
+    if (!isTransient(cause)) throw cause
+    log.error(`app: the joining goes on at a later start: ${cause.message}`)
+    return null
+  })
+  if (identity === null) {
+    // Some notes may be in the new group already, and an edit to them here would stay behind.
+    memberships.current.self.isLeaving = kept.isHeard
+    return
+  }
+  const beginning = { kind: 'join', members: kept.members } as const
+  const opened =
+    identity.ok && identity.value !== null
+      ? await memberships.openOn(joiningDisk, identity.value, beginning)
+      : null
+  if (!opened?.ok) {
+    log.error(`app: the joining cannot go on: ${opened?.error.message ?? 'it has no identity'}`)
+    return forgetJoining(disk)
+  }
+  await opened.value.lifecycle.start()
+  const { ended } = enter(memberships, opened.value, kept)
+  if (kept.isHeard) await ended
+}
+
+function enter(
+  memberships: CurrentMembership,
+  joining: Membership,
+  kept: KeptInvitation,
+): EnteringMembership {
+  const ended = awaitEntry(memberships, joining, kept).catch((error: unknown) => {
+    const why = error instanceof Error ? error.message : String(error)
+    memberships.ports.log.error(`app: joining: ${why}`)
+    return fail(
+      message(
+        'joining.interrupted',
+        'Joining was interrupted ({cause}). Restart Quire to continue.',
+        { cause: why },
+      ),
+    )
+  })
+  memberships.entering = { member: joining, host: kept.host, ended }
+  return memberships.entering
+}
+
+/** Waits, without a timeout, until the group has heard from the new member or has cancelled the addition. */
+async function awaitEntry(
+  memberships: CurrentMembership,
+  joining: Membership,
+  kept: KeptInvitation,
+): Promise<Outcome<null, Text>> {
+  const { host } = kept
+  const isOver = () => kept.isHeard || isHeard(joining) || isTakenBack(joining)
+  const leftOff = fail(
+    message('joining.abandoned', 'Joining the group of {host} was cancelled.', { host }),
+  )
+  while (!(await joining.conditions.until(isOver, enteringLookMs))) {
+    if (joining.self.isClosed) return leftOff
+  }
+  if (memberships.entering?.member !== joining || memberships.isSwitching) return leftOff
+  if (isTakenBack(joining)) return stay(memberships, joining, host)
+  return memberships.switch(moveIn(memberships, joining, kept))
+}
+
+/** The group does not have this device any more, so the current membership goes on. */
+async function stay(
+  memberships: CurrentMembership,
+  { selfId, identity }: Membership,
+  host: string,
+): Promise<Outcome<null, Text>> {
+  memberships.ports.log.warn(`app: ${selfId} is no member of ${identity.clusterId} any more`)
+  await memberships.abandonJoin()
+  memberships.current.self.isLeaving = false
+  return fail(takenBack(host))
+}
+
+async function moveIn(
+  memberships: CurrentMembership,
+  joining: Membership,
+  kept: KeptInvitation,
+): Promise<Outcome<null, Text>> {
+  const { disk, log } = memberships.ports
+  await keepInvitation(disk, { ...kept, isHeard: true })
+  if (memberships.isClosed)
+    return fail(
+      message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
+    )
+  log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
+  // Even if this device had no notes when it paired: the user may have written one since.
+  const parent = await readParent(diskUnder(disk, joiningDir))
+  const bring = (before: Membership) =>
+    bringAlong(before, joining, { from: memberships.parent, to: parent })
+  try {
+    await memberships.takeOver(joining, { bring, aside: memberships.current.selfId })
+  } catch (error) {
+    if (isTakenBack(joining) && !memberships.current.self.isClosed)
+      return stay(memberships, joining, kept.host)
+    throw error
+  }
+  return ok(null)
+}
+
+/** The group has committed a command from the new member, and counts on it from then on. */
+function isHeard({ machine, selfId }: Membership): boolean {
+  return hasSpoken(machine.state.members.get(selfId))
+}
+
+function isTakenBack(joining: Membership): boolean {
+  return joining.self.isRemoved || joining.self.isDisowned
+}

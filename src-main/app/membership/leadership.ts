@@ -1,0 +1,79 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { isDifference } from '../../cluster/failure.ts'
+import type { HashesVerdict } from '../../state/state-hashes.ts'
+import type { EditingParts } from './editing-parts.ts'
+import type { GroupParts } from './group-parts.ts'
+
+/** How long a leader that closes waits for its successor. */
+export const handOverMs = 1_000
+
+type Parts = EditingParts & Pick<GroupParts, 'comparison'>
+
+/** Follows who leads the group, and decides whether this member may propose its edits. */
+export class Leadership {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /** Leader, role or indices may have moved. */
+  check(): void {
+    const { options, self, replica, comparison, holdings, contact, conditions } = this.#parts
+    const status = replica.basicStatus()
+    const lead = status === null || status.softState.lead === 0n ? null : status.softState.lead
+    const leader = lead === null ? null : String(lead)
+    if (leader !== self.leaderId) {
+      self.leaderId = leader
+      options.log.info(`app: ${leader ?? 'nobody'} leads`)
+      if (leader === null) holdings.forget()
+      contact.led(leader !== null)
+      if (leader !== null && !comparison.isFirstDone) void comparison.compare()
+      this.#updateMayPropose(true)
+    }
+    const isIdle = leader === null && status?.softState.raftState === 'StateFollower'
+    if (isIdle && !self.isRemoved && this.#parts.isAlone()) replica.campaign()
+    conditions.check()
+    options.events.status()
+  }
+
+  compared(verdict: HashesVerdict): void {
+    this.#record(verdict)
+    // Only after the verdict: pending edits may be based on a damaged state.
+    this.#updateMayPropose()
+  }
+
+  /** Transfers leadership, if this member has it and another can take it. */
+  async handOver(): Promise<void> {
+    const { self, selfId, replica, roster, conditions } = this.#parts
+    const status = replica.status()
+    if (status === null || self.leaderId !== selfId) return
+    const best = roster.successor(status)
+    if (best === null) return
+    replica.transferLeadership(best)
+    await conditions.until(() => self.leaderId !== selfId, handOverMs)
+  }
+
+  /** Records the result of a state comparison. A difference blocks writes until it is resolved. */
+  #record(verdict: HashesVerdict): void {
+    if (verdict.kind === 'alone') return
+    const { options, self, machine, conditions } = this.#parts
+    const line = `app: the state at ${verdict.index} was compared: ${verdict.kind}`
+    if (verdict.kind === 'agreed') options.log.info(line)
+    else options.log.error(`${line}, others: ${verdict.others.join(', ')}`)
+    const nameOf = (id: DeviceId) => machine.state.members.get(id)?.name ?? id
+    if (!self.health.judged(verdict, nameOf)) return
+    if (self.trouble !== null) void this.handOver()
+    conditions.check()
+    options.events.status()
+  }
+
+  /** Edits are proposed only while there is a leader and the local state is not in doubt. */
+  #updateMayPropose(isNewLeader = false): void {
+    const { self, comparison, courier } = this.#parts
+    const isSure = comparison.isFirstDone || this.#parts.isAlone()
+    const mayPropose = self.leaderId !== null && isSure && !isDifference(self.trouble)
+    if (mayPropose !== self.mayPropose || isNewLeader) courier.led(mayPropose)
+    self.mayPropose = mayPropose
+  }
+}

@@ -1,0 +1,240 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Removal } from '../../cluster/conf-state.ts'
+import { removalIn } from '../../cluster/conf-state.ts'
+import { clone, forgetful, haltedBy } from '../../cluster/failure.ts'
+import type { Disowned } from '../../cluster/fenced-file.ts'
+import { keepDisowned, readDisowned } from '../../cluster/fenced-file.ts'
+import { markUnsent } from '../../data-dir/unsent-mark.ts'
+import type { ConfState } from '../../raft/entry.ts'
+import { awakeNotes } from './derived-views.ts'
+import type { FeatureParts } from './feature-parts.ts'
+import type { GroupParts } from './group-parts.ts'
+import type { Leadership } from './leadership.ts'
+
+/** How long a start waits for the committed log to be replayed, before it shows the state reached so far. */
+export const replayMs = 30_000
+/** How long a close writes notes to their files; what is left is rebuilt at the next start. */
+export const storeCloseMs = 300
+
+type Parts = FeatureParts & GroupParts
+
+/** Starts a membership's parts, and stops them: when it closes, fails, is removed or is rejected by its group. */
+export class Lifecycle {
+  readonly #parts: Parts
+  readonly #leadership: Leadership
+  #isJoint = false
+  #keepingDisowned: Promise<void> | null = null
+
+  constructor(parts: Parts, leadership: Leadership) {
+    this.#parts = parts
+    this.#leadership = leadership
+    parts.self.removal = this.#removalInLog()
+  }
+
+  /**
+   * Resolves when the committed log is replayed. With a confirmed `removal` the member only shows its local data, and stays
+   * offline.
+   */
+  async start(removal: Removal | null = null): Promise<void> {
+    const parts = this.#parts
+    const { options, files, self, machine, replica, attachments } = parts
+    self.removal = removal ?? self.removal
+    self.isSilent = removal !== null
+    if (files.isForgetful) return this.#standStill()
+    // The outbox may have dropped commands beyond the commit index that the log stored. Show them from the start [R2].
+    replica.learnAgreed(files.agreed)
+    const agreed = replica.basicStatus()?.hardState.commit ?? 0
+    replica.start()
+    await parts.conditions.until(() => machine.index >= agreed || self.trouble !== null, replayMs)
+    parts.documents.resume(files.pending)
+    files.store.onFailureChange(() => options.events.status())
+    files.store.reconcile(awakeNotes(machine), machine.index)
+    self.isStoreBased = true
+    parts.texts.start()
+    parts.view.searchIndex.start()
+    parts.firstRows.start()
+    await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
+    if (self.isRemoved) parts.courier.stop()
+    if (self.isSilent) return
+    const disowned = await readDisowned(options.disk)
+    if (disowned !== null) return this.disown(disowned)
+    parts.network.start()
+    parts.ticker.start()
+    parts.fetcher.begin()
+    attachments.meet()
+    for (const id of parts.others()) {
+      if (files.peerRecords.get(id)?.isDisowned) void parts.outdatedMembers.resume(id)
+    }
+    this.#leadership.check()
+  }
+
+  /** Before system sleep: flushes edits and transfers leadership. */
+  async sleeping(): Promise<void> {
+    await this.#parts.documents.flush().catch(() => undefined) // the courier has reported the error
+    await this.#leadership.handOver()
+  }
+
+  woke(): void {
+    const { contact, ticker, network } = this.#parts
+    contact.woke()
+    ticker.wake()
+    network.wake()
+  }
+
+  /** Transfers leadership, then stops the parts. */
+  async close(): Promise<void> {
+    const parts = this.#parts
+    if (parts.self.isClosed) return
+    await parts.documents.flush().catch(() => undefined) // the courier has reported the error
+    await this.#leadership.handOver()
+    parts.self.isClosed = true
+    this.#fallSilent()
+    parts.outdatedMembers.close()
+    parts.conditions.close()
+    parts.presence.close()
+    parts.links.index.close()
+    parts.view.searchIndex.close()
+    await this.#disconnect()
+    parts.fetcher.close()
+    parts.attachments.close()
+    await this.#keepingDisowned
+    await parts.links.renames.settled()
+    await closeFiles(parts)
+  }
+
+  /** Stops the member after a fatal error, and reports the reason. */
+  halt(error: unknown): void {
+    const { self, options } = this.#parts
+    if (self.trouble?.kind === 'halted' || self.isClosed) return
+    const trouble = haltedBy(error)
+    self.health.stop(trouble)
+    options.log.error(`app: ${trouble.message}`)
+    this.#fallSilent()
+    options.events.status()
+  }
+
+  /** A configuration change was applied. */
+  membersChanged(removed: readonly DeviceId[], confState: ConfState): void {
+    const { options, clock, tickMs, conditions, network, agreement, others } = this.#parts
+    conditions.check()
+    options.events.status()
+    const removal = this.#removalInLog(confState)
+    if (removal !== null) this.#markRemoved(removal)
+    const wasJoint = this.#isJoint
+    this.#isJoint = confState.votersOutgoing.length > 0
+    if (removed.length === 0 && !wasJoint) return network.membersChanged()
+    // Wait a tick before dropping links, so that the requester gets its answer and the others learn of the commit.
+    clock.after(tickMs, () => {
+      // The removed member may have been the leader, and its last commit index may not have reached the others.
+      for (const id of others()) agreement.met(id)
+      network.membersChanged()
+    })
+  }
+
+  /** This device has left the group at its own request. */
+  left(): void {
+    this.retire(this.#removalInLog() ?? { index: 0, by: this.#parts.selfId })
+  }
+
+  /** A member confirmed this device's removal: go offline, and stay readable. */
+  retire(removal: Removal): void {
+    const { self, options } = this.#parts
+    if (self.isSilent) return
+    self.isSilent = true
+    this.#markRemoved(removal)
+    this.#fallSilent()
+    options.events.removed(self.removal ?? removal)
+  }
+
+  /** The group rejects this identity: go offline until the next start. */
+  disown(as: Disowned): void {
+    const { self, options } = this.#parts
+    self.health.stop(as === 'clone' ? clone : forgetful)
+    self.leaderId = null
+    this.#fallSilent()
+    options.events.status()
+  }
+
+  /** Like `disown`, also after a restart. */
+  disownForGood(as: Disowned): void {
+    this.disown(as)
+    const { disk, log } = this.#parts.options
+    this.#keepingDisowned ??= keepDisowned(disk, as).catch((error: unknown) =>
+      log.warn(`app: ${error}`),
+    )
+  }
+
+  /** The log lost entries that this member had acknowledged: stay read-only and offline. */
+  async #standStill(): Promise<void> {
+    const { self, options, files, courier, documents, attachments } = this.#parts
+    self.health.stop(forgetful)
+    self.isSilent = true
+    courier.stop()
+    documents.resume(files.pending)
+    await attachments.naming.open() // Recover and joining bring the pending names along.
+    options.log.error(`app: ${forgetful.message}`)
+    options.events.status()
+  }
+
+  /**
+   * The log says that this device is removed. It refuses writes, but keeps answering until a member confirms the removal: the
+   * remaining members may not know of the commit yet, and may lack a quorum without this device [E8].
+   */
+  #markRemoved(removal: Removal): void {
+    const { self, options, courier, conditions } = this.#parts
+    if (self.removal === null) {
+      self.removal = removal
+      options.log.warn(`app: removed from the group at ${removal.index}`)
+    }
+    courier.stop()
+    options.events.status()
+    conditions.check()
+  }
+
+  /** This member's removal, once it is applied and no joint configuration needs the member's vote. */
+  #removalInLog(confState = this.#parts.replica.confState): Removal | null {
+    const { machine, selfId } = this.#parts
+    return removalIn(machine.state.members.get(selfId), confState)
+  }
+
+  #fallSilent(): void {
+    const { self, options, ticker, recount, texts, courier, conditions } = this.#parts
+    ticker.stop()
+    recount.close()
+    texts.stop()
+    courier.stop()
+    if (self.isClosed) return
+    conditions.check()
+    this.#disconnect().catch((error: unknown) => options.log.error(`app: closing: ${error}`))
+  }
+
+  async #disconnect(): Promise<void> {
+    const { replica, machine, network } = this.#parts
+    const stopping = replica.stop()
+    machine.release()
+    await stopping
+    await network.close()
+  }
+}
+
+/** A failure in one file does not stop the others from closing. */
+async function closeFiles(parts: FeatureParts): Promise<void> {
+  const { disk, log } = parts.options
+  const { journal, store, outbox, peerRecords, hints, hours } = parts.files
+  const closed = (what: string, closing: Promise<void>): Promise<void> =>
+    closing.catch((error: unknown) => {
+      log.error(`app: closing the ${what}: ${error instanceof Error ? error.message : error}`)
+    })
+  await peerRecords.close()
+  await hints.close()
+  await hours.close()
+  await Promise.all([parts.renames.settled(), parts.keptNotes.settled()])
+  await Promise.all([
+    closed('history', parts.history.close(storeCloseMs)),
+    closed('outbox', outbox.close()),
+    closed('notes', store.close(storeCloseMs)),
+    closed('list', parts.firstRows.close()),
+    closed('journal', journal.close()),
+  ])
+  await closed('mark of the outbox', markUnsent(disk, outbox.sizes().commands))
+}

@@ -1,0 +1,142 @@
+import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { ok } from '../../../src-shared/base/outcome.ts'
+import {
+  forkedAsk,
+  forkedMs,
+  provesLeadersFork,
+  provesOwnFork,
+  provesOwnLoss,
+} from '../../cluster/forked-log.ts'
+import { outdatedAsk } from '../../cluster/outdated-members.ts'
+import { isTransient } from '../../disk/durable.ts'
+import type { StatusTable } from '../../net/member-messages.ts'
+import type { NetworkEvents } from '../../net/network.ts'
+import type { Message } from '../../raft/message.ts'
+import { isPlainHeartbeat } from '../../raft/message.ts'
+import type { FeatureParts } from './feature-parts.ts'
+import type { GroupParts } from './group-parts.ts'
+import type { Lifecycle } from './lifecycle.ts'
+
+type Parts = FeatureParts & GroupParts
+
+/** Passes what arrives from the other members on to the parts. */
+export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvents {
+  member.peers.on(forkedAsk, z.null(), (_, from) => {
+    standStill(member, lifecycle, from)
+    return ok(null)
+  })
+  return {
+    onMessage: (message) => {
+      if (stopsForkedLog(member, lifecycle, message)) return
+      if (!isPlainHeartbeat(message)) member.ticker.wake()
+      if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
+      member.replica.receive(message)
+    },
+    onUnreachable: (id) => {
+      member.replica.reportUnreachable(BigInt(id))
+      if (id === member.self.leaderId) member.courier.lost()
+    },
+    onStatus: (from, table) => {
+      member.ticker.told(table.heartbeatMs ?? 0, from === member.self.leaderId)
+      if (table.hours !== undefined) return member.files.hours.told(from, table.hours)
+      if (from !== member.self.leaderId) return
+      member.progress.hear(table)
+      hearHours(member, table)
+    },
+    onAsk: (from, name, body) => member.peers.answerPeer(from, name, body),
+    onHello: (from, { addresses, members, isJoining }) => {
+      member.roster.heard(from, isJoining)
+      member.conditions.check()
+      member.reaching.heard(from, addresses)
+      const others = members.filter(({ id }) => id !== from && id !== member.selfId)
+      const isMoved = member.files.hints.told(others)
+      if (member.roster.learn(members) || isMoved) member.network.membersChanged()
+      member.options.events.status()
+    },
+    onPresence: (id, online) => {
+      member.ticker.wake()
+      if (online) member.attachments.meet()
+      if (online) member.agreement.met(id)
+      if (online) member.comparison.met(id)
+      member.presence.met(id, online)
+      member.conditions.check()
+      member.options.events.status()
+    },
+    onRefused: (bye, known) => {
+      member.options.log.warn(`app: refused by ${bye.from ?? 'a stranger'}: ${bye.reason}`)
+      if (!known) return
+      if (bye.reason === 'removed') lifecycle.retire({ index: bye.index ?? 0, by: bye.by })
+      if (bye.reason === 'clone' || bye.reason === 'forgetful') lifecycle.disownForGood(bye.reason)
+    },
+    onDisowned: (id) => {
+      member.options.log.warn(`app: ${id} came with an older copy of its files`)
+      void member.outdatedMembers.add(id)
+    },
+    receiveSnapshot: (_from, message) => receiveSnapshot(member, lifecycle, message),
+    onSnapshot: (message, staged) => member.replica.receiveSnapshot(message, staged),
+    onBroken: (error) => lifecycle.halt(error),
+  }
+}
+
+/** True: the message must not reach raft. */
+function stopsForkedLog(member: Parts, lifecycle: Lifecycle, message: Message): boolean {
+  const status = member.replica.basicStatus()
+  if (status === null) return false
+  const termAt = (index: number) => {
+    const found = member.files.storage.term(index)
+    return found.ok ? found.value : null
+  }
+  const from = String(message.from)
+  if (provesOwnLoss(message, status)) {
+    void member.peers.ask(from, outdatedAsk, null, forkedMs)
+    standStill(member, lifecycle, from, { isProven: true })
+  } else if (provesOwnFork(message, status)) standStill(member, lifecycle, from)
+  else if (provesLeadersFork(message, status, termAt)) {
+    void member.peers.ask(from, forkedAsk, null, forkedMs)
+  } else return false
+  return true
+}
+
+function standStill(
+  member: Parts,
+  lifecycle: Lifecycle,
+  from: DeviceId,
+  how = { isProven: false },
+): void {
+  member.options.log.warn(`app: the log of ${from} shows that this one has lost entries`)
+  // Stored only if proven: a stale leader can look so too.
+  if (how.isProven) lifecycle.disownForGood('forgetful')
+  else lifecycle.disown('forgetful')
+}
+
+async function receiveSnapshot(
+  member: Parts,
+  lifecycle: Lifecycle,
+  message: Message,
+): ReturnType<NetworkEvents['receiveSnapshot']> {
+  const metadata = message.snapshot?.metadata
+  if (metadata === undefined) return null
+  if (metadata.index <= member.replica.applied) {
+    // The bytes are not needed, but raft's answer is: without it the leader would offer this snapshot for ever.
+    if (!stopsForkedLog(member, lifecycle, message)) member.replica.receive(message)
+    return null
+  }
+  // Its installation would wait for an update of the app, and every vote would wait behind it.
+  if (member.machine.isWaiting) return null
+  try {
+    return await member.files.journal.receiveSnapshot(metadata)
+  } catch (error) {
+    if (!isTransient(error)) throw error
+    return null // the leader tries again, and by then there may be space
+  }
+}
+
+/** Takes the leader's uptime figures, which also cover members that this device has not met. */
+function hearHours(member: Parts, { rows }: StatusTable): void {
+  for (const { id, hours, silence } of rows) {
+    if (id === member.selfId) continue
+    if (hours !== undefined) member.files.hours.told(id, hours)
+    if (silence !== undefined) member.files.hours.toldSilence(id, silence)
+  }
+}

@@ -1,0 +1,59 @@
+/** Opens and starts the membership that the data directory holds. */
+
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { RecoverRefused } from '../../data-dir/recover.ts'
+import type { Identity } from '../../identity/identity.ts'
+import type { CurrentMembership } from './current-membership.ts'
+import { resumeJoin } from './join.ts'
+import { replayMs } from './lifecycle.ts'
+import { recoverGroup } from './start-over.ts'
+
+export async function openStored(
+  memberships: CurrentMembership,
+  identity: Identity,
+): Promise<Outcome<null, RecoverRefused>> {
+  const opened = await memberships.openFirst(identity)
+  if (!opened.ok) return opened
+  await memberships.readNotices()
+  const removal = memberships.ports.removals().find(({ id }) => id === identity.nodeId)
+  await opened.value.lifecycle.start(removal ?? null)
+  await resumeJoin(memberships).catch(async (error: unknown) => {
+    await opened.value.lifecycle.close() // or it would write on after the directory is unlocked
+    throw error
+  })
+  return ok(null)
+}
+
+/**
+ * For a device whose key is lost: opens the data with a substitute key and moves it to a new group of one. If the old group
+ * has other voters, the old membership stays offline, because they would reject the key.
+ */
+export async function openWithoutKey(
+  memberships: CurrentMembership,
+  identity: Identity,
+): Promise<Outcome<null, RecoverRefused>> {
+  const opened = await memberships.openFirst(identity)
+  if (!opened.ok) return opened
+  const before = opened.value
+  const isSilent = !before.isAlone()
+  await before.lifecycle.start(isSilent ? { index: 0, by: null } : null)
+  // A sole voter elects itself and commits its whole log. The replay may show that it is no sole voter after all.
+  const isWhole = () =>
+    isSilent || !before.isAlone() || before.machine.index >= before.files.storage.lastIndex()
+  if (!(await before.conditions.until(isWhole, replayMs))) {
+    await before.lifecycle.close()
+    return fail(
+      userError(
+        'disk',
+        message('start.read-timeout', 'Reading the notes took too long. Try again.'),
+      ),
+    )
+  }
+  const recovered = await recoverGroup(memberships)
+  if (recovered.ok) return ok(null)
+  await memberships.current.lifecycle.close()
+  return fail(userError('disk', recovered.error))
+}

@@ -1,0 +1,137 @@
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import { isAloneIn, othersIn } from '../../cluster/conf-state.ts'
+import { ProgressReports } from '../../cluster/replication/progress-reports.ts'
+import { Roster } from '../../cluster/roster.ts'
+import type { TickerPorts } from '../../cluster/timing/ticker.ts'
+import { Ticker } from '../../cluster/timing/ticker.ts'
+import type { NetworkEvents } from '../../net/network.ts'
+import { Peers } from '../../net/peer-requests.ts'
+import type { RawNode } from '../../raft/raw-node.ts'
+import { Replica } from '../../replica/replica.ts'
+import type { Core } from './core.ts'
+import type { MemberNetwork } from './membership-options.ts'
+
+/** The log's replica and its links to the other members. These parts refer to one another, so they are created together. */
+export interface ReplicationParts extends Core {
+  readonly roster: Roster
+  readonly progress: ProgressReports
+  readonly network: MemberNetwork
+  /** Requests to and from the other members. */
+  readonly peers: Peers
+  readonly replica: Replica
+  readonly ticker: Ticker
+  /** All other voters and learners. */
+  others(): readonly DeviceId[]
+  /** Whether this member is the only voter. */
+  isAlone(): boolean
+  /** Null unless this member leads. */
+  roles(): ReturnType<Roster['roles']>
+}
+
+/** None is called before the membership is complete. */
+export interface ReplicationListeners {
+  network(): NetworkEvents
+  ticks(): Ticks
+  /** Leader, role or indices may have moved. */
+  changed(): void
+  halt(error: unknown): void
+}
+
+export type Ticks = Pick<TickerPorts, 'tick' | 'isIdle' | 'announce'>
+
+export function createReplicationParts(
+  core: Core,
+  raw: RawNode,
+  listeners: ReplicationListeners,
+): ReplicationParts {
+  const { options, files, machine, selfId, self, holdings, byIndex, history } = core
+  const { addresses, beginning, clock, random, log, events } = options
+  const { hints, hours, peerRecords, storage, journal } = files
+  const ticker = new Ticker({
+    clock,
+    tickMs: core.tickMs,
+    isLeader: () => self.leaderId === selfId,
+    tick: () => listeners.ticks().tick(),
+    isIdle: () => listeners.ticks().isIdle(),
+    announce: () => listeners.ticks().announce(),
+  })
+  const roster: Roster = new Roster({
+    selfId,
+    table: () => machine.state.members,
+    index: () => machine.index,
+    confState: () => replica.confState,
+    seeds: beginning.kind === 'join' ? beginning.members : [],
+    isLinked: (id) => network.isOnline(id),
+    row: (id) => holdings.row(id),
+    holdsAll: (id) => progress.holdsAll(id),
+    hints: (id) => (id === selfId ? addresses() : hints.of(id)),
+    hours,
+  })
+  const progress: ProgressReports = new ProgressReports({
+    ...{ selfId, holdings, byIndex, hours },
+    heartbeatMs: () => ticker.heartbeatMs,
+    raft: () => replica.status(),
+    applied: () => machine.index,
+    present: () => roster.memberIds(),
+    isOnline: (id) => network.isOnline(id),
+    isJoining: (id) => roster.isJoining(id),
+    broadcast: (table) => network.broadcastStatus(table),
+    heard: (table) => peerRecords.heard(table),
+    bootOf: (id) =>
+      id === selfId ? core.identity.bootCounter : (peerRecords.get(id)?.boot ?? null),
+    notes: (ids) => events.notes(ids),
+    status: () => events.status(),
+  })
+  const network: MemberNetwork = options.network({
+    members: () => roster.addressBook(),
+    lives: peerRecords,
+    lastIndex: () => storage.lastIndex(),
+    term: () => replica.basicStatus()?.hardState.term ?? 0,
+    slowdown: () => ticker.slowdown,
+    events: forwardedTo(listeners.network),
+  })
+  const peers = new Peers({
+    online: () => roster.memberIds().filter((id) => id !== selfId && network.isOnline(id)),
+    ask: (to, name, body, ms) => network.ask(to, name, body, ms),
+  })
+  const replica: Replica = new Replica({
+    raw,
+    storage,
+    ports: { journal, transport: network, machine, log, needsLog: () => history.hasBacklog },
+    events: {
+      changed: listeners.changed,
+      working: () => ticker.wake(),
+      blocked: (why) => core.blocked('log', why),
+      halted: listeners.halt,
+    },
+    nonce: random.bytes(8),
+    confState: files.confState,
+    applied: files.applied,
+    snapshotLimits: options.limits?.snapshots,
+  })
+  return {
+    ...{ ...core, ticker, roster, progress, network, peers, replica },
+    others: () => othersIn(replica.confState, selfId),
+    isAlone: () => isAloneIn(replica.confState, selfId),
+    roles: () => {
+      const status = replica.status()
+      return status === null || self.leaderId !== selfId ? null : roster.roles(status)
+    },
+  }
+}
+
+function forwardedTo(events: () => NetworkEvents): NetworkEvents {
+  return {
+    onMessage: (message) => events().onMessage(message),
+    onUnreachable: (id) => events().onUnreachable(id),
+    onStatus: (from, table) => events().onStatus(from, table),
+    onAsk: (from, name, body) => events().onAsk(from, name, body),
+    onHello: (from, hello) => events().onHello(from, hello),
+    onPresence: (id, online) => events().onPresence(id, online),
+    onRefused: (bye, known) => events().onRefused(bye, known),
+    onDisowned: (id) => events().onDisowned(id),
+    receiveSnapshot: (from, message) => events().receiveSnapshot(from, message),
+    onSnapshot: (message, staged) => events().onSnapshot(message, staged),
+    onBroken: (error) => events().onBroken(error),
+  }
+}

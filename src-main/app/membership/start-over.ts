@@ -1,0 +1,126 @@
+/** Recovering and erasing: each founds a group of one beside the current membership, and then replaces it [E10]. */
+
+import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
+import type { Message } from '../../../src-shared/i18n/message.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import { foundFrom } from '../../data-dir/founding.ts'
+import { copyFiles, forgetJoining, joiningDir } from '../../data-dir/layout.ts'
+import type { Disk } from '../../disk/disk.ts'
+import { HistoryFiles } from '../../history/storage/history-files.ts'
+import type { Identity } from '../../identity/identity.ts'
+import { createIdentity, soloIdentity } from '../../identity/identity.ts'
+import { isStillLast, lastStateOf } from '../../pairing/migration/last-state.ts'
+import { bringPending } from '../../pairing/migration/migrate-notes.ts'
+import type { CurrentMembership } from './current-membership.ts'
+import type { Membership } from './membership.ts'
+
+/**
+ * Founds a new group of one with all of this device's data, pending edits included. The old membership is moved aside
+ * unchanged, as a backup. Returns the backup's path within the data directory.
+ */
+export async function recoverGroup(
+  memberships: CurrentMembership,
+): Promise<Outcome<{ readonly backup: string }, Text>> {
+  const { clock, random, listener, name } = memberships.ports
+  const before = memberships.current
+  before.self.isLeaving = true
+  const aside = `before-recovery-${before.selfId}`
+  const recovering = async (): Promise<string> => {
+    await before.documents.flush()
+    const at = clock.wall()
+    const from = await lastStateOf(before, true)
+    if (!from.isWhole) throw new TextError(olderThanLog)
+    const founding = await beside(
+      memberships,
+      soloIdentity(random, name()),
+      async (disk, identity) => {
+        const { addresses } = listener
+        await foundFrom(disk, { clock, random }, { from, identity, name: name(), addresses, at })
+        await before.history.flush()
+        await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
+        const histories = new HistoryFiles(disk, 'history', memberships.ports.offload)
+        await from.tail.appendTo(histories)
+        await histories.sync()
+      },
+    )
+    const bring = async (): Promise<void> => {
+      await bringPending(from, founding)
+      // An entry committed meanwhile would be missing from both the copy and the pending commands.
+      if (!isStillLast(from, before)) throw new TextError(stillMoving)
+    }
+    return memberships.takeOver(founding, { bring, aside })
+  }
+  try {
+    return ok({ backup: await memberships.switch(recovering()) })
+  } catch (error) {
+    return fail(await goOnWith(memberships, before, error))
+  }
+}
+
+/** Deletes the data of this membership and of all earlier ones, and founds an empty group of one. */
+export async function eraseDevice(memberships: CurrentMembership): Promise<Outcome<null, Text>> {
+  const { random, name } = memberships.ports
+  const before = memberships.current
+  before.self.isLeaving = true
+  const erasing = async (): Promise<void> => {
+    const founding = await beside(memberships, soloIdentity(random, name()), async () => undefined)
+    const aside = before.selfId
+    await memberships.takeOver(founding, { bring: async () => undefined, aside, isErasing: true })
+  }
+  try {
+    await memberships.switch(erasing())
+  } catch (error) {
+    return fail(await goOnWith(memberships, before, error))
+  }
+  return ok(null)
+}
+
+/** Founds a group of one beside the current membership; `prepare` writes its initial files. */
+async function beside(
+  memberships: CurrentMembership,
+  solo: Omit<Identity, 'bootCounter'>,
+  prepare: (disk: Disk, identity: Identity) => Promise<void>,
+): Promise<Membership> {
+  const joiningDisk = await memberships.emptyJoiningDisk()
+  const identity = await createIdentity(joiningDisk, memberships.ports.vault, solo)
+  await prepare(joiningDisk, identity)
+  const opened = await memberships.openOn(joiningDisk, identity, { kind: 'found' })
+  if (!opened.ok) throw new Error(opened.error.message)
+  await opened.value.lifecycle.start()
+  return opened.value
+}
+
+/**
+ * After a failed switch: returns to the old membership. If that is closed already, the next start finishes or undoes the
+ * switch.
+ */
+async function goOnWith(
+  memberships: CurrentMembership,
+  before: Membership,
+  error: unknown,
+): Promise<Message> {
+  const why = error instanceof Error ? error.message : String(error)
+  memberships.ports.log.error(`app: ${why}`)
+  if (before.self.isClosed) {
+    return message(
+      'recover.interrupted',
+      'This was interrupted ({cause}). Restart Quire to finish it.',
+      { cause: why },
+    )
+  }
+  before.self.isLeaving = false
+  await forgetJoining(memberships.ports.disk).catch(() => undefined) // the next start cleans up
+  return message('recover.failed', '{cause} Nothing was changed.', { cause: causeOf(error) })
+}
+
+const stillMoving = message(
+  'recover.device-returned',
+  'Another device just came online. Check your devices before you recover.',
+)
+const olderThanLog = message(
+  'recover.update-first',
+  'Some data on this device was written by a newer version of Quire. Update Quire on this device, then recover.',
+)

@@ -1,0 +1,117 @@
+/** Puts the link index and the renames together, on one membership's notes. */
+
+import type { Clock } from '../../src-shared/base/clock.ts'
+import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
+import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
+import { newNoteId } from '../../src-shared/base/ids.ts'
+import type { Offload } from '../../src-shared/base/offload.ts'
+import type { Random } from '../../src-shared/base/random.ts'
+import type { LinksChanged } from '../../src-shared/ipc/links.ts'
+import { splitEnding } from '../../src-shared/links/note-names.ts'
+import type { Attachments } from '../attachments/attachments.ts'
+import type { LocalMember } from '../cluster/local-member.ts'
+import type { NotesByIndex } from '../cluster/replication/notes-by-index.ts'
+import type { Disk } from '../disk/disk.ts'
+import type { PastView } from '../history/history-view.ts'
+import { resolveReview } from '../history/reviews.ts'
+import type { Documents } from '../notes/editing/documents.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import type { Writes } from '../notes/writes/writes.ts'
+import type { Log } from '../replica/ports.ts'
+import type { StateMachine } from '../state/machine.ts'
+import type { RestingTexts } from '../state/text-eviction.ts'
+import type { BacklinkPorts } from './backlinks.ts'
+import { LinkIndex } from './link-index.ts'
+import { createNoteReader } from './note-reader.ts'
+import { RenameJournal } from './rename-journal.ts'
+import type { RenamesPorts } from './renames.ts'
+import { Renames } from './renames.ts'
+import { TagRenames } from './tag-renames.ts'
+import { TypedTitles } from './typed-titles.ts'
+import { timeSlices } from './work-queue.ts'
+
+export interface Links extends BacklinkPorts, Pick<RenamesPorts, 'write' | 'isFile'> {
+  readonly renames: Renames
+  readonly titles: TypedTitles
+  readonly tags: TagRenames
+  /** Starts the background work, once the membership is the device's own. */
+  start(emit: (event: LinksChanged) => void): void
+}
+
+export interface LinksPorts {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Log
+  readonly offload: Offload
+  readonly selfId: DeviceId
+  readonly self: Pick<LocalMember, 'isClosed' | 'refusal'>
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Documents
+  readonly texts: Pick<RestingTexts, 'note' | 'whole'>
+  readonly byIndex: Pick<NotesByIndex, 'indexOf'>
+  readonly past: Pick<PastView, 'reviews' | 'forReview'>
+  readonly attachments: Pick<Attachments, 'names'>
+  readonly conditions: ConditionWaiter
+  writes(): Writes
+  /** The inline tags of a note have changed. */
+  retagged(id: NoteId): void
+}
+
+/** How long one wait for the group lasts before it is renewed, in ms. */
+const commitWaitMs = 3_600_000
+
+export function createLinks(member: LinksPorts): Links {
+  const { clock, offload, log, disk, random, retagged } = member
+  const { machine, documents, texts, conditions } = member
+  const warn = (error: unknown) => log.warn(`app: links: ${String(error)}`)
+  const notes = createNoteReader({
+    state: () => machine.state,
+    documents,
+    load: (note) => texts.whole(note),
+  })
+  const index = new LinkIndex({ notes, clock, offload, retagged, failed: warn })
+  const isCommitted = (id: NoteId) => (documents.get(id)?.pending.commands.length ?? 0) === 0
+  const ports: RenamesPorts = {
+    index,
+    notes,
+    warn,
+    journal: new RenameJournal(disk),
+    slices: () => timeSlices(clock, () => offload.pause()),
+    now: () => clock.wall(),
+    newToken: () => newNoteId(random),
+    refusal: () => member.self.refusal(),
+    indexOf: (id) => member.byIndex.indexOf(id),
+    isFile: (link, origin) =>
+      splitEnding(link.path).ending === '' &&
+      member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
+    write: (id, edit) => member.writes().change(id, edit, { ms: 0 }),
+    ownReviews: async (id) => {
+      if (!machine.state.notes.get(id)?.receipts.length) return []
+      const reviews = await member.past.reviews(id)
+      return reviews.ok ? reviews.value.filter(({ deviceId }) => deviceId === member.selfId) : []
+    },
+    resolve: async (id, review, places) => {
+      const note = await texts.note(id)
+      const past = note && (await member.past.forReview(note))
+      return past && resolveReview(member.writes(), past, { review, as: 'mine', places }, { ms: 0 })
+    },
+    committed: async (ids) => {
+      while (!member.self.isClosed) {
+        if (await conditions.until(() => ids.every(isCommitted), commitWaitMs)) return true
+      }
+      return false
+    },
+  }
+  const renames = new Renames(ports)
+  const { slices, write, isFile } = ports
+  return {
+    ...{ index, notes, offload, slices, write, isFile, renames },
+    tags: new TagRenames(ports),
+    titles: new TypedTitles(ports, renames),
+    start: (emit) => {
+      index.start(emit)
+      renames.resume()
+    },
+  }
+}

@@ -1,0 +1,130 @@
+import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { advance, mergesLong, noneApart } from '../../../src-shared/notes/editing/advance.ts'
+import type { Document } from '../../../src-shared/notes/editing/document.ts'
+import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { resend } from '../../../src-shared/notes/editing/sending.ts'
+import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
+import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
+import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
+import type { LongMerges, Merging } from './long-merges.ts'
+import type { OpenNote } from './open-note.ts'
+import { answerWaiters, renumberWaiters, settleWaiters } from './open-note.ts'
+import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
+
+/** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
+export class LogFollower {
+  readonly #ports: DocumentsPorts
+  readonly #notes: OpenNotes
+  /** Changes applied in the current batch of entries. */
+  #heard = new Map<NoteId, AppliedChange[]>()
+
+  constructor(ports: DocumentsPorts, notes: OpenNotes) {
+    this.#ports = ports
+    this.#notes = notes
+  }
+
+  /** Collects an applied entry; documents catch up at the end of the batch (`settle`). */
+  applied(applied: Applied): void {
+    switch (applied.kind) {
+      case 'note':
+        if (applied.change !== null && applied.change.client !== this.#ports.client) {
+          this.#ports.contact.arrived(applied.command.noteId, applied.change.rev)
+        }
+        if (this.#notes.byId.has(applied.command.noteId)) this.#appliedTo(applied)
+        return
+      case 'torn': {
+        const open = this.#notes.byId.get(applied.noteId)
+        if (open === undefined || applied.client !== this.#ports.client) return
+        this.#notes.moved(open, resend(open.document))
+        return
+      }
+      default:
+        return
+    }
+  }
+
+  /** Called after each batch of applied entries. */
+  settle(): void {
+    if (this.#heard.size === 0) return
+    const heard = this.#heard
+    this.#heard = new Map()
+    for (const [id, changes] of heard) {
+      const open = this.#notes.byId.get(id)
+      if (open !== undefined) this.#catchUp(open, changes)
+    }
+  }
+
+  /** The whole state was replaced. `isSuspect`: the previous state may have been damaged. */
+  restored(isSuspect = false): void {
+    for (const open of [...this.#notes.byId.values()]) {
+      // Base -1 matches no revision, which forces a diff between the old text and the new one.
+      const { document } = open
+      if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
+      this.#catchUp(open, [])
+    }
+  }
+
+  /** The highest seq of the commands that were made out of contact with the group. */
+  #apartUpTo({ made }: OpenNote): number {
+    return made.findLast(({ at }) => this.#ports.contact.madeApart(at))?.seq ?? noneApart
+  }
+
+  #appliedTo({ command, result, change }: Extract<Applied, { kind: 'note' }>): void {
+    const heard = this.#heard.get(command.noteId) ?? []
+    if (change !== null) heard.push(change)
+    this.#heard.set(command.noteId, heard)
+    const open = this.#notes.byId.get(command.noteId)
+    if (open === undefined || command.client !== this.#ports.client) return
+    if (result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
+    if (result.kind !== 'gap' && result.kind !== 'invalid') return
+    if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
+    const answer = answered(open.document, command, result)
+    if (answer.rescued !== null) this.#notes.rescue(answer.rescued)
+    this.#notes.moved(open, answer.document)
+    if (answer.refused === null) return
+    settleWaiters(open, { kind: 'refused', reason: answer.refused })
+    this.#ports.gaveUp(command.noteId, answer.refused)
+  }
+
+  #catchUp(open: OpenNote, heard: readonly AppliedChange[]): void {
+    const { noteId } = open.document
+    const note = this.#notes.agreed(noteId)
+    if (note !== null && open.late !== null) open.late = [...open.late, ...heard]
+    else if (note !== null) {
+      if (note !== open.document.note) {
+        const { document } = open
+        const merging = { document, note, heard, apartUpTo: this.#apartUpTo(open) }
+        const { longMerges } = this.#ports
+        if (longMerges !== null && mergesLong(document, note, heard, merging.apartUpTo)) {
+          void this.#mergeLong(open, merging, longMerges)
+          return
+        }
+        this.#advanced(open, advance(document, note, heard, merging.apartUpTo))
+      }
+      answerWaiters(open)
+      this.#notes.letGo(open)
+    } else if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
+  }
+
+  #advanced(open: OpenNote, document: Document): void {
+    const { pending } = open.document
+    this.#notes.take(open, document)
+    renumberWaiters(open, pending)
+    this.#notes.moved(open, this.#notes.withoutOutdated(open))
+  }
+
+  /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */
+  async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
+    const { document, heard } = merging
+    open.late = []
+    const merged = await merge(merging)
+    const { late } = open
+    open.late = null
+    if (this.#notes.byId.get(document.noteId) !== open) return
+    // A resend replaces the document object, but is no edit.
+    const isSame =
+      open.document.pending === document.pending && open.document.version === document.version
+    if (isSame) this.#advanced(open, merged)
+    this.#catchUp(open, isSame ? late : [...heard, ...late])
+  }
+}

@@ -1,0 +1,38 @@
+import { z } from 'zod'
+import type { Holdings } from '../../cluster/replication/replication-status.ts'
+import type { PeerNetwork } from '../../net/peer-network.ts'
+import type { Peers } from '../../net/peer-requests.ts'
+import { hashesAsk } from '../../state/state-comparison.ts'
+import type { MemberProgress } from './late-arrivals.ts'
+
+/** A member that takes longer counts as offline meanwhile. */
+const answerMs = 4_000
+/** A smaller difference between two clocks is the delay of the greeting that measured it. */
+const clockNoiseMs = 2_000
+
+const hashesAnswer = z.object({ hashes: z.array(z.object({ index: z.number() })) })
+
+interface Ports {
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead'>
+  readonly peers: Pick<Peers, 'ask'>
+  readonly holdings: Pick<Holdings, 'held'>
+}
+
+/** Finds out how far the other members have come. */
+export function memberProgress({ network, peers, holdings }: Ports): MemberProgress {
+  return {
+    isLinked: (id) => network.isOnline(id),
+    held: (id) => holdings.held(id),
+    // Every release answers this request, and its last hash is that of its applied index.
+    applied: async (id) => {
+      const answer = await peers.ask(id, hashesAsk, null, answerMs)
+      const read = answer.ok ? hashesAnswer.safeParse(answer.value) : null
+      return read?.data?.hashes.at(-1)?.index ?? null
+    },
+    clockAheadMs: (id) => {
+      const clocks = network.clocksRead(id)
+      const ms = clocks === null ? 0 : Date.parse(clocks.theirs) - Date.parse(clocks.ours)
+      return Math.abs(ms) >= clockNoiseMs ? ms : 0
+    },
+  }
+}

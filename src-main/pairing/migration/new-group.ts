@@ -1,0 +1,22 @@
+import type { Clock } from '../../../src-shared/base/clock.ts'
+import type { DeviceId } from '../../../src-shared/base/ids.ts'
+import type { Attachments } from '../../attachments/attachments.ts'
+import type { PastFetcher } from '../../history/history-fetcher.ts'
+import type { History } from '../../history/storage/history.ts'
+import type { Identity } from '../../identity/identity.ts'
+import type { Documents } from '../../notes/editing/documents.ts'
+import type { StateMachine } from '../../state/machine.ts'
+import type { RestingTexts } from '../../state/text-eviction.ts'
+
+/** The membership that the notes are carried into. */
+export interface NewGroup {
+  readonly selfId: DeviceId
+  readonly identity: Pick<Identity, 'clusterId'>
+  readonly clock: Clock
+  readonly machine: Pick<StateMachine, 'state'>
+  readonly documents: Documents
+  readonly texts: Pick<RestingTexts, 'note' | 'wake' | 'wakeAll'>
+  readonly attachments: Pick<Attachments, 'naming'>
+  readonly history: Pick<History, 'read' | 'commands'>
+  readonly fetcher: Pick<PastFetcher, 'fetch'>
+}
