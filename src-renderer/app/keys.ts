@@ -100,8 +100,9 @@ export function listenForBackAndForward(run: (command: CommandId) => void): () =
   const go = (event: Event, command: CommandId | undefined): void => {
     if (command === undefined) return
     event.preventDefault() // or the browser would leave the page
+    if (document.querySelector('dialog[open]') !== null) return
     event.stopPropagation()
-    if (document.querySelector('dialog[open]') === null) run(command)
+    run(command)
   }
   const buttons = (event: MouseEvent): void => go(event, byButton[event.button])
   const keys = (event: KeyboardEvent): void => {

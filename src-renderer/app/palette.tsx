@@ -25,8 +25,11 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
     const words = typed.toLowerCase().split(/\s+/)
     const found = commands
       .filter(({ id }) => id !== 'app.commands')
-      .map(({ id, label }) => ({ id, label: t(label) }))
-      .filter(({ label }) => words.every((word) => label.toLowerCase().includes(word)))
+      .map(({ id, label }) => ({ id, label: t(label), english: label }))
+      // The manual names commands in English, so those names find them in every language.
+      .filter(({ label, english }) =>
+        words.every((word) => `${label} ${english}`.toLowerCase().includes(word)),
+      )
       .map(({ id, label }) => ({
         key: id,
         label,

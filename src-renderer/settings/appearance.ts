@@ -35,6 +35,9 @@ export function createLooks(): Looks {
   }
   store.subscribe(apply)
   dark.addEventListener('change', apply)
+  addEventListener('storage', (event) => {
+    if (event.key === key) store.merge(remembered()) // changed in another window
+  })
   apply()
   return {
     get: store.get,

@@ -64,6 +64,9 @@ function fixedRows(isApple: boolean): readonly Row[] {
     ['nest', t('Indent a list item, or go to the next cell'), 'Tab'],
     ['unnest', t('Outdent a list item, or go to the previous cell'), 'Shift+Tab'],
     ['cell-break', t('New line in a table cell'), 'Shift+Enter'],
+    ['zoom-in', t('Zoom in'), 'CmdOrCtrl+='],
+    ['zoom-out', t('Zoom out'), 'CmdOrCtrl+-'],
+    ['zoom-reset', t('Actual size'), 'CmdOrCtrl+0'],
     ...(isApple ? [] : elsewhere),
   ]
 }

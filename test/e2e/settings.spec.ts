@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
 import { command } from './state-acts.ts'
-import { type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { answerOf, type FakeMain, startFakeMain } from './support/fake-main.ts'
 import { Devices } from './support/real-members.ts'
 import { groups } from './support/worlds.ts'
 
@@ -163,7 +163,7 @@ test('editor settings apply at once and at the next start', async ({ page, conte
   await button(page, 'Edit template').click()
   await expect(page.getByRole('option')).toHaveCount(2)
   await openSettings(page, 'editor')
-  await page.getByLabel('Reading view').check()
+  await page.getByRole('radio', { name: 'Reading view' }).check()
   await page.close()
 
   const next = await context.newPage()
@@ -206,6 +206,51 @@ test('a change of language keeps what was typed and returns to Settings, but wai
   await expect(page.getByRole('radio', { name: /^Deutsch/ })).toBeChecked()
   await expect(text(page)).toHaveText('Milk and eggs!')
   main = await startFakeMain(groups.allHere)
+})
+
+test('the desktop app shows its options as the shell reports them, and learns of changed shortcuts', async ({
+  page,
+}) => {
+  const heard: unknown[] = []
+  const options = {
+    keepsRunning: null,
+    atLogin: false,
+    quickNoteKeys: false,
+    spelling: true,
+    quickNoteKeysLabel: 'Super+Alt+N',
+  }
+  await page.exposeFunction('ask', (name: never, ask: unknown) => answerOf(main, name, ask))
+  await page.exposeFunction('tell', (...call: unknown[]) => {
+    heard.push(call)
+    // The quick note's keys are taken by another app.
+    if (call[1] === 'atLogin') options.atLogin = call[2] === true
+    return options
+  })
+  await page.addInitScript(() => {
+    const shell = window as unknown as Record<string, unknown> & {
+      tell(...call: unknown[]): unknown
+    }
+    const names = ['getOptions', 'setOption', 'setLanguage', 'setShortcuts', 'pauseShortcuts']
+    const calls = names.map((name) => [name, (...given: unknown[]) => shell.tell(name, ...given)])
+    const preferences = { ...Object.fromEntries(calls), onOptions: () => () => {} }
+    shell.quire = { call: shell.ask, hear: () => () => {}, preferences }
+  })
+  await page.goto(main.open.replace(/#.*/, ''))
+  await text(page).waitFor()
+  await openSettings(page, 'shortcuts')
+  await record(page, 'New note', 'F2')
+  await record(page, 'Select line', 'F7')
+  await page.getByRole('tab', { name: 'Desktop app' }).click()
+  await expect(page.getByRole('switch')).toHaveCount(3)
+  await page.getByLabel('Quick note shortcut').click()
+  await page.getByLabel('Start at login').click()
+  await expect(page.getByLabel('Start at login')).toBeChecked()
+  await expect(page.getByLabel('Quick note shortcut')).not.toBeChecked()
+  const last = (name: string) => heard.findLast((call) => (call as unknown[])[0] === name)
+  expect(last('setLanguage')).toEqual(['setLanguage', 'system'])
+  expect(last('setShortcuts')).toEqual(['setShortcuts', { 'note.new': 'F2' }])
+  expect(heard).toContainEqual(['pauseShortcuts', true])
+  expect(last('pauseShortcuts')).toEqual(['pauseShortcuts', false])
 })
 
 test('every page is accessible and fits a narrow window with longer texts', async ({
