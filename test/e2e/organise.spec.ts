@@ -131,7 +131,7 @@ test('a menu about several notes says so, and the trash gives back or deletes al
   await expect.poll(() => notes().map(({ trashed }) => trashed)).toEqual([false, false, true])
   main.notes.setTrashed([notes()[0]?.id ?? ''], true)
   await pick('one', 'three')
-  await choose(page, 'Delete for ever…')
+  await choose(page, 'Delete permanently…')
   await expect(page.getByRole('heading', { name: 'Permanently delete 2 notes?' })).toBeVisible()
   await page.getByRole('button', { name: 'Delete permanently', exact: true }).click()
   await expect.poll(() => notes()).toHaveLength(1)
