@@ -330,6 +330,11 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [...windowPackages, 'd3-force'],
   },
   'src-renderer/backup': { modules: windowLayer, packages: windowPackages },
+  // It gathers the settings of the features.
+  'src-renderer/settings': {
+    modules: [...windowLayer, 'src-renderer/notes', 'src-renderer/backup', 'src-renderer/status'],
+    packages: [...windowPackages, '@codemirror/view'],
+  },
   'src-renderer/devices': { modules: windowLayer, packages: windowPackages },
   'src-renderer/status': { modules: windowLayer, packages: windowPackages },
 }
