@@ -151,10 +151,10 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/identity': {
     modules: [...raftLayer, 'src-shared/members', 'src-main/disk', 'src-main/replica/ports.ts'],
-    packages: ['@noble/curves', '@noble/hashes', 'node:crypto', 'node:zlib'],
+    packages: ['@noble/curves', '@noble/hashes', 'zod', 'node:crypto', 'node:zlib'],
   },
   'src-main/store': { modules: stores, packages: ['lowdb', 'node:zlib'] },
-  'src-main/history/storage': { modules: stores, packages: ['node:zlib'] },
+  'src-main/history/storage': { modules: stores, packages: ['zod', 'node:zlib'] },
   'src-main/attachments/storage': {
     modules: [...base, 'src-shared/files', 'src-main/disk'],
     packages: ['node:crypto'],

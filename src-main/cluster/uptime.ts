@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
-import { writeJson } from '../../src-shared/base/json.ts'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
@@ -70,7 +70,7 @@ export class Hours {
   }
 
   static async open(ports: HoursPorts): Promise<Hours> {
-    return new Hours(ports, parsed(await readSmallFile(ports.disk, hoursFile)))
+    return new Hours(ports, parseJson(await readSmallFile(ports.disk, hoursFile), shape))
   }
 
   /** Call periodically while this device is an active member. */
@@ -148,14 +148,4 @@ export class Hours {
 /** Tolerates short outages, such as an hour without power in a week. */
 export function isAlwaysOn({ on, of }: HoursOn): boolean {
   return of >= dayHours && on >= 0.95 * of
-}
-
-function parsed(bytes: Uint8Array | null): Counted | null {
-  if (bytes === null) return null
-  try {
-    const file = shape.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
-    return file.success ? file.data : null
-  } catch {
-    return null
-  }
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { parseJson } from '../../src-shared/base/json.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
@@ -26,14 +27,6 @@ export async function writeParent(disk: Disk, parent: Parent): Promise<void> {
 
 /** Null if the group was not recovered from another one, or the file is unreadable. */
 export async function readParent(disk: Disk): Promise<Parent | null> {
-  const bytes = await readSmallFile(disk, parentFile)
-  if (bytes === null) return null
-  try {
-    const parsed = shape.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
-    if (!parsed.success) return null
-    const { clusterId, index, at } = parsed.data
-    return { clusterId, index, at }
-  } catch {
-    return null
-  }
+  const file = parseJson(await readSmallFile(disk, parentFile), shape)
+  return file && { clusterId: file.clusterId, index: file.index, at: file.at }
 }

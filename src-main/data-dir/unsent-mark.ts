@@ -1,4 +1,5 @@
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { listOf, sentences } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
@@ -13,6 +14,7 @@ import { isTransient, readSmallFile, removeForGood, replaceFile } from '../disk/
  */
 export const unsentMarkFile = 'identity/unsent.json'
 const version = 1
+const schema = z.object({ version: z.literal(version), commands: z.int().min(0) })
 
 /** Call after closing the outbox, with the number of commands left in it. */
 export async function markUnsent(disk: Disk, commands: number): Promise<void> {
@@ -29,9 +31,8 @@ export async function forgetUnsentMark(disk: Disk): Promise<void> {
 
 /** How many of the edits recorded at shutdown are missing from the outbox now. */
 export async function unsentMissing(disk: Disk, pending: readonly PendingNote[]): Promise<number> {
-  const bytes = await readSmallFile(disk, unsentMarkFile)
-  const mark = bytes === null ? null : readJson(bytes)
-  if (!isFields(mark) || mark.version !== version || !isCount(mark.commands)) return 0
+  const mark = parseJson(await readSmallFile(disk, unsentMarkFile), schema)
+  if (mark === null) return 0
   return Math.max(
     0,
     mark.commands - pending.reduce((sum, { commands }) => sum + commands.length, 0),

@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib'
+import { z } from 'zod'
 import {
   type ClusterId,
   type DeviceId,
@@ -11,7 +12,13 @@ import type { Random } from '../../src-shared/base/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { makeDurableDir, readIfThere, replaceFile } from '../disk/durable.ts'
 import { type Credential, credentialOf, isSecret, newCredential } from './credential.ts'
-import { isCluster, isDevice, isName, isText } from './shape.ts'
+import {
+  clusterIdSchema,
+  countSchema,
+  deviceIdSchema,
+  deviceNameSchema,
+  textSchema,
+} from './schemas.ts'
 import { fileVault, type Vault } from './vault.ts'
 
 /** This device's identity in its current group. Every join creates a new identity; none is reused. */
@@ -156,6 +163,17 @@ async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity,
 /** The file's content, with the key still sealed. */
 type Kept = Omit<Identity, 'credential'> & { readonly key: unknown }
 
+const fieldsSchema = z.object({
+  nodeId: deviceIdSchema,
+  name: deviceNameSchema,
+  clusterId: clusterIdSchema,
+  bootCounter: countSchema,
+})
+const keySchema = z.object({
+  vault: textSchema(vaultNameUnitsMax),
+  sealed: textSchema(sealedUnitsMax),
+})
+
 function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityRefused> {
   const value = readJson(bytes)
   if (!isFields(value)) return refuse('damaged', 'it is no identity')
@@ -174,20 +192,16 @@ function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, I
   if (crc32(writeJson(inner)) !== value.crc32) {
     return refuse('damaged', 'it does not match its checksum')
   }
-  const { nodeId, name, clusterId, bootCounter, key } = inner
-  if (!isDevice(nodeId) || !isName(name) || !isCluster(clusterId) || !isCount(bootCounter)) {
-    return refuse('damaged', 'it does not say who this device is')
-  }
-  return ok({ nodeId, name, clusterId, bootCounter, key })
+  const fields = fieldsSchema.safeParse(inner)
+  if (!fields.success) return refuse('damaged', 'it does not say who this device is')
+  return ok({ ...fields.data, key: inner.key })
 }
 
 /** An unencrypted key is accepted with any vault: every start rewrites the file, which seals the key. */
 async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, IdentityRefused>> {
-  if (!isFields(key)) return refuse('damaged', 'it has no key')
-  const { vault: name, sealed } = key
-  if (!isText(name, vaultNameUnitsMax) || !isText(sealed, sealedUnitsMax)) {
-    return refuse('damaged', 'it has no key')
-  }
+  const parsed = keySchema.safeParse(key)
+  if (!parsed.success) return refuse('damaged', 'it has no key')
+  const { vault: name, sealed } = parsed.data
   const vault = name === fileVault.name ? fileVault : given
   const secret = await vault.open(new Uint8Array(Buffer.from(sealed, 'base64')), name)
   if (secret === null) return refuse('locked', `“${name}” does not give its key out`)

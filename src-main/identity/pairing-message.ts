@@ -1,4 +1,5 @@
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { cleanName } from './name.ts'
 import type { PairingRefusedKind } from './pairing.ts'
 import {
@@ -7,18 +8,20 @@ import {
   type Invitation,
   messageBytesMax,
   type NewcomerFacts,
-  type PresentGroup,
 } from './pairing.ts'
 import {
-  isAddresses,
-  isCluster,
-  isDevice,
-  isName,
-  isPin,
-  isText,
+  addressesSchema,
+  clusterIdSchema,
+  countSchema,
+  deviceIdSchema,
+  deviceNameSchema,
+  lenient,
   membersMax,
-  readMembers,
-} from './shape.ts'
+  membersSchema,
+  pinSchema,
+  textSchema,
+  withoutAbsent,
+} from './schemas.ts'
 
 /** The messages of a pairing; pairing.ts shows their order. JSON in UTF-8, bytes as base64. */
 export type PairingMessage =
@@ -58,6 +61,55 @@ const refusedKinds = [
   'failed',
 ] as const satisfies readonly PairingRefusedKind[]
 
+const bytesSchema = textSchema(proofBytesMax * 2)
+  .refine(isBase64)
+  .transform((text) => new Uint8Array(Buffer.from(text, 'base64')))
+const nameSchema = deviceNameSchema.transform(cleanName)
+const hostSchema = z.object({ id: deviceIdSchema, name: nameSchema, bring: z.boolean() })
+
+const newcomerSchema = z
+  .object({
+    id: deviceIdSchema,
+    name: nameSchema,
+    addresses: addressesSchema,
+    pin: pinSchema,
+    hasNotes: z.boolean(),
+    reads: lenient(countSchema),
+    isHost: lenient(z.literal(true)),
+    present: lenient(
+      z.object({
+        clusterId: clusterIdSchema,
+        id: deviceIdSchema,
+        others: z.array(deviceIdSchema).max(membersMax),
+      }),
+    ),
+  })
+  .transform(withoutAbsent)
+
+const invitationSchema = z.object({
+  clusterId: clusterIdSchema,
+  id: deviceIdSchema,
+  bring: z.boolean(),
+  members: membersSchema,
+  parent: z.object({ clusterId: clusterIdSchema, index: countSchema }).nullable().catch(null),
+})
+
+const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
+  z.object({ kind: z.enum(['try', 'share']), share: bytesSchema }),
+  z.object({ kind: z.literal('proof'), proof: bytesSchema }),
+  z.object({ kind: z.literal('welcome'), proof: bytesSchema, newcomer: newcomerSchema }),
+  z.object({ kind: z.enum(['confirm', 'linked']), host: hostSchema }),
+  z.object({ kind: z.literal('ask-in'), newcomer: newcomerSchema, bring: z.boolean() }),
+  z.object({ kind: z.literal('invitation'), invitation: invitationSchema }),
+  z.object({ kind: z.enum(['abandon', 'confirmed', 'joined']) }),
+  z.object({
+    kind: z.literal('refused'),
+    refused: z.enum(refusedKinds),
+    message: textSchema(messageUnitsMax),
+    triesLeft: z.number().min(0).max(triesLeftMax).transform(Math.floor).nullable().catch(null),
+  }),
+])
+
 export function encodePairing(message: PairingMessage): Uint8Array {
   switch (message.kind) {
     case 'try':
@@ -74,107 +126,14 @@ export function encodePairing(message: PairingMessage): Uint8Array {
 
 /** Null: not a message of a pairing. */
 export function decodePairing(bytes: Uint8Array): PairingMessage | null {
-  if (bytes.length > messageBytesMax) return null
-  const value = readJson(bytes)
-  if (!isFields(value)) return null
-  switch (value.kind) {
-    case 'try':
-    case 'share': {
-      const share = fromBase64(value.share)
-      return share && { kind: value.kind, share }
-    }
-    case 'proof': {
-      const proof = fromBase64(value.proof)
-      return proof && { kind: 'proof', proof }
-    }
-    case 'welcome': {
-      const proof = fromBase64(value.proof)
-      const newcomer = readNewcomer(value.newcomer)
-      return proof && newcomer && { kind: 'welcome', proof, newcomer }
-    }
-    case 'confirm':
-    case 'linked': {
-      const host = readHost(value.host)
-      return host && { kind: value.kind, host }
-    }
-    case 'ask-in': {
-      const newcomer = readNewcomer(value.newcomer)
-      const { bring } = value
-      return newcomer && typeof bring === 'boolean' ? { kind: 'ask-in', newcomer, bring } : null
-    }
-    case 'invitation': {
-      const invitation = readInvitation(value.invitation)
-      return invitation && { kind: 'invitation', invitation }
-    }
-    case 'abandon':
-    case 'confirmed':
-    case 'joined':
-      return { kind: value.kind }
-    case 'refused':
-      return readRefused(value)
-    default:
-      return null
-  }
-}
-
-function readNewcomer(value: unknown): NewcomerFacts | null {
-  if (!isFields(value)) return null
-  const { id, name, addresses, pin, hasNotes } = value
-  if (!isDevice(id) || !isName(name) || !isAddresses(addresses)) return null
-  if (!isPin(pin) || pin === null || typeof hasNotes !== 'boolean') return null
-  const present = readPresent(value.present)
-  return {
-    ...{ id, name: cleanName(name), addresses, pin, hasNotes },
-    ...(isCount(value.reads) ? { reads: value.reads } : {}),
-    ...(value.isHost === true ? { isHost: true } : {}),
-    ...(present === null ? {} : { present }),
-  }
-}
-
-function readPresent(value: unknown): PresentGroup | null {
-  if (!isFields(value)) return null
-  const { clusterId, id, others } = value
-  if (!isCluster(clusterId) || !isDevice(id)) return null
-  const isList = Array.isArray(others) && others.length <= membersMax && others.every(isDevice)
-  return isList ? { clusterId, id, others } : null
-}
-
-function readHost(value: unknown): Host | null {
-  if (!isFields(value)) return null
-  const { id, name, bring } = value
-  if (!isDevice(id) || !isName(name) || typeof bring !== 'boolean') return null
-  return { id, name: cleanName(name), bring }
-}
-
-function readInvitation(value: unknown): Invitation | null {
-  if (!isFields(value)) return null
-  const { clusterId, id, bring } = value
-  const members = readMembers(value.members)
-  if (!isCluster(clusterId) || !isDevice(id) || typeof bring !== 'boolean') return null
-  return members && { clusterId, id, bring, members, parent: readParent(value.parent) }
-}
-
-function readParent(value: unknown): Invitation['parent'] {
-  if (!isFields(value)) return null
-  const { clusterId, index } = value
-  return isCluster(clusterId) && isCount(index) ? { clusterId, index } : null
-}
-
-function readRefused(value: Readonly<Record<string, unknown>>): PairingMessage | null {
-  const { message, triesLeft } = value
-  const refused = refusedKinds.find((kind) => kind === value.refused)
-  if (refused === undefined || !isText(message, messageUnitsMax)) return null
-  const isTries = typeof triesLeft === 'number' && triesLeft >= 0 && triesLeft <= triesLeftMax
-  return { kind: 'refused', refused, message, triesLeft: isTries ? Math.floor(triesLeft) : null }
+  return bytes.length > messageBytesMax ? null : parseJson(bytes, messageSchema)
 }
 
 function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('base64')
 }
 
-function fromBase64(value: unknown): Uint8Array | null {
-  if (!isText(value, proofBytesMax * 2)) return null
-  const bytes = Buffer.from(value, 'base64')
-  const isExact = bytes.length <= proofBytesMax && bytes.toString('base64') === value
-  return isExact ? new Uint8Array(bytes) : null
+function isBase64(text: string): boolean {
+  const bytes = Buffer.from(text, 'base64')
+  return bytes.length <= proofBytesMax && base64(bytes) === text
 }

@@ -8,7 +8,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { ClusterId } from '../../src-shared/base/ids.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { cleanName } from '../identity/name.ts'
-import { isCluster } from '../identity/shape.ts'
+import { clusterIdSchema } from '../identity/schemas.ts'
 import type { Log } from '../replica/ports.ts'
 import { formatAddress, isLinkLocal, isLoopback, parseAddress } from './address.ts'
 import type { Multicast, MulticastFailure, MulticastSession, Seen } from './multicast.ts'
@@ -272,9 +272,10 @@ const instanceShape = /^[0-9a-f]{16}$/
 /** Null if the response is not a valid Quire announcement or is too large. */
 function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> | null {
   if (!instanceShape.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
-  const { v, c, s, n, a } = seen.txt
+  const { v, s, n, a } = seen.txt
+  const c = clusterIdSchema.safeParse(seen.txt.c).data
   const isStanding = s === 'waiting' || s === 'host' || s === 'other'
-  if (v !== '1' || !isCluster(c) || !isStanding) return null
+  if (v !== '1' || c === undefined || !isStanding) return null
   const name = cleanName(n ?? '')
   // Another machine's loopback is not ours.
   if (a !== undefined && !(isOwnMachine && isLoopback(a))) return null

@@ -12,9 +12,17 @@
  * Decoding checks only the shape. The caller checks whether the frame is valid in the current state.
  */
 import { crc32 } from 'node:zlib'
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { isDevice, isText, membersMax } from '../identity/shape.ts'
+import {
+  countSchema,
+  deviceIdSchema,
+  lenient,
+  membersMax,
+  textSchema,
+  withoutAbsent,
+} from '../identity/schemas.ts'
 import { type Bye, decodeBye, decodeHello, encodeBye, encodeHello, type Hello } from './hello.ts'
 import {
   askNameUnitsMax,
@@ -23,7 +31,7 @@ import {
   snapshotChunkBytes,
   statusBytesMax,
 } from './limits.ts'
-import type { AskRefused, HoursOn, StatusRow, StatusTable } from './member-messages.ts'
+import type { AskRefused, StatusTable } from './member-messages.ts'
 
 export type AskAnswer = Outcome<unknown, AskRefused>
 
@@ -221,50 +229,53 @@ function decodeSnapshotFrame(kind: number, body: Uint8Array): SnapshotFrame | nu
   }
 }
 
-function decodeStatus(body: Uint8Array): StatusTable | null {
-  if (body.length > statusBytesMax) return null
-  const value = readJson(body)
-  if (!isFields(value) || !isCount(value.term) || !isCount(value.commit)) return null
-  if (!Array.isArray(value.rows) || value.rows.length > membersMax) return null
-  const rows: StatusRow[] = []
-  for (const row of value.rows) {
-    if (!isFields(row) || !isDevice(row.id) || !isCount(row.match)) return null
-    const boot = row.boot ?? null
-    if (typeof row.online !== 'boolean' || (boot !== null && !isCount(boot))) return null
-    const silence = isCount(row.silence) ? { silence: row.silence } : {}
-    const joining = row.isJoining === true ? { isJoining: true as const } : {}
-    const said = { ...hoursIn(row), ...silence, ...joining }
-    rows.push({ id: row.id, match: row.match, online: row.online, boot, ...said })
-  }
-  const { term, commit } = value
-  const { heartbeatMs } = value
-  const isSaid = isCount(heartbeatMs) && heartbeatMs > 0 && heartbeatMs <= heartbeatMsMax
-  return { term, commit, ...(isSaid ? { heartbeatMs } : {}), ...hoursIn(value), rows }
-}
+const hoursSchema = lenient(
+  z.object({ on: countSchema, of: countSchema.max(hoursMax) }).refine(({ on, of }) => on <= of),
+)
+const rowSchema = z.object({
+  id: deviceIdSchema,
+  match: countSchema,
+  online: z.boolean(),
+  boot: countSchema.nullable().default(null),
+  hours: hoursSchema,
+  silence: lenient(countSchema),
+  isJoining: lenient(z.literal(true)),
+})
+const statusSchema = z
+  .object({
+    term: countSchema,
+    commit: countSchema,
+    heartbeatMs: lenient(z.int().min(1).max(heartbeatMsMax)),
+    hours: hoursSchema,
+    rows: z.array(rowSchema.transform(withoutAbsent)).max(membersMax),
+  })
+  .transform(withoutAbsent)
 
-function hoursIn({ hours }: Readonly<Record<string, unknown>>): { readonly hours?: HoursOn } {
-  if (!isFields(hours) || !isCount(hours.on) || !isCount(hours.of)) return {}
-  return hours.on > hours.of || hours.of > hoursMax ? {} : { hours: { on: hours.on, of: hours.of } }
+const askSchema = z.object({ name: textSchema(askNameUnitsMax), body: z.unknown().nonoptional() })
+const answerSchema = z.discriminatedUnion('ok', [
+  z.object({ ok: z.literal(true), value: z.unknown().default(null) }),
+  z.object({
+    ok: z.literal(false),
+    // Extra fields are passed on: the caller interprets them by `kind`.
+    error: z.looseObject({
+      kind: textSchema(askNameUnitsMax),
+      message: textSchema(refusalUnitsMax),
+    }),
+  }),
+])
+
+function decodeStatus(body: Uint8Array): StatusTable | null {
+  return body.length > statusBytesMax ? null : parseJson(body, statusSchema)
 }
 
 function decodeAsk(body: Uint8Array): PeerFrame | null {
-  const value = body.length < 4 ? null : readJson(body.subarray(4))
-  if (!isFields(value) || !isText(value.name, askNameUnitsMax) || value.body === undefined) {
-    return null
-  }
-  return { kind: 'ask', id: view(body).getUint32(0), name: value.name, body: value.body }
+  const ask = parseJson(body.subarray(4), askSchema)
+  return ask && { kind: 'ask', id: view(body).getUint32(0), ...ask }
 }
 
 function decodeAnswer(body: Uint8Array): PeerFrame | null {
-  const value = body.length < 4 ? null : readJson(body.subarray(4))
-  if (!isFields(value)) return null
-  const id = view(body).getUint32(0)
-  if (value.ok === true) return { kind: 'answer', id, answer: ok(value.value ?? null) }
-  if (value.ok !== false || !isFields(value.error)) return null
-  const { kind, message } = value.error
-  if (!isText(kind, askNameUnitsMax) || !isText(message, refusalUnitsMax)) return null
-  // Extra fields are passed on: the caller interprets them by `kind`.
-  return { kind: 'answer', id, answer: fail({ ...value.error, kind, message }) }
+  const answer = parseJson(body.subarray(4), answerSchema)
+  return answer && { kind: 'answer', id: view(body).getUint32(0), answer }
 }
 
 function joined(kind: number, body: Uint8Array): Uint8Array {

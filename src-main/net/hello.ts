@@ -1,16 +1,19 @@
 /** The first and the last frame of a link: hello and bye. */
+
+import { z } from 'zod'
 import type { ClusterId, DeviceId } from '../../src-shared/base/ids.ts'
-import { isCount, isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import {
-  isAddresses,
-  isCluster,
-  isDevice,
-  isName,
-  isText,
+  addressesSchema,
+  clusterIdSchema,
+  countSchema,
+  deviceIdSchema,
+  deviceNameSchema,
   membersMax,
-  readMembers,
-} from '../identity/shape.ts'
+  membersSchema,
+  textSchema,
+} from '../identity/schemas.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
 
 /** The sender's identity and member table. */
@@ -66,6 +69,27 @@ export type ByeReason = (typeof byeReasons)[number]
 const versionUnitsMax = 64
 const wallUnitsMax = 32
 
+const helloSchema: z.ZodType<Hello> = z.object({
+  cluster: clusterIdSchema,
+  id: deviceIdSchema,
+  name: deviceNameSchema,
+  version: textSchema(versionUnitsMax),
+  boot: countSchema,
+  session: clusterIdSchema,
+  lastIndex: countSchema.nullable().default(null),
+  wall: textSchema(wallUnitsMax).nullable().default(null),
+  isJoining: z.boolean().catch(false),
+  addresses: addressesSchema,
+  members: membersSchema,
+})
+
+const byeSchema: z.ZodType<Bye> = z.object({
+  reason: z.enum(byeReasons),
+  from: deviceIdSchema.nullable(),
+  index: countSchema.nullable(),
+  by: deviceIdSchema.nullable(),
+})
+
 export function encodeHello(hello: Hello): Uint8Array {
   let members = introduced(hello.members)
   let bytes = writeJson({ ...hello, members })
@@ -78,22 +102,7 @@ export function encodeHello(hello: Hello): Uint8Array {
 
 /** Null: not a hello. */
 export function decodeHello(bytes: Uint8Array): Hello | null {
-  if (bytes.length > helloBytesMax) return null
-  const value = readJson(bytes)
-  if (!isFields(value)) return null
-  const { cluster, id, name, version, boot, session, addresses } = value
-  if (!isCluster(cluster) || !isDevice(id) || !isName(name)) return null
-  if (!isText(version, versionUnitsMax) || !isCount(boot) || !isCluster(session)) return null
-  if (!isAddresses(addresses)) return null
-  const lastIndex = value.lastIndex ?? null
-  if (lastIndex !== null && !isCount(lastIndex)) return null
-  const wall = value.wall ?? null
-  if (wall !== null && !isText(wall, wallUnitsMax)) return null
-  const members = readMembers(value.members)
-  if (members === null) return null
-  const isJoining = value.isJoining === true
-  const said = { cluster, id, name, version, boot, session, lastIndex, wall, isJoining }
-  return { ...said, addresses, members }
+  return bytes.length > helloBytesMax ? null : parseJson(bytes, helloSchema)
 }
 
 export function encodeBye(bye: Bye): Uint8Array {
@@ -101,14 +110,7 @@ export function encodeBye(bye: Bye): Uint8Array {
 }
 
 export function decodeBye(bytes: Uint8Array): Bye | null {
-  if (bytes.length > byeBytesMax) return null
-  const value = readJson(bytes)
-  if (!isFields(value)) return null
-  const { from, index, by } = value
-  const reason = byeReasons.find((known) => known === value.reason)
-  if (reason === undefined || (from !== null && !isDevice(from))) return null
-  if ((index !== null && !isCount(index)) || (by !== null && !isDevice(by))) return null
-  return { reason, from, index, by }
+  return bytes.length > byeBytesMax ? null : parseJson(bytes, byeSchema)
 }
 
 /** Current members first, then removed ones, newest first, so that truncation drops the oldest tombstones. */

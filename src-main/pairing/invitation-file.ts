@@ -1,9 +1,10 @@
-import { isFields, readJson, writeJson } from '../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import { invitationFile } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
-import { isName, readMembers } from '../identity/shape.ts'
+import { deviceNameSchema, membersSchema } from '../identity/schemas.ts'
 
 /**
  * What a device that is joining needs to go on after a restart, beside the identity and the log of the new membership.
@@ -20,6 +21,12 @@ export interface KeptInvitation {
 }
 
 const version = 1
+const schema = z.object({
+  version: z.literal(version),
+  host: deviceNameSchema,
+  members: membersSchema,
+  isHeard: z.boolean(),
+})
 
 export async function keepInvitation(disk: Disk, kept: KeptInvitation): Promise<void> {
   await replaceFile(disk, invitationFile, writeJson({ version, ...kept }))
@@ -27,11 +34,6 @@ export async function keepInvitation(disk: Disk, kept: KeptInvitation): Promise<
 
 /** Null: there is none, or none that this version of the app can use. */
 export async function readInvitation(disk: Disk): Promise<KeptInvitation | null> {
-  const bytes = await readSmallFile(disk, invitationFile)
-  const value = bytes === null ? null : readJson(bytes)
-  if (!isFields(value) || value.version !== version) return null
-  const { host, isHeard } = value
-  const members = readMembers(value.members)
-  if (!isName(host) || members === null || typeof isHeard !== 'boolean') return null
-  return { host, members, isHeard }
+  const file = parseJson(await readSmallFile(disk, invitationFile), schema)
+  return file && { host: file.host, members: file.members, isHeard: file.isHeard }
 }

@@ -13,6 +13,14 @@ export function readJson(bytes: Uint8Array): unknown {
   }
 }
 
+/** Null if there are no bytes, if they are not JSON, or if the schema rejects them. */
+export function parseJson<T>(
+  bytes: Uint8Array | null,
+  schema: { safeParse(value: unknown): { readonly data?: T | undefined } },
+): T | null {
+  return bytes === null ? null : (schema.safeParse(readJson(bytes)).data ?? null)
+}
+
 export function writeJson(value: unknown): Uint8Array {
   return toUtf8(JSON.stringify(value))
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
-import { writeJson } from '../../../src-shared/base/json.ts'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import { areAddresses } from '../../../src-shared/members/context.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { Disk } from '../../disk/disk.ts'
@@ -106,11 +106,5 @@ export class AddressHints {
 }
 
 function parsed(bytes: Uint8Array | null): Record<string, readonly string[]> {
-  if (bytes === null) return {}
-  try {
-    const file = shape.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
-    return file.success ? file.data.addresses : {}
-  } catch {
-    return {}
-  }
+  return parseJson(bytes, shape)?.addresses ?? {}
 }

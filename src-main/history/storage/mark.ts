@@ -1,4 +1,5 @@
-import { isCount, isFields, readJson, writeJson } from '../../../src-shared/base/json.ts'
+import { z } from 'zod'
+import { parseJson, writeJson } from '../../../src-shared/base/json.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { readIfThere, removeIfThere, writeAll } from '../../disk/durable.ts'
 
@@ -8,13 +9,12 @@ import { readIfThere, removeIfThere, writeAll } from '../../disk/durable.ts'
  */
 const formatVersion = 1
 const markBytesMax = 128
+const schema = z.object({ version: z.literal(formatVersion), index: z.int().min(0) })
 
 /** The log index up to which everything was written; 0: not known. */
 export async function readMark(disk: Disk, dir: string): Promise<number> {
   const bytes = await readIfThere(disk, `${dir}/mark.json`, 0, markBytesMax)
-  const mark = bytes === null ? null : readJson(bytes)
-  if (!isFields(mark) || mark.version !== formatVersion) return 0
-  return isCount(mark.index) ? mark.index : 0
+  return parseJson(bytes, schema)?.index ?? 0
 }
 
 export async function writeMark(disk: Disk, dir: string, index: number): Promise<void> {
