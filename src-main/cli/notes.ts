@@ -26,11 +26,32 @@ export interface Written {
 }
 
 const shortIdLength = 8
+const pageNotes = 10_000
 const candidatesMax = 10
 
 export async function readNote(api: ApiClient, id: string): Promise<Note> {
   const { draft, ...note } = await api.call<Note & { draft?: string }>('GET', `/v1/notes/${id}`)
   return { ...note, body: draft ?? note.body }
+}
+
+/** `filter` has the query parameters of `GET /v1/notes`. */
+export async function listNotes(
+  api: ApiClient,
+  filter: Readonly<Record<string, string>>,
+  limit = Number.POSITIVE_INFINITY,
+): Promise<readonly ListedNote[]> {
+  let all: ListedNote[] = []
+  for (let cursor: string | null = ''; cursor !== null && all.length < limit; ) {
+    const size = String(Math.min(pageNotes, limit - all.length))
+    const query: URLSearchParams = new URLSearchParams({ ...filter, limit: size, cursor })
+    const page = await api.call<{ notes: ListedNote[]; cursor: string | null }>(
+      'GET',
+      `/v1/notes?${query}`,
+    )
+    all = all.concat(page.notes)
+    cursor = page.cursor
+  }
+  return all
 }
 
 /** Finds the one note with this id, start of an id, title or `Notebook/Title`. Never guesses. */

@@ -6,6 +6,7 @@ import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, CommandError, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { exitOnSignal } from '../interruption.ts'
+import { listNotes } from '../notes.ts'
 import { counted, formatBytes, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
@@ -70,6 +71,7 @@ async function checkTarget(path: string, isZip: boolean, mayReplace: boolean): P
 
 async function download(api: ApiClient, path: string, progress: Progress) {
   const status = await api.call<Status>('GET', '/v1/status')
+  const trashed = await listNotes(api, { trashed: 'true' })
   const { files } = await api.call<{ files: ExportedFile[] }>('GET', '/v1/files')
   const file = await open(path, 'wx', 0o600)
   try {
@@ -84,7 +86,7 @@ async function download(api: ApiClient, path: string, progress: Progress) {
     await file.close()
   }
   const missingFiles = files.filter((each) => !each.here && !each.trashed).map((each) => each.path)
-  return { notes: status.notes.total, missingFiles }
+  return { notes: status.notes.total - trashed.length, missingFiles }
 }
 
 interface ExportedFile {

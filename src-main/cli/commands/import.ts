@@ -96,8 +96,9 @@ export function upload(
   })
 }
 
+/** A device of an earlier release gives no count. */
 async function countNotes(api: ApiClient): Promise<number> {
-  return (await api.call<Status>('GET', '/v1/status')).notes.total
+  return (await api.call<Partial<Status>>('GET', '/v1/status')).notes?.total ?? 0
 }
 
 function showCount(api: ApiClient, progress: Progress, before: number, total: number | null): void {

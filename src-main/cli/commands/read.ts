@@ -2,11 +2,10 @@ import type { TaskPage } from '../../../src-shared/ipc/daily-calls.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
-import { findNote, type ListedNote, pathOf, readNote, shownId } from '../notes.ts'
+import { findNote, type ListedNote, listNotes, pathOf, readNote, shownId } from '../notes.ts'
 import { counted, formatTime, quoted } from '../printable.ts'
 
 export const searchLimitDefault = 100
-const pageNotes = 10_000
 const hitsMax = 1_000_000
 const tasksMax = 100_000
 
@@ -23,20 +22,7 @@ export const list: Command<{ tag?: string; notebook?: string; trash?: boolean; l
   async run(context, _args, { tag = '', notebook = '', trash = false, limit: limitText }) {
     const limit = parseLimit(limitText, Number.POSITIVE_INFINITY)
     const filter = { tag: tag.replace(/^#/, ''), notebook, trashed: String(trash) }
-    const notes = await readOr<ListedNote[]>(context, [], async (api) => {
-      let all: ListedNote[] = []
-      for (let cursor: string | null = ''; cursor !== null && all.length < limit; ) {
-        const size = String(Math.min(pageNotes, limit - all.length))
-        const query = new URLSearchParams({ ...filter, limit: size, cursor })
-        const page: { notes: ListedNote[]; cursor: string | null } = await api.call(
-          'GET',
-          `/v1/notes?${query}`,
-        )
-        all = all.concat(page.notes)
-        cursor = page.cursor
-      }
-      return all
-    })
+    const notes = await readOr(context, [], (api) => listNotes(api, filter, limit))
     const rows = notes.map((note) => rowOf(context, note))
     context.out.table(notes, rows)
     if (notes.length === 0) emptyNotice(context, 'No notes.')

@@ -173,6 +173,7 @@ export function statusOf(status: Status) {
     cluster,
     members: status.members.map(memberOf),
     voting: status.voting,
+    notes: status.notes,
     outbox,
     sentence,
     version,
