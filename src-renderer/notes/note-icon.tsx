@@ -52,7 +52,7 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
         type="button"
         className={classes('note-icon', icon === null && 'is-unset')}
         disabled={!isWritable}
-        aria-label={icon === null ? t('Add an icon') : t('Change icon {icon}', { icon })}
+        aria-label={icon === null ? t('Add an icon') : t('Icon {icon}: change icon', { icon })}
         title={icon === null ? t('Add an icon') : t('Change icon')}
         onClick={() => setChoosing(true)}
       >

@@ -32,6 +32,7 @@ async function openHistory(page: Page): Promise<void> {
   await page.locator('.cm-content').first().click()
   await page.keyboard.press('Control+Shift+h')
   await expect(versions(page)).toBeFocused()
+  await expect(versions(page).getByRole('option').first()).toBeVisible()
 }
 
 /** By keyboard, as the person goes. */

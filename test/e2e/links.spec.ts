@@ -176,7 +176,7 @@ test('embeds follow their note and end at a cycle, and a copied link pastes as a
   await api('POST', '/v1/notes', { title: 'Menu', body })
   await open(page, 'Menu')
   const embeds = editor(page).getByRole('group', { name: /^Embedded note/ })
-  await expect(embeds).toHaveText([/pears\s*Menu/, /Ingredients/i, /no such heading/])
+  await expect(embeds).toHaveText([/pears\s*Menu/, /Ingredients/i, /Heading not found/])
   await expect(embeds.first().locator('.note-embed')).toHaveCount(0)
   await api('PUT', `/v1/notes/${list.id}`, { body: '- pears\n- cream from [[Kyoto]]\n' })
   await expect(embeds.first()).toContainText('cream')

@@ -66,7 +66,7 @@ test('more than twenty notes of a list go to the trash after a question, and com
   await page.keyboard.press('Enter')
   expect(notes().filter(({ trashed }) => trashed)).toHaveLength(0)
   await command(page, 'Move all notes in this list')
-  await page.getByRole('button', { name: 'Move to Trash', exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Move to Trash' }).click()
   await expect.poll(() => notes().filter(({ trashed }) => trashed).length).toBe(21)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(() => notes().filter(({ trashed }) => trashed).length).toBe(0)

@@ -422,7 +422,7 @@ test('a link is opened only after its host was shown, and only if it is a web or
   await text(page)
     .getByText('bad', { exact: true })
     .click({ modifiers: ['Control'] })
-  await expect(page.getByRole('dialog')).toContainText('not opened')
+  await expect(page.getByRole('dialog')).toContainText('Can’t open this link')
 })
 
 test('panes, widths, theme and the open note are as they were left', async ({ page }) => {
