@@ -1,5 +1,6 @@
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { isDifference } from '../../cluster/failure.ts'
+import { electionTicks } from '../../cluster/timing/raft-settings.ts'
 import type { HashesVerdict } from '../../state/state-hashes.ts'
 import type { EditingParts } from './editing-parts.ts'
 import type { GroupParts } from './group-parts.ts'
@@ -52,6 +53,14 @@ export class Leadership {
     if (best === null) return
     replica.transferLeadership(best)
     await conditions.until(() => self.leaderId !== selfId, handOverMs)
+  }
+
+  /**
+   * For a leader whose heartbeats come late. Its successor may have begun to campaign, and would then ignore the transfer; the
+   * heartbeats of a linearizable read make it a follower again.
+   */
+  async handOverLate(): Promise<void> {
+    if ((await this.#parts.replica.read(electionTicks)).ok) await this.handOver()
   }
 
   /** Records the result of a state comparison. A difference blocks writes until it is resolved. */

@@ -74,6 +74,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     halt,
     network: () => fromNetwork,
     ticks: () => ticks,
+    transferLeadership: () => void leadership.handOverLate(),
     changed: () => leadership.check(),
   })
   const editing = createEditingParts(replication, {

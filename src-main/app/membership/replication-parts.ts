@@ -32,6 +32,7 @@ export interface ReplicationParts extends Core {
 export interface ReplicationListeners {
   network(): NetworkEvents
   ticks(): Ticks
+  transferLeadership(): void
   /** Leader, role or indices may have moved. */
   changed(): void
   halt(error: unknown): void
@@ -54,6 +55,8 @@ export function createReplicationParts(
     tick: () => listeners.ticks().tick(),
     isIdle: () => listeners.ticks().isIdle(),
     announce: () => listeners.ticks().announce(),
+    transferLeadership: listeners.transferLeadership,
+    forgetLeader: () => replica.forgetLeader(),
   })
   const roster: Roster = new Roster({
     selfId,

@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
-import { heartbeatTicks } from './raft-settings.ts'
+import { LateTimers } from './late-timers.ts'
+import { electionTicks, heartbeatTicks } from './raft-settings.ts'
 
 /** At rest a tick is this many times longer, which gives a heartbeat every 2 s. */
 export const restSlowdown = 10
@@ -19,6 +20,9 @@ export interface TickerPorts {
   isIdle(): boolean
   /** Sends `heartbeatMs` to all other members. */
   announce(): void
+  transferLeadership(): void
+  /** Lets this member vote for another leader. */
+  forgetLeader(): void
 }
 
 /**
@@ -27,6 +31,8 @@ export interface TickerPorts {
  */
 export class Ticker {
   readonly #ports: TickerPorts
+  readonly #timers: LateTimers
+  #tickedAt = 0
   #stopClock: (() => void) | null = null
   #isResting = false
   #quiet = 0
@@ -34,6 +40,7 @@ export class Ticker {
 
   constructor(ports: TickerPorts) {
     this.#ports = ports
+    this.#timers = new LateTimers(ports.tickMs)
   }
 
   get isResting(): boolean {
@@ -53,9 +60,16 @@ export class Ticker {
   start(): void {
     const { clock, tickMs } = this.#ports
     this.#stopClock?.()
-    this.#stopClock = this.#isResting
-      ? clock.every(this.heartbeatMs, () => this.#tickAtRest())
-      : clock.every(tickMs, () => this.#tick())
+    this.#tickedAt = clock.now()
+    const intervalMs = this.#isResting ? this.heartbeatMs : tickMs
+    this.#stopClock = clock.every(intervalMs, () => {
+      const now = clock.now()
+      this.#timers.record(now - this.#tickedAt - intervalMs)
+      this.#tickedAt = now
+      if (this.#timers.areLate) this.#tickLate(now)
+      else if (this.#isResting) this.#tickAtRest()
+      else this.#tick()
+    })
   }
 
   stop(): void {
@@ -95,6 +109,17 @@ export class Ticker {
     const isMissed = clock.now() - this.#leaderHeardAt > heartbeatsMissedMax * this.heartbeatMs
     if (!isIdle() || (isMissed && !isLeader())) return this.wake()
     for (let ticks = 0; ticks < heartbeatTicks; ticks++) tick()
+  }
+
+  /** Raft counts ticks, so a member with late timers would lead badly, and would trust a dead leader for minutes. */
+  #tickLate(now: number): void {
+    const { tick, tickMs, isLeader, transferLeadership, forgetLeader } = this.#ports
+    // Until the transfer is done, every tick sends a heartbeat.
+    for (let ticks = 0; ticks < (isLeader() ? heartbeatTicks : 1); ticks++) tick()
+    if (this.#timers.shouldTransfer(isLeader(), now)) transferLeadership()
+    const silentMs = now - this.#leaderHeardAt
+    const silentMsMax = Math.max(electionTicks * tickMs, heartbeatsMissedMax * this.heartbeatMs)
+    if (!isLeader() && silentMs > silentMsMax) forgetLeader()
   }
 
   #switchTo(pace: 'resting' | 'awake'): void {
