@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path'
 import { openBrowser } from '../cli/open-browser.ts'
 import { findElectron } from './desktop-runtime.ts'
 import { fetchRuntime } from './fetch-runtime.ts'
+import { forwardSignals } from './forward-signals.ts'
 import { headlessProgram, startHeadless } from './headless.ts'
 import { speaker } from './say.ts'
 
@@ -77,20 +78,13 @@ async function openInBrowser(): Promise<void> {
   endWith(child, 'SIGTERM')
 }
 
-/** Forwards only the first signal, so that the child shuts down cleanly. The returned function tells whether one was sent. */
+/** The returned function tells whether the user asked to stop. */
 function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
-  let isTold = false
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => {
-      if (!isTold) child.kill(as)
-      isTold = true
-    })
-  }
   child.once('error', (error) => {
     say(`Couldn’t start Quire: ${error.message}`)
     process.exit(1)
   })
-  return () => isTold
+  return forwardSignals(child, as)
 }
 
 function electronDir(): string | null {
