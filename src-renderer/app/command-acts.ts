@@ -6,7 +6,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
 import { bulkAskMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
-import { inWords, type WindowBridge } from '../bridge.ts'
+import type { WindowBridge } from '../bridge.ts'
 import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
 import { makeLink, toggleMark, toggleTask } from '../notes/editor/markdown-keys.ts'
 import { followAtCursor } from '../notes/editor/preview/following.ts'
@@ -16,8 +16,8 @@ import { placesOf } from '../notes/list/browse.ts'
 import type { NoteDialog, Notes } from '../notes/notes.ts'
 import { expectExtraWindow } from '../notes/workspace/stored-tabs.ts'
 import type { SettingsPage } from '../settings/pages.ts'
-import { listed } from '../ui/number-format.ts'
 import type { Store } from '../ui/store.ts'
+import { exportNotes } from './export-notes.ts'
 import type { Layout, Pane } from './layout-store.ts'
 import { panesShown } from './layout-store.ts'
 import { navigationActs, whyNoNavigation } from './navigation-acts.ts'
@@ -169,6 +169,8 @@ export function createActs(parts: WindowParts): Acts {
 
 /** Why the command cannot run now; null if it can. */
 export function whyNot(command: CommandId, { notes, layout }: WindowParts): string | null {
+  // On macOS a text field gets these keys only through the menu, also where no note is open.
+  if ((command === 'edit.undo' || command === 'edit.redo') && isInField()) return null
   const { byId, phase } = notes.store.get()
   const note = byId.get(notes.session.get()?.id ?? '')
   const needs = neededBy(command)
@@ -217,47 +219,6 @@ async function trashList(notes: Notes): Promise<void> {
 async function copyLink(id: NoteId, { notices }: Notes): Promise<void> {
   await navigator.clipboard.writeText(noteLink(id))
   notices.say(t('Link copied. It opens this note on any of your devices with the Quire app.'))
-}
-
-async function exportNotes(
-  { bridge, notes }: WindowParts,
-  ids: readonly NoteId[] | null,
-): Promise<void> {
-  notes.notices.say(t('Exporting…'))
-  const missing = await bridge.call('files/missing', { ids }).catch(inWords)
-  if (typeof missing === 'string') return notes.notices.say(missing)
-  const exported = await bridge.exportNotes(ids)
-  if ('name' in exported) {
-    const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
-    notes.notices.say([result, ...missingText(missing)].join(' '))
-  } else if (exported.kind === 'failed') notes.notices.say(exported.message)
-  else notes.notices.clear()
-}
-
-function exportedText(kind: 'begun' | 'saved', name: string, count: number | null): string {
-  if (count === null) {
-    return kind === 'begun'
-      ? t('Downloading as {name}.', { name })
-      : t('Exported as {name}.', { name })
-  }
-  return kind === 'begun'
-    ? t('Downloading {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
-    : t('Exported {count, plural, one {# note} other {# notes}} as {name}.', { count, name })
-}
-
-const namedMax = 5
-
-function missingText(paths: readonly string[]): readonly string[] {
-  const count = paths.length
-  if (count === 0) return []
-  const more = count > namedMax ? [t('{count, number} more', { count: count - namedMax })] : []
-  const names = listed([...paths.slice(0, namedMax), ...more])
-  return [
-    t(
-      '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',
-      { count, names },
-    ),
-  ]
 }
 
 function isInField(): boolean {

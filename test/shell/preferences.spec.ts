@@ -68,11 +68,21 @@ test('the window sets options, language and shortcuts; the menus follow, also af
   expect(await menus(windowless)).toEqual(changed)
 })
 
-test('the window shows under Wayland, may go full screen, and saves when Windows shuts down', async () => {
+test('the window shows under Wayland, undoes in a field, may go full screen, and saves when Windows shuts down', async () => {
   const shell = machine.start([], { ring: 1, isWayland: true })
   await shell.opened()
   await shell.until('the window is shown', ({ BrowserWindow }) =>
     BrowserWindow.getAllWindows()[0]?.isVisible(),
+  )
+  // No note exists yet, and on macOS Cmd+Z reaches a field only through the menu.
+  await shell.run(async ({ stand }) => {
+    await stand.pages[0]?.locator('[data-pane="list"] input').first().pressSequentially('x')
+    stand.choose('app', 'edit.undo')
+  })
+  await shell.until(
+    'the field is empty',
+    async ({ stand }) =>
+      (await stand.pages[0]?.locator('[data-pane="list"] input').first().inputValue()) === '',
   )
   const isFullScreen = await shell.run(({ stand }) =>
     stand.pages[0]?.evaluate(async () => {
