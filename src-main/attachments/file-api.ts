@@ -22,6 +22,7 @@ import type { StateMachine } from '../state/machine.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
 import type { Attachments } from './attachments.ts'
 import type { ByteSource } from './storage/contents.ts'
+import type { ProxyResolver } from './web/proxy.ts'
 import { WantedPictures } from './web/requested-images.ts'
 import { type WebPicture, webPicture } from './web/web-image.ts'
 
@@ -65,6 +66,7 @@ export interface AttachmentPiece extends UploadPiece {
 export const uploadsMax = 64
 
 export class FileApi {
+  #proxyFor: ProxyResolver = async () => null
   readonly wanted = new WantedPictures()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentPiece, AddedFile>
@@ -155,9 +157,14 @@ export class FileApi {
     return ok({ facts, stream: (from, to) => attachments.stream(record.hash, from, to) })
   }
 
+  /** For a shell that knows the system's proxy settings. */
+  setProxyResolver(proxyFor: ProxyResolver): void {
+    this.#proxyFor = proxyFor
+  }
+
   /** Fetches a web picture without storing it. Call only at the user's request. */
   fromWeb(address: string): Promise<Outcome<WebPicture, Refused>> {
-    return webPicture(address)
+    return webPicture(address, { proxyFor: this.#proxyFor })
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */

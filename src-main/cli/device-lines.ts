@@ -1,4 +1,5 @@
 /** The texts that `quire status` and `quire device` print. */
+
 import type {
   DoctorReport,
   Drastic,
@@ -8,6 +9,7 @@ import type {
   Status,
   Unsent,
 } from '../../src-shared/ipc/contract.ts'
+import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { counted, formatBytes, printableField, shellWord } from './printable.ts'
 
 export interface ShownCode {
@@ -90,7 +92,7 @@ export function codeLines(shown: ShownCode): readonly string[] {
   return [
     `Code ${code}, address ${address}, until ${expiresAt}`,
     ...(otherAddresses.length === 0 ? [] : [`Other addresses: ${otherAddresses.join(', ')}`]),
-    ...(opening === undefined ? [] : [`If a firewall blocks the other device: ${opening}`]),
+    ...(opening === undefined ? [] : [firewallLine(opening)]),
   ]
 }
 
@@ -103,4 +105,9 @@ export function confirmationText({ lines, confirm }: Pick<Drastic, 'lines' | 'co
 
 export function recoveredLines({ backup }: { readonly backup?: string }): readonly string[] {
   return backup === undefined ? ['Done.'] : ['Done.', `The previous files are in ${backup}`]
+}
+
+function firewallLine(command: string): string {
+  const where = needsAdministrator(command) ? ', run in Command Prompt as administrator' : ''
+  return `If a firewall blocks the other device${where}: ${command}`
 }

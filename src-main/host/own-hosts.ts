@@ -1,3 +1,4 @@
+import { BlockList, isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 
 /** Addresses advertised to peers. More would only make dialling slower. */
@@ -39,11 +40,11 @@ function presentInterfaces(): Interfaces {
   return lastInterfaces
 }
 
-/** All networks of this machine except loopback. */
+/** All networks of this machine except loopback and Apple's internal links. */
 export function ownNetworks(interfaces: Interfaces = presentInterfaces()): readonly OwnNetwork[] {
   return Object.entries(interfaces).flatMap(([name, addresses]) =>
     (addresses ?? [])
-      .filter(({ internal }) => !internal)
+      .filter(({ internal }) => !internal && !appleLinks.test(name))
       .map((each) => ({
         name,
         address: each.address,
@@ -66,6 +67,15 @@ export function ownHosts(interfaces: Interfaces = presentInterfaces()): readonly
   const local = networks.filter(({ kind }) => kind === 'lan')
   if (local.length === 0) return ['127.0.0.1']
   return local.map(({ address, zone }) => `${address}%${zone}`).slice(0, hostsMax)
+}
+
+/** Whether one of this machine's networks has this address, however it is written. */
+export function isOwnAddress(text: string, interfaces: Interfaces = presentInterfaces()): boolean {
+  const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
+  const own = new BlockList()
+  for (const { address } of ownNetworks(interfaces)) own.addAddress(address, familyOf(address))
+  const address = text.replace(/%.*$/, '')
+  return own.check(address, familyOf(address))
 }
 
 /** This machine's LAN addresses. */
@@ -100,12 +110,19 @@ function isLinkLocal(address: string): boolean {
 }
 
 /** Names of VPN interfaces, for those that have a MAC address. */
-const tunnels = /^(tun|tap|utun|wg|ppp|ipsec|zt|tailscale)[0-9a-z]*$/i
+const tunnels =
+  /^(tun|tap|utun|wg|ppp|ipsec|zt|feth)[0-9a-z]*$|vpn|tailscale|zerotier|wireguard|nordlynx|hamachi|^tap-/i
+/** Windows calls many VPN adapters "Ethernet 2". Their MAC addresses: OpenVPN's TAP, Cisco, Fortinet, GlobalProtect, Hamachi. */
+const tunnelMacs = /^(00:ff|00:05:9a:3c:7[8a]|00:09:0f:(fe|aa)|02:50:41|7a:79):/i
+/** The host's adapters of VirtualBox and VMware. */
+const innerMacs = /^(0a:00:27|00:50:56:c0):/i
+/** AirDrop's links and those inside a Mac, which lead to no other Quire. */
+const appleLinks = /^(awdl|llw|anpi)\d+$/
 /** Names of the interfaces of containers and virtual machines. */
 const inners =
   /^(docker|br-[0-9a-f]{12}$|virbr|lxcbr|lxdbr|incusbr|podman|cni|vboxnet|vmnet|bridge1[0-9]{2}$|vEthernet|VirtualBox|VMware)/i
 
 function kindOf(name: string, mac: string): NetworkKind {
-  if (mac === '00:00:00:00:00:00' || tunnels.test(name)) return 'tunnel'
-  return inners.test(name) ? 'inner' : 'lan'
+  if (mac === '00:00:00:00:00:00' || tunnels.test(name) || tunnelMacs.test(mac)) return 'tunnel'
+  return inners.test(name) || innerMacs.test(mac) ? 'inner' : 'lan'
 }

@@ -1,10 +1,11 @@
 import type { SafeStorage } from 'electron'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { fileVault, type Vault } from '../identity/vault.ts'
 
 export interface KeyRing {
   readonly vault: Vault
   /** A warning for the user if the key is stored unencrypted; null if the system's key ring protects it. */
-  readonly caution: string | null
+  readonly caution: Message | null
 }
 
 /** Data sealed by this vault can be decrypted by the same user on the same machine. */
@@ -12,8 +13,10 @@ const name = 'system-key-ring'
 /** Prefix of data that Chromium on Linux encrypted with its hard-coded password. */
 const knownToAll = 'v10'
 
-export const keyLiesOpen =
-  'Quire can’t use the system’s keyring, so this device’s key is stored in a file that only your account can read. Quire moves it to the keyring once one is available.'
+const keyLiesOpen = message(
+  'key-ring.missing',
+  'Quire can’t use the system’s keyring, so this device’s key is stored in a file that only your account can read. Quire moves it to the keyring once one is available.',
+)
 
 /**
  * Uses the system's key ring if there is a real one. On Linux only the ciphertext shows that: neither the desktop's name nor

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { net, protocol, type Session, session } from 'electron'
 import type { FileApi } from '../attachments/file-api.ts'
+import { parseProxyList } from '../attachments/web/proxy.ts'
 import { contentSecurityPolicy, noncePlaceholder } from '../serve/assets.ts'
 import { shownFile } from '../serve/file-answer.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
@@ -44,6 +45,7 @@ export function prepareSession(assets: string, files: FileApi): void {
       permitted.includes(permission) && origin.replace(/\/$/, '') === windowOrigin,
   )
   pages.setDevicePermissionHandler(() => false)
+  files.setProxyResolver(async (url) => parseProxyList(await pages.resolveProxy(url)))
 }
 
 /** For `navigator.clipboard.writeText`, and for a video's full-screen button. */

@@ -25,7 +25,7 @@ export async function openWithWays(
     if (liesOpen && !settings.get().isOpenKeyAgreed) {
       const way = await askWay(openKeyQuestion(process.platform), {
         notes: dataDir,
-        details: caution,
+        details: caution.text,
       })
       if (way === 'quit') return null
       if (way === 'again') return 'again'

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
+import { needsAdministrator } from '../../src-shared/ipc/firewall.ts'
 import { Button } from '../ui/button.tsx'
 import { richText } from '../ui/rich-text.tsx'
 import { useSeconds } from '../ui/time.ts'
@@ -45,9 +46,14 @@ export function ShownCode({ pairing, children, onClose }: ShownCodeProps) {
       </p>
       {pairing.opening === undefined ? null : (
         <p className="own-code-opening">
-          {richText('If a firewall blocks the other device, allow it with: {command}', {
-            command: <code>{pairing.opening}</code>,
-          })}
+          {needsAdministrator(pairing.opening)
+            ? richText(
+                'If a firewall blocks the other device, run this in Command Prompt as administrator: {command}',
+                { command: <code>{pairing.opening}</code> },
+              )
+            : richText('If a firewall blocks the other device, allow it with: {command}', {
+                command: <code>{pairing.opening}</code>,
+              })}
         </p>
       )}
       <Button look="quiet" onClick={onClose}>

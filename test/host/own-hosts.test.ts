@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import {
   hostsMax,
   type Interfaces,
+  isOwnAddress,
   ownHosts,
   ownNetworks,
   ownPlaces,
@@ -79,4 +80,27 @@ test('a tunnel is known by its name where it has a hardware address', () => {
   for (const name of ['eth0', 'en0', 'br0', 'Wi-Fi', 'wlp3s0', 'br-lan']) {
     expect(kinds(name)).toEqual(['lan'])
   }
+})
+
+test('VPNs and virtual adapters of Windows, and the AirDrop links of macOS, are not taken for the LAN', () => {
+  const adapters = {
+    'Ethernet 2': [at('10.8.0.2', false, '00:ff:3a:11:22:33')],
+    'Ethernet 3': [at('10.9.0.2', false, '00:05:9a:3c:7a:00')],
+    'Ethernet 4': [at('192.168.56.1', false, '0a:00:27:00:00:0c')],
+    'ZeroTier One [8056c2e21c000001]': [at('10.147.17.5')],
+    'OpenVPN Data Channel Offload': [at('10.7.0.2')],
+    awdl0: [at('fe80::a')],
+    llw0: [at('fe80::b')],
+    'Ethernet 5': [at('192.168.1.7', false, '3c:52:82:aa:bb:cc')],
+  }
+  expect(ownNetworks(adapters).map(({ kind }) => kind)).toEqual([
+    ...['tunnel', 'tunnel', 'inner', 'tunnel', 'tunnel', 'lan'],
+  ])
+  expect(ownPlaces(adapters).map(({ name }) => name)).toEqual(['Ethernet 5', 'Ethernet 4'])
+})
+
+test('an address of this machine is recognised in every spelling', () => {
+  const spellings = ['192.168.1.7', '::ffff:c0a8:107', '2001:DB8:0::7', 'fe80::1%wlan0']
+  expect(spellings.filter((text) => isOwnAddress(text, busy))).toEqual(spellings)
+  expect(['192.168.1.8', '127.0.0.1', ''].some((text) => isOwnAddress(text, busy))).toBe(false)
 })

@@ -57,7 +57,7 @@ test('a key ring seals, and opens what it sealed', async () => {
 test('a password that everybody knows is no key ring, and that is said', async () => {
   const { vault, caution } = await ringOf(new PaperRing(false))
   expect(vault.name).toBe(fileVault.name)
-  expect(caution).toContain('only your account can read')
+  expect(caution?.text).toContain('only your account can read')
 })
 
 test('elsewhere than on Linux there is one ring, whatever it seals with', async () => {

@@ -9,6 +9,7 @@ import { SettingsFile } from '../../src-main/shell/desktop-settings.ts'
 import { lossQuestion } from '../../src-main/shell/handing-over.ts'
 import { keyRing } from '../../src-main/shell/key-ring.ts'
 import { openAtLogin, opensAtLogin } from '../../src-main/shell/login-item.ts'
+import { prepareSession } from '../../src-main/shell/pages.ts'
 import { preparePlatform } from '../../src-main/shell/platform-setup.ts'
 import { Preferences } from '../../src-main/shell/preferences.ts'
 import { failureQuestion, openKeyQuestion, refusalQuestion } from '../../src-main/shell/problem.ts'
@@ -121,6 +122,14 @@ test('the packaged app takes its About icon from outside the archive', () => {
   new Preferences({ settings: new SettingsFile(folder), notes: folder, built })
   app.isPackaged = false
   expect(stand.log).toContain('about icon /opt/Quire/resources/icon.png')
+})
+
+test('web images use the proxy that the system names', async () => {
+  const setProxyResolver = vi.fn()
+  prepareSession(folder, { setProxyResolver })
+  Object.assign(stand.setting, { proxy: 'PROXY cache.example:3128' })
+  const [[proxyFor]] = setProxyResolver.mock.calls
+  expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })
 })
 
 test('every text of the dialogs comes from the catalogue', () => {

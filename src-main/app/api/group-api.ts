@@ -97,6 +97,7 @@ export class GroupApi {
   /** Diagnoses the connections to the other members. Takes some seconds if one is unreachable. */
   async doctor(): Promise<DoctorReport> {
     const { clock, neighbourhood, port } = this.#ports
+    await neighbourhood.search()
     const member = await this.#ports.member()
     const known = { loss: member.files.loss, notices: member.notices() }
     return examined(member, { clock, port: port(), ...known, ...neighbourhood.findings() })

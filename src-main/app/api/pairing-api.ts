@@ -116,6 +116,22 @@ export class PairingApi {
   async start(): Promise<void> {
     this.#newcomer.resume()
     await this.#listening.look()
+    // The test at startup sees only loopback, so another program may hold the port on the network after all.
+    if (this.expectsPeers && !this.#listening.isOpen && this.#ports.isPortAutomatic)
+      await this.#movePort()
+  }
+
+  /** False if no port can be opened. */
+  async #movePort(): Promise<boolean> {
+    this.#ports.listener.forgetPort()
+    if (!(await this.#listening.hurry())) return false
+    this.#ports.portChanged()
+    return true
+  }
+
+  /** The peer port is open, or should be. */
+  get expectsPeers(): boolean {
+    return this.#listening.isOpen || this.#wanted() !== null
   }
 
   /** Invalidates all pairing codes. */
@@ -149,6 +165,7 @@ export class PairingApi {
 
   async nearby(): Promise<readonly Nearby[]> {
     await this.#ports.memberships.settled()
+    await this.#ports.neighbourhood.search()
     return this.#ports.neighbourhood.newcomers()
   }
 
@@ -171,9 +188,7 @@ export class PairingApi {
     if (!opened.ok || (await this.#listening.hurry())) return opened
     // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
     if (this.#ports.isPortAutomatic && this.#ports.memberships.current.isAlone()) {
-      this.#ports.listener.forgetPort()
-      if (await this.#listening.hurry()) {
-        this.#ports.portChanged()
+      if (await this.#movePort()) {
         // A code is shown with its address, and has a key of its own.
         const reopened = open()
         if (!reopened.ok || (await this.#listening.hurry())) return reopened
@@ -215,6 +230,8 @@ export class PairingApi {
    * its code as a member (see `host`), this one joins it instead.
    */
   async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+    const { neighbourhood } = this.#ports
+    if (neighbourhood.isDiscovering) await neighbourhood.search()
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
     const isRejected = (member.self.isRemoved || member.self.isDisowned) && !member.self.isLeaving

@@ -5,7 +5,7 @@ import { type DeviceId, newEpoch } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
-import { listOf, quoted, sentences } from '../../../src-shared/i18n/fields.ts'
+import { englishOf, listOf, quoted, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { FirstRow, Status, WindowId } from '../../../src-shared/ipc/contract.ts'
 import { FileApi } from '../../attachments/file-api.ts'
@@ -64,7 +64,7 @@ export interface DevicePorts {
   readonly wantedName: string | null
   readonly vault: Vault
   /** The shell's warning about this machine, if any. */
-  readonly caution: string | null
+  readonly caution: Text | null
   /** Unlocks the data directory. Called last. */
   release(): Promise<void>
 }
@@ -176,6 +176,7 @@ export class Device {
       isDiscovering: ports.discovery,
       member: current,
       mayJoin: () => mayJoin(current()),
+      expectsPeers: () => this.pairing.expectsPeers,
       announced: () => this.pairing.announced(),
       changed: () => this.#events.status(),
     })
@@ -346,7 +347,7 @@ export class Device {
       name: () => this.#settings.name,
       isPresenceOn: () => this.#settings.presence,
       vault,
-      notices: caution === null ? [] : [caution],
+      notices: caution === null ? [] : [englishOf(caution)],
       removals: () => this.#settings.removals,
       events: {
         notes: (ids) => this.#events.notes(ids),

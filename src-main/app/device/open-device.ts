@@ -5,6 +5,7 @@ import { newEpoch } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
@@ -76,7 +77,7 @@ export interface DeviceOptions {
   /** A folder to mirror the notes to from now on. */
   readonly mirror?: string
   /** The shell's warning about this machine. Shown until the user dismisses it, and always in the diagnostics. */
-  readonly caution?: string | null
+  readonly caution?: Text | null
   /**
    * Called before the log is read if the list's first rows are cached, so that a window can open early. All other calls wait,
    * and opening the device may still fail.
@@ -163,17 +164,16 @@ export async function openLocked(own: {
   const channel: ChannelOf = isOffline
     ? offlineChannel
     : (options.channel ?? ((credential) => tlsChannel(clock, credential)))
-  const listener = await withPort(options.listen, settings.value, async (listen) => {
-    const made = new PeerListener({
-      listen,
-      hosts: () => ownHosts(),
-      zones: () => ownPlaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
-      clock,
-      log,
-    })
-    const started = await made.start(channel(named.value.credential))
-    await made.close()
-    return started.ok ? ok(made) : started
+  const listener = await withPort(options.listen, settings.value, {
+    channel: channel(named.value.credential),
+    create: (listen) =>
+      new PeerListener({
+        listen,
+        hosts: () => ownHosts(),
+        zones: () => ownPlaces().flatMap(({ zone }) => (zone === '' ? [] : [zone])),
+        clock,
+        log,
+      }),
   })
   if (!listener.ok) return listener
   const firstRows = isKeyLost ? null : await readListFile<FirstRow>(disk, notesDir)

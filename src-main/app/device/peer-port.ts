@@ -1,6 +1,8 @@
-import { fail, type Outcome } from '../../../src-shared/base/outcome.ts'
+import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { DeviceSettings } from '../../data-dir/device-settings.ts'
-import type { ListenRefused, PeerListener } from '../../net/listener.ts'
+import { isOwnAddress } from '../../host/own-hosts.ts'
+import type { SecureChannel } from '../../net/channel.ts'
+import type { PeerListener } from '../../net/listener.ts'
 import type { DeviceRefused } from './open-errors.ts'
 
 /** Host null: all addresses. Port 0: the previous port if it is free, else any. */
@@ -9,22 +11,39 @@ export interface ListenAddress {
   readonly port: number
 }
 
+/** A listener that is closed, and what it needs to open. */
+export interface ListenerFactory {
+  create(listen: ListenAddress): PeerListener
+  readonly channel: SecureChannel
+}
+
 /**
- * Prefers the previous port, because the other members look for this device there. This only tests that the port is free: the
- * listener opens later, when peers need it.
+ * Chooses the peer port, and prefers the previous one, because the other members look for this device there. This only tests
+ * that the port is free: the listener opens later, when peers need it.
  */
 export async function withPort(
   { host, port }: ListenAddress,
   settings: DeviceSettings,
-  make: (listen: ListenAddress) => Promise<Outcome<PeerListener, ListenRefused>>,
+  { create, channel }: ListenerFactory,
 ): Promise<Outcome<PeerListener, DeviceRefused>> {
   const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
   let why = ''
   for (const each of ports) {
-    const listener = await make({ host, port: each })
-    if (listener.ok) return listener
-    why = listener.error.message
+    const probe = create({ host: probeHost(host), port: each })
+    const started = await probe.start(channel)
+    await probe.close()
+    if (started.ok) return ok(create({ host, port: probe.port }))
+    why = started.error.message
   }
   const where = host ?? 'any address of this machine'
   return fail({ kind: 'listen', message: `This device cannot listen on ${where}: ${why}.` })
+}
+
+/**
+ * Listening on the network, even for a moment, makes Windows and macOS show their firewall prompt. So the test uses loopback.
+ * An address that this machine does not have is tried as it is, for the system's error.
+ */
+function probeHost(host: string | null): string {
+  const isNetwork = host === null || host === '0.0.0.0' || host === '::' || isOwnAddress(host)
+  return isNetwork ? '127.0.0.1' : host
 }

@@ -1,4 +1,5 @@
 import { BlockList, isIP } from 'node:net'
+import { isOwnAddress } from '../../host/own-hosts.ts'
 
 /** own: this machine or its link, whose services often trust any caller. private: a home or company network. */
 export type AddressScope = 'own' | 'private' | 'public'
@@ -14,9 +15,12 @@ const privateNetworks = subnets(
 )
 
 /** An IPv4 address written as IPv6 has the scope of the IPv4 address. */
-export function scopeOf(address: string): AddressScope {
+export function scopeOf(
+  address: string,
+  isOwn: (ip: string) => boolean = isOwnAddress,
+): AddressScope {
   const plain = address.replace(/^\[|\]$/g, '').replace(/%.*$/, '')
-  if (own.check(plain, familyOf(plain))) return 'own'
+  if (own.check(plain, familyOf(plain)) || isOwn(plain)) return 'own'
   return privateNetworks.check(plain, familyOf(plain)) ? 'private' : 'public'
 }
 

@@ -1,25 +1,39 @@
 /** Fetches pictures that a note links to by URL. A request tells the server that the note is being read, so the user must opt in. */
 import { lookup } from 'node:dns'
+import { lookup as resolveName } from 'node:dns/promises'
 import { once } from 'node:events'
-import { get as getPlain, type IncomingMessage } from 'node:http'
+import { type ClientRequest, get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
 import type { Refused } from '../../requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
+import {
+  getThroughProxy,
+  type HttpProxy,
+  type ProxyResolver,
+  type RequestLimits,
+  systemTrust,
+} from './proxy.ts'
 
 export const webPictureBytesMax = 100 * 1024 * 1024
 const redirectsMax = 5
 
 export interface WebPictureOptions {
   readonly scopeOf: (address: string) => AddressScope
+  readonly proxyFor: ProxyResolver
   /** How long the server may be silent, and how long the whole download may take with its redirects, in ms. */
   readonly silentMsMax: number
   readonly totalMsMax: number
 }
 
-const defaults: WebPictureOptions = { scopeOf, silentMsMax: 20_000, totalMsMax: 120_000 }
+const defaults: WebPictureOptions = {
+  scopeOf,
+  proxyFor: async () => null,
+  silentMsMax: 20_000,
+  totalMsMax: 120_000,
+}
 
 export interface WebPicture {
   readonly type: string
@@ -36,6 +50,7 @@ export async function webPicture(
 ): Promise<Outcome<WebPicture, Refused>> {
   const options = { ...defaults, ...given }
   const deadline = AbortSignal.timeout(options.totalMsMax)
+  const limits = { signal: deadline, timeout: options.silentMsMax }
   let wasPublic = false
   const whyNot = (ip: string): string | null => {
     const scope = options.scopeOf(ip)
@@ -50,13 +65,17 @@ export async function webPicture(
       return refused('Its address is not one of the web.')
     }
     const { host } = url
-    const answer = await request(url, whyNot, options.silentMsMax, deadline).catch(
-      (error: Error) => error,
-    )
+    const proxied = await proxyRoute(url, options.proxyFor)
+    const sending =
+      proxied === null
+        ? sendDirectly(url, whyNot, limits)
+        : sendByProxy(url, proxied, whyNot, limits)
+    const answer = await responseTo(sending, deadline).catch((error: Error) => error)
     if (answer instanceof Error) return refused(`${host} cannot be reached: ${answer.message}.`)
     const { statusCode = 0, headers } = answer
     if (statusCode === 200) return judged(url, answer)
-    wasPublic ||= options.scopeOf(answer.socket.remoteAddress ?? '') === 'public'
+    const server = proxied === null ? answer.socket.remoteAddress : proxied.addresses[0]
+    wasPublic ||= server === undefined || options.scopeOf(server) === 'public'
     answer.destroy()
     const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
     if (!isMoved || left === 0) return refused(`${host} answers ${statusCode}.`)
@@ -68,22 +87,52 @@ function parsed(address: string, base?: string): URL | null {
   return URL.canParse(address, base) ? new URL(address, base) : null
 }
 
-/** `whyNot` gives the reason why an IP address must not be contacted. */
-async function request(
+/** Gives the reason why an IP address must not be contacted. */
+type WhyNot = (ip: string) => string | null
+
+const requestHeaders = { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' }
+
+interface ProxyRoute {
+  readonly proxy: HttpProxy
+  /** The server's addresses. Empty if only the proxy can resolve its name. */
+  readonly addresses: readonly string[]
+}
+
+async function proxyRoute(url: URL, proxyFor: ProxyResolver): Promise<ProxyRoute | null> {
+  const proxy = await proxyFor(url.href).catch(() => null)
+  if (proxy === null) return null
+  const found = await resolveName(hostOf(url), { all: true }).catch(() => [])
+  return { proxy, addresses: found.map(({ address }) => address) }
+}
+
+function hostOf(url: URL): string {
+  return url.hostname.replace(/^\[|\]$/g, '')
+}
+
+async function sendByProxy(
   url: URL,
-  whyNot: (ip: string) => string | null,
-  silentMsMax: number,
-  deadline: AbortSignal,
-): Promise<IncomingMessage> {
-  const literal = url.hostname.replace(/^\[|\]$/g, '')
-  const reason = isIP(literal) === 0 ? null : whyNot(literal)
+  { proxy, addresses }: ProxyRoute,
+  whyNot: WhyNot,
+  limits: RequestLimits,
+): Promise<ClientRequest> {
+  const reason = addresses.map(whyNot).find((each) => each !== null)
+  if (reason !== undefined) throw new Error(reason)
+  return getThroughProxy(proxy, url, limits, requestHeaders)
+}
+
+async function sendDirectly(
+  url: URL,
+  whyNot: WhyNot,
+  limits: RequestLimits,
+): Promise<ClientRequest> {
+  const reason = isIP(hostOf(url)) === 0 ? null : whyNot(hostOf(url))
   if (reason !== null) throw new Error(reason)
   const get = url.protocol === 'https:' ? getSecure : getPlain
-  const sent = get(url, {
+  return get(url, {
     agent: false,
-    signal: deadline,
-    timeout: silentMsMax,
-    headers: { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' },
+    ...limits,
+    headers: requestHeaders,
+    ...systemTrust(),
     lookup: (name, options, done) =>
       lookup(name, { ...options, all: true }, (error, found) => {
         if (error !== null) return done(error, [])
@@ -94,13 +143,22 @@ async function request(
         else done(null, first.address, first.family)
       }),
   })
-  // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
-  sent.on('error', () => undefined)
-  sent.on('timeout', () => sent.destroy(new Error('it does not respond')))
-  const [response] = await once(sent, 'response').catch((error: unknown) => {
+}
+
+async function responseTo(
+  sending: Promise<ClientRequest>,
+  deadline: AbortSignal,
+): Promise<IncomingMessage> {
+  try {
+    const sent = await sending
+    // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
+    sent.on('error', () => undefined)
+    sent.on('timeout', () => sent.destroy(new Error('it does not respond')))
+    const [response] = await once(sent, 'response')
+    return response
+  } catch (error) {
     throw deadline.aborted ? new Error('it takes too long') : error
-  })
-  return response
+  }
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */

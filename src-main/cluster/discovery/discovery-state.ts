@@ -17,6 +17,7 @@ import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
 import type { Refused } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
+import { DiscoverySwitch } from './discovery-switch.ts'
 import type { FirewallFacts } from './doctor.ts'
 import { firewallName, openingCommand } from './firewall-messages.ts'
 import type { Examining } from './network-diagnosis.ts'
@@ -41,6 +42,8 @@ export interface NeighbourhoodPorts {
   member(): DiscoveringMember
   /** Whether this device may join another group without leaving its own first. */
   mayJoin(): boolean
+  /** The group has other members, or a code is shown. */
+  expectsPeers(): boolean
   /** What this device announces by multicast; null while its port is closed. */
   announced(): Pick<Announcement, 'name' | 'state'> | null
   /** Called when a nearby device appears, disappears or becomes unreachable. */
@@ -51,19 +54,23 @@ export interface NeighbourhoodPorts {
 export class Neighbourhood {
   readonly #ports: NeighbourhoodPorts
   readonly #discovery: Discovery | null
+  readonly #switch: DiscoverySwitch | null
   readonly #apart: UnreachedMembers
   #networkWatcher: NetworkWatcher | null = null
 
   constructor(ports: NeighbourhoodPorts) {
     this.#ports = ports
     const { clock, changed } = ports
-    this.#discovery = ports.isDiscovering ? this.#makeDiscovery() : null
+    const discovery = ports.isDiscovering ? this.#makeDiscovery() : null
+    this.#discovery = discovery
+    this.#switch =
+      discovery &&
+      new DiscoverySwitch({ clock, start: () => discovery.start(), stop: () => discovery.close() })
     this.#apart = new UnreachedMembers({ clock, unlinked: () => this.#unlinked(), changed })
   }
 
   start(): void {
     this.#apart.start()
-    this.#discovery?.start()
     this.#networkWatcher = new NetworkWatcher({
       clock: this.#ports.clock,
       networks: () => JSON.stringify(ownNetworks()),
@@ -80,7 +87,16 @@ export class Neighbourhood {
   async close(): Promise<void> {
     this.#networkWatcher?.close()
     this.#apart.close()
-    await this.#discovery?.close()
+    await this.#switch?.close()
+  }
+
+  get isDiscovering(): boolean {
+    return this.#discovery !== null
+  }
+
+  /** Call before reading what was discovered: a device that is alone looks for others only on request. */
+  async search(): Promise<void> {
+    await this.#switch?.search()
   }
 
   /** Call after sleep or a network change, when earlier discovery results are stale. */
@@ -90,6 +106,7 @@ export class Neighbourhood {
 
   /** Call whenever this device's announcement may have changed. */
   announce(): void {
+    this.#switch?.setNeeded(this.#ports.expectsPeers())
     const address = parseAddress(this.#ports.listener.addresses[0] ?? '')
     const told = this.#ports.announced()
     if (!address.ok || told === null) return this.#discovery?.announce(null)
@@ -177,7 +194,7 @@ export class Neighbourhood {
   }
 
   #heard() {
-    return this.#discovery?.list() ?? []
+    return this.#switch?.isOn ? (this.#discovery?.list() ?? []) : []
   }
 
   /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */

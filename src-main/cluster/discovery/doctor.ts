@@ -2,10 +2,12 @@
  * Builds the report that tells the user why a device cannot be reached. Only the wording is here; network-diagnosis.ts gathers
  * the facts.
  */
+
 import { BlockList, isIPv4 } from 'node:net'
 import { sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/contract.ts'
+import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
 import type { OwnNetwork } from '../../host/own-hosts.ts'
 import { parseAddress } from '../../net/address.ts'
 import type { MulticastFailure } from '../../net/multicast.ts'
@@ -93,14 +95,7 @@ function port({ port, members, firewall }: DoctorFacts): Finding {
   const what = message('doctor.port', 'Incoming connections')
   if (port !== null) {
     const open = message('doctor.port-open', 'Listening on port {port}.', { port })
-    const how =
-      firewall === null
-        ? null
-        : message(
-            'doctor.port-firewall',
-            'If {name} blocks other devices, allow them with: {command}',
-            { ...firewall },
-          )
+    const how = firewall === null ? null : firewallAdvice(firewall)
     return finding(what, 'good', sentences(open, how))
   }
   return members.length === 0
@@ -206,6 +201,20 @@ function way(
 
 const walls: ReadonlySet<Probed> = new Set(['silent', 'refused', 'no-way'])
 
+function firewallAdvice({ name, command }: FirewallFacts): Message {
+  return needsAdministrator(command)
+    ? message(
+        'doctor.port-firewall-administrator',
+        'If {name} blocks other devices, run this in Command Prompt as administrator: {command}',
+        { name, command },
+      )
+    : message(
+        'doctor.port-firewall',
+        'If {name} blocks other devices, allow them with: {command}',
+        { name, command },
+      )
+}
+
 /** Both devices dial each other, so both directions are blocked: by a firewall on each device, or by one between them. */
 function walled(name: string, firewall: FirewallFacts | null): Message {
   if (firewall === null) {
@@ -213,6 +222,13 @@ function walled(name: string, firewall: FirewallFacts | null): Message {
       'doctor.blocked-there',
       '{name} is online, but its firewall or the network is blocking the connection. Choose “Troubleshoot connection” on {name} to see how to allow it.',
       { name },
+    )
+  }
+  if (needsAdministrator(firewall.command)) {
+    return message(
+      'doctor.blocked-both-administrator',
+      '{name} is online, but firewalls on both devices are blocking the connection. To allow it here, run this in Command Prompt as administrator: {command}',
+      { name, command: firewall.command },
     )
   }
   return message(

@@ -22,8 +22,19 @@ export function openingCommand(firewall: OwnFirewall, port: number, program: str
     case 'firewalld':
       return `sudo firewall-cmd --permanent --add-service=mdns --add-port=${port}/tcp && sudo firewall-cmd --reload`
     case 'windows':
-      return `netsh advfirewall firewall add rule name=Quire dir=in action=allow protocol=TCP localport=${port}`
+      return windowsCommand(port, program)
     case 'macos':
-      return `sudo /usr/libexec/ApplicationFirewall/socketfilterfw --unblockapp '${program}'`
+      return `sudo /usr/libexec/ApplicationFirewall/socketfilterfw --unblockapp '${program.replaceAll("'", `'\\''`)}'`
   }
+}
+
+/** For an administrator's Command Prompt. A cancelled firewall prompt leaves rules that block the program and beat any that allow it. */
+function windowsCommand(port: number, program: string): string {
+  const netsh = 'netsh advfirewall firewall'
+  const allow = `${netsh} add rule name=Quire dir=in action=allow program="${program}"`
+  return [
+    `${netsh} delete rule name=all dir=in program="${program}"`,
+    `${allow} protocol=TCP localport=${port}`,
+    `${allow} protocol=UDP localport=5353`,
+  ].join(' & ')
 }

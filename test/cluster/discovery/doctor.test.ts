@@ -96,6 +96,12 @@ test('a member that is heard and cannot be called has a firewall, and ours is na
   expect(both).toMatch(/sudo ufw allow 4711\/tcp$/)
   expect(found(facts('somebody-else'), 'Connection to NAS')?.detail).toContain('Another device')
   expect(found({ firewall: ufw }, 'Incoming connections')?.detail).toContain(ufw.command)
+  const windows = { name: 'Windows Firewall', command: 'netsh advfirewall' }
+  for (const what of ['Incoming connections', 'Connection to NAS']) {
+    expect(found(facts('silent', windows), what)?.detail).toMatch(
+      /as administrator: netsh advfirewall$/,
+    )
+  }
 })
 
 test('an interface on which no call gets out is named, also where others were heard on another one', () => {

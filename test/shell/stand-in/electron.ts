@@ -66,6 +66,7 @@ export const session = {
     setPermissionCheckHandler: (handler: OnCheck) => {
       onCheck = handler
     },
+    resolveProxy: async () => stand.setting.proxy ?? 'DIRECT',
     setDevicePermissionHandler: () => undefined,
     setSpellCheckerEnabled: (enabled: boolean) => Object.assign(stand.spelling, { enabled }),
     setSpellCheckerDictionaryDownloadURL: (from: string) => Object.assign(stand.spelling, { from }),

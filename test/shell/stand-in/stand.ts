@@ -19,6 +19,8 @@ export interface Setting {
   readonly languages?: readonly string[]
   /** Under Wayland a hidden window never gets `ready-to-show`. */
   readonly isWayland?: boolean
+  /** The system's proxy, as Chromium reports it. */
+  readonly proxy?: string
   /** The system refuses this. */
   readonly refuses?: 'tray'
   /** The desktop shows icons in a tray; plain GNOME does not. */
