@@ -17,6 +17,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { shownKeys } from '../../ui/keys.ts'
 import { createStore, type Readable, useStore } from '../../ui/store.ts'
 import './find-panel.css'
 
@@ -91,12 +92,16 @@ function FindBar({ view, changes }: FindBarProps) {
         </span>
         <IconButton
           label={t('Previous match')}
-          keys="Shift-Enter"
+          keys={shownKeys('Shift+Enter')}
           onClick={() => findPrevious(view)}
         >
           <ChevronUp size={17} aria-hidden />
         </IconButton>
-        <IconButton label={t('Next match')} keys="Enter" onClick={() => findNext(view)}>
+        <IconButton
+          label={t('Next match')}
+          keys={shownKeys('Enter')}
+          onClick={() => findNext(view)}
+        >
           <ChevronDown size={17} aria-hidden />
         </IconButton>
         <IconButton
@@ -114,7 +119,11 @@ function FindBar({ view, changes }: FindBarProps) {
         >
           <Replace size={16} aria-hidden />
         </IconButton>
-        <IconButton label={t('Close')} keys="Esc" onClick={() => closeSearchPanel(view)}>
+        <IconButton
+          label={t('Close')}
+          keys={shownKeys('Escape')}
+          onClick={() => closeSearchPanel(view)}
+        >
           <X size={17} aria-hidden />
         </IconButton>
       </div>
