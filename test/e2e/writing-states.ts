@@ -4,7 +4,7 @@ import type { FakeMain } from './support/fake-main.ts'
 import { everyConstruct, showcase } from './support/sample-notes.ts'
 import { someNotes } from './support/worlds.ts'
 
-/** The usual notes, with this text in the one that opens. */
+/** The usual notes, all on every device as the sidebar says, with this text in the one that opens. */
 const withText = (body: string) => (main: FakeMain) => {
   const [first, ...others] = someNotes
   main.answers['links/resolve'] = async ({ links }) =>
@@ -13,7 +13,7 @@ const withText = (body: string) => (main: FakeMain) => {
       return found === undefined ? null : { id: found.id, title: found.title }
     })
   for (const note of [{ ...first, body, tags: ['kitchen'], age: 0 }, ...others])
-    main.notes.add(note)
+    main.notes.add({ ...note, durability: main.notes.durabilityOfEdit })
 }
 
 const afterKey = (key: string) => async (page: Page) => {
