@@ -1,3 +1,4 @@
+import { causeOf, type Text, TextError, type UserError } from '../src-shared/i18n/fields.ts'
 import type { Bridge, CallName, Calls } from '../src-shared/ipc/calls.ts'
 import { type EventName, type Events, eventNames } from '../src-shared/ipc/contract.ts'
 import { keepAsking } from './process-check.ts'
@@ -20,11 +21,11 @@ export class LostConnection extends Error {
 }
 
 /** The main process rejected the call as invalid: a bug in the window, or a version mismatch. */
-export class CallProblem extends Error {
+export class CallProblem extends TextError {
   override readonly name = 'CallProblem'
   readonly kind: string
-  constructor(kind: string, message: string) {
-    super(message)
+  constructor(kind: string, text: Text) {
+    super(text)
     this.kind = kind
   }
 }
@@ -93,7 +94,7 @@ class Carrier implements SocketBridge {
   call<N extends CallName>(name: N, ask: Calls[N]['ask']): Promise<Calls[N]['answer']> {
     const socket = this.#socket
     if (socket === null || this.connection.get().kind !== 'open') {
-      return Promise.reject(new LostConnection('not connected to Quire on this machine'))
+      return Promise.reject(new LostConnection('not connected to Quire'))
     }
     return this.#send(socket, name, ask)
   }
@@ -207,7 +208,7 @@ class Carrier implements SocketBridge {
     const waiting = this.#waiting.get(frame.id)
     this.#waiting.delete(frame.id)
     if (frame.problem === undefined) waiting?.resolve(frame.answer as never)
-    else waiting?.reject(new CallProblem(frame.problem.kind, frame.problem.message))
+    else waiting?.reject(new CallProblem(frame.problem.kind, causeOf(frame.problem)))
   }
 }
 
@@ -216,7 +217,7 @@ type Frame =
   | {
       readonly id: number
       readonly answer?: unknown
-      readonly problem?: { readonly kind: string; readonly message: string }
+      readonly problem?: UserError
     }
 
 /** Null for unknown frames, which a newer main process may send. */

@@ -301,7 +301,12 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-renderer/socket-bridge.ts': {
-    modules: ['src-shared/ipc', 'src-renderer/ui', 'src-renderer/process-check.ts'],
+    modules: [
+      'src-shared/i18n',
+      'src-shared/ipc',
+      'src-renderer/ui',
+      'src-renderer/process-check.ts',
+    ],
     packages: [],
   },
   'src-renderer/notes': {

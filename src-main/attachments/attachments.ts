@@ -14,6 +14,8 @@ import {
   type NamedFile,
 } from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome, linkTo } from '../../src-shared/files/links.ts'
+import { causeOf, TextError, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { AddedFile, FileFacts } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -359,7 +361,7 @@ export class Attachments {
   async nameAll(files: readonly NamedFile[]): Promise<void> {
     await this.naming.giveAll(files)
     const refused = files.length === 0 ? null : this.#ports.refusal()
-    if (refused?.kind === 'not-now') throw new Error(refused.message)
+    if (refused?.kind === 'not-now') throw new TextError(causeOf(refused))
   }
 
   named(hash: string): void {
@@ -419,37 +421,62 @@ const scanPauseMs = 30
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000
 
-const notAgreed: Refused = {
-  kind: 'not-now',
-  message: 'Too few devices are awake to agree on it, or somebody changed it meanwhile. Try again.',
-}
+const notAgreed: Refused = userError(
+  'not-now',
+  message(
+    'attachment.not-changed',
+    'Couldn’t change the attachment: too few devices are online, or it was changed on another device. Try again.',
+  ),
+)
 
 function inWords(name: string, refused: AddRefused): Refused {
   switch (refused.kind) {
     case 'too-large':
-      return {
-        kind: 'too-large',
-        message: `“${name}” is larger than ${fileBytesMax / 2 ** 30} GiB. Nothing of it was kept.`,
-      }
+      return userError(
+        'too-large',
+        message('attachment.too-large', '“{name}” is larger than {max} GiB, so it wasn’t added.', {
+          name,
+          max: fileBytesMax / 2 ** 30,
+        }),
+      )
     case 'broken-off':
-      return {
-        kind: 'not-now',
-        message: `“${name}” broke off before its end. Nothing of it was kept; add it again.`,
-      }
+      return userError(
+        'not-now',
+        message('attachment.interrupted', 'Adding “{name}” was interrupted. Add it again.', {
+          name,
+        }),
+      )
     case 'disk':
-      return { kind: 'stopped', message: diskWords(name, refused.failure) }
+      return userError('stopped', diskWords(name, refused.failure))
   }
 }
 
 function diskWords(
   name: string,
   failure: Extract<AddRefused, { kind: 'disk' }>['failure'],
-): string {
+): Message {
   if (failure === 'full') {
-    return `There is no space on the disk for “${name}”. Nothing of it was kept; your notes are not affected.`
+    return message(
+      'attachment.disk-full',
+      'There is no space on the disk for “{name}”. Free up some space and add it again.',
+      { name },
+    )
   }
   if (failure === 'busy')
-    return `Another program held “${name}” open, so it was not added. Try again.`
-  if (failure === 'read-only') return `The disk is read-only, so “${name}” could not be kept.`
-  return `The disk failed while “${name}” was written. Nothing of it was kept; start Quire again before you add files.`
+    return message(
+      'attachment.busy',
+      'Another program was using “{name}”, so it was not added. Try again.',
+      { name },
+    )
+  if (failure === 'read-only')
+    return message(
+      'attachment.read-only',
+      'The disk is read-only, so “{name}” couldn’t be added.',
+      { name },
+    )
+  return message(
+    'attachment.disk-failed',
+    'The disk failed while saving “{name}”. Restart Quire and add it again.',
+    { name },
+  )
 }

@@ -4,6 +4,8 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { addressOf, type FileRecord, pathFault } from '../../src-shared/files/file.ts'
 import { FileNames, type LinkHome, linksIn } from '../../src-shared/files/links.ts'
+import { listOf, userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { AddedFile, FileFacts, ListedFile, WindowId } from '../../src-shared/ipc/contract.ts'
 import { draftOfDocument } from '../../src-shared/notes/editing/document.ts'
 import type { NoteDraft } from '../../src-shared/notes/editing/draft.ts'
@@ -188,7 +190,8 @@ export class FileApi {
     const refused = member.self.refusal()
     if (refused !== null) return fail(refused)
     const fault = pathFault(address)
-    if (fault !== null) return fail({ kind: 'malformed', message: `It cannot be taken: ${fault}.` })
+    if (fault !== null)
+      return fail(userError('malformed', `This file name can’t be used: ${fault}.`))
     const { attachments, conditions } = member
     const before = attachments.agreedAt(address)
     if (before === null && portablePath(address) !== address) {
@@ -264,14 +267,28 @@ async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, read
 /** Other calls get a turn after this much text is read, in UTF-16 units. */
 const turnUnits = 65_536
 
-const givenUp: Refused = {
-  kind: 'not-now',
-  message: 'Too many files came in at once: this one was left off, and nothing of it was kept.',
-}
+const givenUp: Refused = userError(
+  'not-now',
+  message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
+)
 
-const noSuchFile: Refused = { kind: 'no-such-file', message: 'There is no such file.' }
+const noSuchFile: Refused = userError(
+  'no-such-file',
+  message('attachment.not-found', 'This file doesn’t exist.'),
+)
 
 function notHere({ path, on, addedOn }: FileFacts): Refused {
-  const where = on.length === 0 ? `it was last seen on ${addedOn}` : `it is on ${on.join(', ')}`
-  return { kind: 'not-now', message: `“${path}” is not on this device yet: ${where}.` }
+  return userError(
+    'not-now',
+    on.length === 0
+      ? message(
+          'attachment.last-seen-on',
+          '“{path}” is not on this device yet. It was last seen on {device}.',
+          { path, device: addedOn ?? '' },
+        )
+      : message('attachment.only-on', '“{path}” is not on this device yet. It is on {devices}.', {
+          path,
+          devices: listOf(on),
+        }),
+  )
 }

@@ -1,6 +1,8 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
+import { causeOf } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type {
   BackedUpNote,
   BackupInfo,
@@ -87,7 +89,10 @@ export class BackupApi {
     const restoring = withBackup(path, async (backup) => {
       const known = new Set(notesIn(backup).map(({ id }) => id))
       const unknown = ids.find((id) => !known.has(id))
-      if (unknown !== undefined) throw new BackupError(`This backup has no note ${unknown}.`)
+      if (unknown !== undefined)
+        throw new BackupError(
+          message('backup.no-note', 'This backup has no note {id}.', { id: unknown }),
+        )
       const pending = new Map(backup.pending.map((each) => [each.noteId, each]))
       const restored: RestoredNote[] = []
       for (const from of new Set(ids)) {
@@ -190,7 +195,7 @@ async function withFilesRestored(
   try {
     for (const { path, hash } of files) {
       const content = await attachments.store(path, backup.content(hash))
-      if (!content.ok) throw new BackupError(content.error.message)
+      if (!content.ok) throw new BackupError(causeOf(content.error))
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
@@ -201,10 +206,10 @@ async function withFilesRestored(
 }
 
 function idOf(written: Outcome<Written, Refused>): NoteId {
-  if (!written.ok) throw new BackupError(written.error.message)
+  if (!written.ok) throw new BackupError(causeOf(written.error))
   return written.value.id
 }
 
 function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
-  return work.then(ok, (error: unknown) => fail(notNow(explained(error, folder).message)))
+  return work.then(ok, (error: unknown) => fail(notNow(causeOf(explained(error, folder)))))
 }

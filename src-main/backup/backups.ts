@@ -4,6 +4,8 @@ import { mkdir, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { Random } from '../../src-shared/base/random.ts'
+import { causeOf, englishOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { BackupInfo, BackupStatus } from '../../src-shared/ipc/backup-calls.ts'
 import type { Disk } from '../disk/disk.ts'
 import { syncDirOrFail } from '../disk/durable.ts'
@@ -27,6 +29,7 @@ import {
   type BackupSettings,
   noSettings,
   readBackupSettings,
+  unreadableSettings,
   writeBackupSettings,
 } from './settings.ts'
 import { type BackupSource, poolDir, writeBackup } from './write.ts'
@@ -62,6 +65,8 @@ export class Backups {
   #turn: Promise<unknown> = Promise.resolve()
   #loading: Promise<void> | null = null
   #running = 0
+  /** The last error of this run. Only its English is stored. */
+  #error: Text = unreadableSettings
   #stopTimer: () => void = () => undefined
 
   constructor(ports: BackupsPorts) {
@@ -77,7 +82,7 @@ export class Backups {
 
   async close(): Promise<void> {
     this.#stopTimer()
-    this.#closing.abort(new BackupError('Quire is closing.'))
+    this.#closing.abort(new BackupError(message('device.closing', 'Quire is closing.')))
     await this.#turn
   }
 
@@ -89,7 +94,7 @@ export class Backups {
       lastFolder: this.#settings.folders[0] ?? null,
       isRunning: this.#running > 0,
       verifiedAt,
-      error,
+      ...textField('error', error === englishOf(this.#error) ? this.#error : error),
       isOverdue,
     }
   }
@@ -144,10 +149,15 @@ export class Backups {
   }
 
   async #prepare(given: string): Promise<string> {
-    if (!isAbsolute(given)) throw new BackupError('Give the full path of the backup folder.')
+    if (!isAbsolute(given))
+      throw new BackupError(
+        message('backup.full-path', 'Enter the full path of the backup folder.'),
+      )
     const folder = resolve(given)
     if (isWithin(folder, this.#ports.dataDir)) {
-      throw new BackupError('Choose a backup folder outside Quire’s data directory.')
+      throw new BackupError(
+        message('backup.inside-data', 'Choose a backup folder outside Quire’s data directory.'),
+      )
     }
     await mkdir(setOf(folder, this.#ports.install), { recursive: true, mode: 0o700 }).catch(
       (error: unknown) => {
@@ -186,6 +196,7 @@ export class Backups {
       } catch (cause) {
         const error = explained(cause, folder)
         this.#ports.log.error(`backup: ${String(cause)}`)
+        this.#error = causeOf(error)
         if (!this.#closing.signal.aborted) await this.#save({ error: error.message })
         throw error
       } finally {

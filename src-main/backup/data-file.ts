@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import {
   commandFromTuple,
@@ -109,7 +110,8 @@ function decode(code: number, bytes: Buffer): DataRecord {
       }
       const commands = stored.commands.map((tuple) => {
         const command = commandFromTuple(tuple)
-        if (command === null || !isNoteCommand(command)) throw damaged('a pending edit')
+        if (command === null || !isNoteCommand(command))
+          throw damaged(message('backup.part-edit', 'an unsynced edit'))
         return command
       })
       return { kind, pending: { ...stored, commands } }

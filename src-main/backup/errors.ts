@@ -1,28 +1,47 @@
+import { causeOf, type Text, TextError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../disk/disk.ts'
 
 /** A backup that cannot be made or read. The message is for the user. */
-export class BackupError extends Error {
+export class BackupError extends TextError {
   override readonly name = 'BackupError'
 }
 
-export function damaged(part: string): BackupError {
-  return new BackupError(`The backup is damaged: ${part} doesn’t match its checksum.`)
+export function damaged(part: Text): BackupError {
+  return new BackupError(
+    message('backup.checksum', 'The backup is damaged: {part} doesn’t match its checksum.', {
+      part,
+    }),
+  )
 }
 
 /** Any error of a backup, as a message for the user. */
 export function explained(error: unknown, folder: string): BackupError {
   if (error instanceof BackupError) return error
-  const { code, message } = error as NodeJS.ErrnoException
+  const { code } = error as NodeJS.ErrnoException
   const failure = error instanceof DiskFailed ? error.failure : null
   if (code === 'ENOENT' || failure === 'missing') {
     return new BackupError(
-      `${folder} isn’t available, or a part of it is missing. Is its disk connected?`,
+      message(
+        'backup.unavailable',
+        '{folder} isn’t available, or a part of it is missing. Is its disk connected?',
+        { folder },
+      ),
     )
   }
   if (code === 'ENOSPC' || failure === 'full') {
     return new BackupError(
-      `There isn’t enough space for a backup in ${folder}, or for its trial restore on this device.`,
+      message(
+        'backup.no-space',
+        'There isn’t enough space for a backup in {folder}, or for its trial restore on this device.',
+        { folder },
+      ),
     )
   }
-  return new BackupError(`${folder} can’t be used: ${message}.`)
+  return new BackupError(
+    message('backup.unusable', '{folder} can’t be used: {cause}.', {
+      folder,
+      cause: causeOf(error),
+    }),
+  )
 }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { message } from '../../src-shared/i18n/message.ts'
 import { BackupError, damaged } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
@@ -42,7 +43,12 @@ export async function readManifest(path: string): Promise<Manifest> {
     ({ code }: NodeJS.ErrnoException) => {
       const isAbsent = code === 'ENOENT' || code === 'ENOTDIR'
       throw new BackupError(
-        isAbsent ? `${path} is not a complete Quire backup.` : `${path} can’t be read (${code}).`,
+        isAbsent
+          ? message('backup.incomplete', '{path} is not a complete Quire backup.', { path })
+          : message('backup.unreadable', '{path} can’t be read ({code}).', {
+              path,
+              code: String(code),
+            }),
       )
     },
   )
@@ -50,7 +56,10 @@ export async function readManifest(path: string): Promise<Manifest> {
   if (!encodeManifest(content).equals(bytes)) throw damaged(manifestFile)
   if (typeof content.version === 'number' && content.version > backupVersion) {
     throw new BackupError(
-      'This backup was made by a newer version of Quire. Update Quire to open it.',
+      message(
+        'backup.newer',
+        'This backup was made by a newer version of Quire. Update Quire to open it.',
+      ),
     )
   }
   const manifest = schema.safeParse(content)

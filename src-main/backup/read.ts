@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { NamedFile } from '../../src-shared/files/file.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
@@ -39,7 +40,11 @@ export class DamagedAttachment extends BackupError {
 
   constructor(hash: string) {
     super(
-      `The backup is damaged: the attachment ${poolDir}/${hash} is missing or doesn’t match its checksum.`,
+      message(
+        'backup.attachment-damaged',
+        'The backup is damaged: the attachment {file} is missing or doesn’t match its checksum.',
+        { file: `${poolDir}/${hash}` },
+      ),
     )
     this.hash = hash
   }
@@ -97,8 +102,11 @@ async function readState(disk: NodeDisk) {
 function unreadable(error: SnapshotRefused): BackupError {
   return new BackupError(
     error.kind === 'newer'
-      ? 'This backup was made by a newer version of Quire. Update Quire to open it.'
-      : `The backup is damaged: ${error.reason}.`,
+      ? message(
+          'backup.newer',
+          'This backup was made by a newer version of Quire. Update Quire to open it.',
+        )
+      : message('backup.damaged', 'The backup is damaged: {cause}.', { cause: error.reason }),
   )
 }
 

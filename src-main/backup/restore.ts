@@ -6,6 +6,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { fileKey } from '../../src-shared/files/file.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { textOf } from '../../src-shared/notes/editing/queue.ts'
 import { putFile, putSeries } from '../../src-shared/notes/replicated/state.ts'
@@ -90,13 +91,29 @@ export function verifyBackup(
     await disk.makeDir(contentsDir)
     for (const { hash } of files) {
       await placeChunks(disk, fileOf(hash), backup.content(hash))
-      expectSame('an attachment', await hashOf(chunksOf(disk, fileOf(hash))), hash)
+      expectSame(
+        message('backup.part-attachment', 'an attachment'),
+        await hashOf(chunksOf(disk, fileOf(hash))),
+        hash,
+      )
       await disk.remove(fileOf(hash)) // so that a trial never needs space for all of them
     }
     const pending = await writeGroup(disk, backup, { ...ports, vault: fileVault, name: 'Trial' })
-    expectSame('the notes', await hashOfNotes(disk, ports), hashes.notes)
-    expectSame('the history', await hashOfHistories(disk), hashes.history)
-    expectSame('the pending edits', textsOf(await pendingIn(disk)), textsOf(pending))
+    expectSame(
+      message('backup.part-notes', 'the notes'),
+      await hashOfNotes(disk, ports),
+      hashes.notes,
+    )
+    expectSame(
+      message('backup.part-history', 'the history'),
+      await hashOfHistories(disk),
+      hashes.history,
+    )
+    expectSame(
+      message('backup.part-edits', 'the unsynced edits'),
+      textsOf(await pendingIn(disk)),
+      textsOf(pending),
+    )
   })
 }
 
@@ -153,7 +170,12 @@ async function hashOfNotes(
   ports: Pick<RestorePorts, 'clock' | 'random'>,
 ): Promise<string> {
   const opened = await openJournal(disk, ports)
-  if (!opened.ok) throw new BackupError(`The restored log can’t be opened: ${opened.error.message}`)
+  if (!opened.ok)
+    throw new BackupError(
+      message('backup.trial-log', 'The restored log can’t be opened: {cause}', {
+        cause: opened.error.message,
+      }),
+    )
   const hash = new SetHash()
   const reader = await opened.value.journal.openSnapshot()
   try {
@@ -177,7 +199,12 @@ async function hashOfHistories(disk: Disk): Promise<string> {
 
 async function pendingIn(disk: Disk): Promise<readonly PendingNote[]> {
   const opened = await openOutbox(disk, { dir: 'outbox' })
-  if (!opened.ok) throw new BackupError(`The restored ${opened.error.file} can’t be opened.`)
+  if (!opened.ok)
+    throw new BackupError(
+      message('backup.trial-file', 'The restored {file} can’t be opened.', {
+        file: opened.error.file,
+      }),
+    )
   await opened.value.outbox.close()
   return opened.value.pending
 }
@@ -186,9 +213,13 @@ function textsOf(pending: readonly PendingNote[]): ReadonlyMap<string, unknown> 
   return new Map(pending.map((each) => [each.noteId, [each.commands.length, textOf(each)]]))
 }
 
-function expectSame(what: string, restored: unknown, held: unknown): void {
+function expectSame(what: Message, restored: unknown, held: unknown): void {
   if (!isDeepStrictEqual(restored, held))
-    throw new BackupError(`A trial restore gave a different result for ${what}.`)
+    throw new BackupError(
+      message('backup.trial-differs', 'A trial restore gave a different result for {what}.', {
+        what,
+      }),
+    )
 }
 
 /** Nothing in a scratch directory has to survive a crash, and its work may end at any write. */

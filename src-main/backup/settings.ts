@@ -1,5 +1,6 @@
 /** `backups.json` in the data directory: the schedule, and what this device remembers of its backups. */
 import { z } from 'zod'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
@@ -22,6 +23,12 @@ const schema = z.object({
 
 export type BackupSettings = z.infer<typeof schema>
 
+export const unreadableSettings = message(
+  'backup.settings',
+  '{file} can’t be read. Choose the backup folder again.',
+  { file },
+)
+
 export const noSettings: BackupSettings = {
   version,
   schedule: null,
@@ -38,7 +45,7 @@ export async function readBackupSettings(disk: Disk): Promise<BackupSettings> {
     const bytes = await readSmallFile(disk, file)
     return bytes === null ? noSettings : schema.parse(JSON.parse(Buffer.from(bytes).toString()))
   } catch {
-    return { ...noSettings, error: `${file} can’t be read. Choose the backup folder again.` }
+    return { ...noSettings, error: unreadableSettings.text }
   }
 }
 

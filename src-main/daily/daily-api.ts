@@ -2,6 +2,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import { localTimeOf } from '../../src-shared/daily/local-time.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import type { TaskPage, TasksRequest } from '../../src-shared/ipc/daily-calls.ts'
 import { notesWithOpenTasks } from '../links/link-queries.ts'
@@ -83,4 +84,6 @@ export class DailyApi {
   }
 }
 
-const taskGone = notNow('This task was changed or removed meanwhile, so it was left as it is.')
+const taskGone = notNow(
+  message('task.changed', 'This task was changed or removed, so it wasn’t updated.'),
+)

@@ -69,7 +69,7 @@ export async function readSettings(
   }
   const parsed = shape.safeParse(data)
   if (!parsed.success) {
-    const message = parsed.error.issues[0]?.message ?? 'it does not have the right shape'
+    const message = parsed.error.issues[0]?.message ?? 'its contents are invalid'
     return fail({ kind: 'unreadable', file: settingsFile, message })
   }
   const { version: _, ...settings } = parsed.data

@@ -52,7 +52,7 @@ async function firstReleaseFindings(disk: Disk): Promise<JournalFinding[]> {
   const identity = await readFirstIdentity(disk)
   if (!identity.ok) {
     const { file, message } = identity.error
-    return [damaged(file, `Who this device is cannot be read: ${message}.`, restoreAdvice)]
+    return [damaged(file, `The device’s identity cannot be read: ${message}.`, restoreAdvice)]
   }
   const { pending, isDamaged } = await readOldOutbox(disk, () => null)
   const edits = pending.reduce((sum, { commands }) => sum + commands.length, 0)
@@ -97,8 +97,8 @@ async function identityFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readIdentity(disk, fileVault)
   if (!read.ok) {
     const { kind, file, message } = read.error
-    if (kind === 'locked') return [note(file, `Its key was not looked at: ${message}.`)]
-    const words = `Who this device is cannot be read: ${message}.`
+    if (kind === 'locked') return [note(file, `Its key was not checked: ${message}.`)]
+    const words = `The device’s identity cannot be read: ${message}.`
     return [damaged(file, words, kind === 'newer' ? updateAdvice : restoreAdvice)]
   }
   if (read.value === null && present.has('wal')) {
@@ -129,7 +129,7 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
       if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]
-      const advice = 'Start Quire: it shows what can be read and sets the file aside, whole.'
+      const advice = 'Start Quire: it recovers the readable edits and keeps a copy of the file.'
       return [{ ...damaged(file, message, advice), offset }]
     }),
     ...litter.map((file) => repairable(file, interrupted)),
@@ -138,11 +138,11 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
 }
 
 const missingAdvice =
-  'Put back what was removed from outbox/, or a backup of the whole directory, before Quire is started.'
+  'Restore the missing files in outbox/, or a backup of the whole directory, before you start Quire.'
 
 function waiting(edits: number, notes: number): string {
   const what = `${edits} ${edits === 1 ? 'edit' : 'edits'} in ${notes} ${notes === 1 ? 'note' : 'notes'}`
-  return `Kept on this device until the others have it: ${what}.`
+  return `Not synced yet: ${what}.`
 }
 
 /** Damage to note files is repairable, because they can be rebuilt from the log and its snapshots. */
@@ -154,7 +154,7 @@ async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
   ]
 }
 
-const rebuilt = 'The next start sets it aside and makes it anew from the log and its snapshot.'
+const rebuilt = 'The next start keeps a copy and rebuilds it from the log and its snapshot.'
 const interrupted = 'It belongs to a step that was interrupted. The next start removes it.'
 
 /** A crash leaves a valid prefix. The rest is repairable: the log or another device supplies those versions again. */
@@ -177,14 +177,14 @@ async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
 }
 
 const versionsBehind =
-  'What is behind this byte does not read back. The notes themselves do not need it; the versions that it told of come back from the log or from another device.'
+  'The file is unreadable from this offset on. The notes are not affected; the versions are restored from the log or from another device.'
 
 async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readSettings(disk)
   if (read.ok) return []
   const { error } = read
   if (error.kind === 'newer') return [newer(error.file, error.version)]
-  const advice = 'Mend it, or remove it: then the name of this device has to be given again.'
+  const advice = 'Fix or delete the file. If you delete it, name this device again.'
   return [damaged(error.file, `It cannot be read: ${error.message}.`, advice)]
 }
 
@@ -203,7 +203,7 @@ async function topFindings(disk: Disk): Promise<JournalFinding[]> {
     ...strange.flatMap(strangerFinding),
     ...((await hasFiles(disk, joiningDir, names)) ? [await joiningFinding(disk)] : []),
     ...(names.includes('old/')
-      ? [note('old', 'Earlier memberships of this device lie here. They are not checked.')]
+      ? [note('old', 'This is data from earlier groups of this device. It is not checked.')]
       : []),
   ]
 }
@@ -211,8 +211,14 @@ async function topFindings(disk: Disk): Promise<JournalFinding[]> {
 async function joiningFinding(disk: Disk): Promise<JournalFinding> {
   const isInvited = (await readSmallFile(disk, invitationFile)) !== null
   return isInvited
-    ? note(joiningDir, 'This device is being added to a group. The next start goes on with that.')
-    : repairable(joiningDir, 'A joining came to nothing. The next start removes it.')
+    ? note(
+        joiningDir,
+        'This device is being added to a group. Joining continues at the next start.',
+      )
+    : repairable(
+        joiningDir,
+        'It is left over from a failed attempt to join a group. The next start removes it.',
+      )
 }
 
 async function intentFindings(disk: Disk): Promise<JournalFinding[]> {
@@ -221,7 +227,7 @@ async function intentFindings(disk: Disk): Promise<JournalFinding[]> {
 }
 
 const changingGroups =
-  'This device was stopped while one membership took the place of another. Start Quire: it finishes that. Then run doctor again.'
+  'Quire stopped while this device was switching groups. Start Quire to finish switching, then run doctor again.'
 
 async function hasFiles(disk: Disk, dir: string, names: readonly string[]): Promise<boolean> {
   if (!names.includes(`${dir}/`)) return false
@@ -235,7 +241,7 @@ async function hasFiles(disk: Disk, dir: string, names: readonly string[]): Prom
 function strangerFinding(name: string): JournalFinding[] {
   if (name === 'api.json')
     return [note(name, 'It was left by a process that did not stop cleanly.')]
-  return [note(name, 'Quire does not know this.')]
+  return [note(name, 'Quire does not use this file.')]
 }
 
 const nowhere = { offset: null, entryIndex: null } as const

@@ -66,7 +66,7 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
   }
   const intent = JSON.parse(new TextDecoder().decode(bytes)) as Intent
   if (intent.version > intentVersion) {
-    const words = `format ${intent.version} is of a newer version of Quire; update Quire on this device`
+    const words = `format ${intent.version} is from a newer version of Quire; update Quire on this device`
     throw new DiskFailed('broken', intentFile, words)
   }
   await exchange(disk, intent).catch((cause: unknown) => {

@@ -4,12 +4,15 @@ import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import type { Translatable } from '../../src-shared/i18n/fields.ts'
+import { type Text, userError } from '../../src-shared/i18n/fields.ts'
 import type { Message } from '../../src-shared/i18n/message.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
 import { Hours, hourMs } from '../cluster/uptime.ts'
 import type { Disk } from '../disk/disk.ts'
 import { openJournal } from '../journal/open.ts'
+import { advices } from '../journal/refused.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
 import { type ConfState, type Entry, nobody, type SnapshotMetadata } from '../raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
@@ -87,11 +90,11 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
   const segmentBytesMax = options.limits?.segmentBytes
   const opened = await openJournal(disk, { clock, random, onNotice, restore, segmentBytesMax })
   if (!opened.ok) {
-    const { kind, file, message, advice } = opened.error
+    const { kind, file, message } = opened.error
     const mayBeRead = kind === 'behind-its-mark' && (await readForLooking(disk, machine))
     if (mayBeRead) return openFiles(options, { ...nothingLogged, notices: [`${file}: ${message}`] })
     const as = kind === 'newer-format' ? 'newer' : kind === 'disk' ? 'disk' : 'damaged'
-    return fail({ kind: as, message: `${file}: ${message} ${advice}` })
+    return fail(userError(as, logError(file, message, advices[kind])))
   }
   const { journal, recovered } = opened.value
   if (recovered.snapshot !== null) {
@@ -197,7 +200,7 @@ function finish(restoring: Restoring, snapshot: SnapshotMetadata): Outcome<null,
   } catch (error) {
     if (!(error instanceof SnapshotUnreadable)) throw error
     const kind = error.refused.kind === 'newer' ? 'newer' : 'damaged'
-    return fail({ kind, message: `snap: ${error.message}.` })
+    return fail(userError(kind, fileError('snap', error.message)))
   }
 }
 
@@ -215,12 +218,26 @@ type FileRefused =
 
 function refusedFile(folder: string, refused: FileRefused): RecoverRefused {
   if (refused.kind === 'newer') return newerFile(refused.file)
-  return { kind: 'disk', message: `${folder}: ${refused.file}: ${refused.message}.` }
+  return userError('disk', fileError(`${folder}: ${refused.file}`, refused.message))
+}
+
+function logError(file: string, cause: string, advice: Text): Message {
+  return message('start.log', 'Couldn’t open {file}: {cause} {advice}', { file, cause, advice })
+}
+
+function fileError(file: string, cause: string): Message {
+  return message('start.file', 'Couldn’t open {file}: {cause}.', { file, cause })
 }
 
 function newerFile(file: string): RecoverRefused {
-  const message = `${file}: written by a newer version of Quire. Update Quire on this device.`
-  return { kind: 'newer', message }
+  return userError(
+    'newer',
+    message(
+      'start.newer',
+      '{file} was written by a newer version of Quire. Update Quire on this device.',
+      { file },
+    ),
+  )
 }
 
 function describeNotice(notice: OutboxOpened['notices'][number]): string {

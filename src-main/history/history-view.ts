@@ -1,6 +1,8 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { HistoryPage, KeptPast, PastText, Review } from '../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../src-shared/notes/editing/wishes.ts'
 import {
@@ -45,7 +47,7 @@ export class PastView {
 
   async versions(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, Refused>> {
     const before = ask.cursor === null ? Number.POSITIVE_INFINITY : Number(ask.cursor)
-    if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: not one of ours' })
+    if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
     const past = await this.#whole(id)
     if (past === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
@@ -126,7 +128,13 @@ function keptOf({ note, known }: NotePast): KeptPast {
 }
 
 function noSuchVersion(rev: number, newest: number): Refused {
-  return { kind: 'not-found', message: `There is no revision ${rev}; the newest is ${newest}.` }
+  return userError(
+    'not-found',
+    message('history.no-revision', 'There is no revision {rev}; the newest is {newest}.', {
+      rev,
+      newest,
+    }),
+  )
 }
 
 /** The history of a note whose creation is still pending. */
@@ -137,16 +145,18 @@ const none: HistoryPage = {
   kept: { from: 1, at: null, policy: 'everything' },
 }
 
-const forgotten: Refused = {
-  kind: 'not-found',
-  message: 'This version was forgotten, on every device.',
-}
-const reviewFirst: Refused = {
-  kind: 'not-now',
-  message:
-    'Something was edited on two devices, and older versions are needed to review that. Review it first; nothing was forgotten.',
-}
-const notHere: Refused = {
-  kind: 'not-now',
-  message: 'This version is on another device only, which is asleep or out of reach now.',
-}
+const forgotten: Refused = userError(
+  'not-found',
+  message('history.deleted', 'This version was deleted from all devices.'),
+)
+const reviewFirst: Refused = userError(
+  'not-now',
+  message(
+    'history.conflict-first',
+    'A conflict in this note needs these versions. Review the conflict first.',
+  ),
+)
+const notHere: Refused = userError(
+  'not-now',
+  message('history.offline', 'This version is only on another device, which is offline.'),
+)

@@ -1,6 +1,8 @@
 /** Reviews of merges: both sides' text and the current text at each conflict, and the edit that a choice results in. */
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { PlaceChoice, Review, ReviewPlace } from '../../src-shared/ipc/contract.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import type { Span } from '../../src-shared/notes/editing/merging/merged-text.ts'
@@ -178,8 +180,10 @@ function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | 
   return typeof as === 'object' ? as.text : now
 }
 
-const notKnown: Refused = {
-  kind: 'not-now',
-  message:
-    'What both sides wrote cannot be shown side by side here. Both are in the text: edit it, and then say that you are done.',
-}
+const notKnown: Refused = userError(
+  'not-now',
+  message(
+    'conflict.not-comparable',
+    'The two edits can’t be shown side by side. Both are in the note: edit it, then mark the conflict as resolved.',
+  ),
+)

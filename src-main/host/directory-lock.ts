@@ -99,7 +99,7 @@ async function renewFiles(path: string): Promise<void> {
 function endAtOnce(pid: number | null): never {
   const other = pid === null ? 'another process' : `process ${pid}`
   process.stderr.write(
-    `Quire was stopped for a while, and ${other} has taken its notes over. This one ends.\n`,
+    `Quire was suspended, and ${other} is now using its data directory. Exiting.\n`,
   )
   process.exit(1)
 }

@@ -176,24 +176,27 @@ const keySchema = z.object({
 
 function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityRefused> {
   const value = readJson(bytes)
-  if (!isFields(value)) return refuse('damaged', 'it is no identity')
+  if (!isFields(value)) return refuse('damaged', 'it is not an identity file')
   if (value.format !== known.format) {
     return value.format === first.format
       ? refuse('older', 'an earlier release wrote it, and it is not converted yet')
-      : refuse('damaged', 'it is no identity')
+      : refuse('damaged', 'it is not an identity file')
   }
   if (isCount(value.version) && value.version > known.version) {
-    return refuse('newer', `it has version ${value.version}, this app knows ${known.version}`)
+    return refuse(
+      'newer',
+      `it has version ${value.version}, but this version of Quire reads ${known.version}`,
+    )
   }
   const inner = value.identity
   if (value.version !== known.version || !isFields(inner)) {
-    return refuse('damaged', 'it is no identity')
+    return refuse('damaged', 'it is not an identity file')
   }
   if (crc32(writeJson(inner)) !== value.crc32) {
     return refuse('damaged', 'it does not match its checksum')
   }
   const fields = fieldsSchema.safeParse(inner)
-  if (!fields.success) return refuse('damaged', 'it does not say who this device is')
+  if (!fields.success) return refuse('damaged', 'it has no valid device id')
   return ok({ ...fields.data, key: inner.key })
 }
 
@@ -204,8 +207,8 @@ async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, I
   const { vault: name, sealed } = parsed.data
   const vault = name === fileVault.name ? fileVault : given
   const secret = await vault.open(new Uint8Array(Buffer.from(sealed, 'base64')), name)
-  if (secret === null) return refuse('locked', `“${name}” does not give its key out`)
-  return isSecret(secret) ? ok(credentialOf(secret)) : refuse('damaged', 'its key is none')
+  if (secret === null) return refuse('locked', `“${name}” did not release the key`)
+  return isSecret(secret) ? ok(credentialOf(secret)) : refuse('damaged', 'its key is invalid')
 }
 
 function refuse(

@@ -1,3 +1,4 @@
+import { TextError } from '../../src-shared/i18n/fields.ts'
 import type { Scratch } from './containers/scratch.ts'
 import type { ImportWarning, RefusedFile } from './refusal.ts'
 
@@ -83,6 +84,6 @@ export interface Importer {
 }
 
 /** A file cannot be read. The message is a sentence for the report. */
-export class Unreadable extends Error {
+export class Unreadable extends TextError {
   override readonly name = 'Unreadable'
 }

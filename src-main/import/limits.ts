@@ -1,8 +1,13 @@
 import { fileBytesMax } from '../../src-shared/files/file.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 
 /** Limit for one uploaded export. */
 export const uploadBytesMax = fileBytesMax
-export const uploadTooLarge = `The file is larger than ${uploadBytesMax / 2 ** 30} GiB.`
+export const uploadTooLarge = message(
+  'import.upload-too-large',
+  'The file is larger than {max} GiB.',
+  { max: uploadBytesMax / 2 ** 30 },
+)
 /** Files and folders of every kind, in an archive and the archives inside it. */
 export const archiveEntriesMax = 100_000
 /** Limit for all Markdown files of an archive together, unpacked. For a single file see `mergedBodyBytesMax`. */

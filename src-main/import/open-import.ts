@@ -1,5 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { causeOf, sentences, type Translatable, userError } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
 import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.ts'
 import { exportName, nameOf } from '../../src-shared/notes/file-path.ts'
 import { isArchiveName } from './archive-names.ts'
@@ -32,7 +34,7 @@ export interface OpenedImport {
 }
 
 /** Nothing was imported. */
-export interface NotOpened {
+export interface NotOpened extends Translatable<'message'> {
   readonly kind: ImportRefused['kind']
   /** One or two sentences for the user. */
   readonly message: string
@@ -46,7 +48,7 @@ export async function spool(
   const start = scratch.size
   for await (const chunk of chunks) {
     if (scratch.size - start + chunk.length > uploadBytesMax)
-      return fail({ kind: 'too-large', message: uploadTooLarge })
+      return fail(userError('too-large', uploadTooLarge))
     await scratch.append(chunk)
   }
   return ok(scratch.since(start))
@@ -89,12 +91,12 @@ export async function openImport(
   if (options.codePage !== null && !isCodePage(options.codePage))
     return fail({
       kind: 'malformed',
-      message: 'codePage: not a code page that Quire knows, such as cp850 or gbk',
+      message: 'codePage: expected a supported code page, such as cp850 or gbk',
     })
   try {
     return ok(await open(scratch, upload, options))
   } catch (cause) {
-    if (cause instanceof ImportRefused) return fail({ kind: cause.kind, message: cause.message })
+    if (cause instanceof ImportRefused) return fail(userError(cause.kind, causeOf(cause)))
     throw cause
   }
 }
@@ -148,15 +150,24 @@ async function open(
   }
 }
 
-const unknownFormat =
-  'This is not a zip, and no other export that Quire can read: Markdown, HTML, or a file from Evernote, Joplin, Notion, Google Keep, Bear, Simplenote, Standard Notes, Logseq or Roam.'
+const unknownFormat = message(
+  'import.unknown-format',
+  'Quire can’t import this kind of file. Choose a zip, Markdown or HTML file, or an export from Evernote, Joplin, Notion, Google Keep, Bear, Simplenote, Standard Notes, Logseq or Roam.',
+)
 
-function aboutCodePage({ used, isSure, choices }: CodePageGuess): string {
+function aboutCodePage({ used, isSure, choices }: CodePageGuess): Message {
   const { label, sample } = choices.find(({ name }) => name === used) ?? { label: used, sample: '' }
-  const read = `The names in this zip are not Unicode. They were read in the code page ${used} (${label}), as in “${sample}”.`
+  const read = message(
+    'import.code-page',
+    'The file names in this zip are not Unicode. They were read as {used} ({label}), for example “{sample}”.',
+    { used, label, sample },
+  )
   return isSure
     ? read
-    : `${read} That is a guess: if the names look wrong, choose another code page.`
+    : sentences(
+        read,
+        message('import.code-page-guess', 'If they look wrong, choose another code page.'),
+      )
 }
 
 /** Converting never waits, so the device's other work gets a turn after this long, in ms. */

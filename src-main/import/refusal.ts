@@ -1,29 +1,32 @@
+import { type Text, type Translatable, textField } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
+
 /** Something was imported, but not quite as it was. */
-export interface ImportWarning {
+export interface ImportWarning extends Translatable<'reason'> {
   readonly kind: 'warning'
   readonly path: string
   readonly reason: string
 }
 
 /** One sentence for the user, without the path. */
-export type Reason = string
+export type Reason = Text
 
 /** `path` is the original path, truncated for display. */
-export interface RefusedFile {
+export interface RefusedFile extends Translatable<'reason'> {
   readonly kind: 'refused'
   readonly path: string
-  readonly reason: Reason
+  readonly reason: string
 }
 
 /** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */
 export const shownPathLengthMax = 256
 
 export function refusal(path: string, reason: Reason): RefusedFile {
-  return { kind: 'refused', path: shownPath(path), reason }
+  return { kind: 'refused', path: shownPath(path), ...textField('reason', reason) }
 }
 
 export function warning(path: string, reason: Reason): ImportWarning {
-  return { kind: 'warning', path: shownPath(path), reason }
+  return { kind: 'warning', path: shownPath(path), ...textField('reason', reason) }
 }
 
 export function shownPath(path: string): string {
@@ -35,8 +38,11 @@ export function shownPath(path: string): string {
 export const listedNamesMax = 20
 
 /** `“a”, “b” and 3 more`. */
-export function listed(names: readonly string[]): string {
+export function listed(names: readonly string[]): Text {
   const shown = names.slice(0, listedNamesMax).map((name) => `“${shownPath(name)}”`)
   const rest = names.length - shown.length
-  return shown.join(', ') + (rest > 0 ? ` and ${rest.toLocaleString('en')} more` : '')
+  const first = shown.join(', ')
+  return rest > 0
+    ? message('text.and-more', '{first} and {rest, number} more', { first, rest })
+    : first
 }

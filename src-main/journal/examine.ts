@@ -81,7 +81,7 @@ async function otherDamage(disk: Disk, first: JournalRefused): Promise<JournalFi
     } catch (cause) {
       if (cause instanceof SnapshotDamaged) {
         const { offset, message, kind } = cause
-        found.push(damagedBy(refused(kind, { file, offset }, `It does not read back: ${message}.`)))
+        found.push(damagedBy(refused(kind, { file, offset }, `It is damaged: ${message}.`)))
       } else if (cause instanceof DiskFailed) {
         found.push(damagedBy(refused('disk', { file }, `It cannot be read: ${cause.message}.`)))
       } else throw cause

@@ -192,7 +192,7 @@ export class DiskJournal implements Journal {
       return { chain: await shelf.write(metadata, state, shelf.newest), isAlone: false }
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause
-      const message = `It does not read back (${cause.message}); a new whole snapshot replaces it.`
+      const message = `It is damaged (${cause.message}); a new whole snapshot replaces it.`
       notify({ kind: 'snapshot-set-aside', file: cause.file, message })
       return { chain: await shelf.write(metadata, state, []), isAlone: true }
     }

@@ -46,7 +46,7 @@ export function noticesOfShelf(
   const isFallback = chains[0]?.[0]?.pointer.index !== shelf[0]?.index
   const kind = isFallback ? 'snapshot-fallback' : 'snapshot-set-aside'
   const unreadable = spoiled.map(({ file, message }): JournalNotice => {
-    return { kind, file, message: `It does not read back: ${message}.` }
+    return { kind, file, message: `It is damaged: ${message}.` }
   })
   return [...unreadable, ...orphans.map(cleanedNotice)]
 }

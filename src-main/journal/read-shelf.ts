@@ -90,6 +90,6 @@ function refusedSnapshot(flaw: ChainFlaw): JournalRefused {
   const words =
     flaw.kind === 'newer-format'
       ? 'It has a format that this version does not know.'
-      : `The snapshot does not read back: ${flaw.message}. The log alone does not reach back far enough to do without it.`
+      : `The snapshot is damaged: ${flaw.message}. The log alone does not reach back far enough to do without it.`
   return refused(flaw.kind, { file: flaw.file, offset: flaw.offset }, words)
 }

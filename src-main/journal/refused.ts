@@ -1,3 +1,6 @@
+import { sentences } from '../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../src-shared/i18n/message.ts'
+
 /**
  * Why a directory is not opened. The journal never guesses: unless damage is a proven torn tail,
  * it reports the damage and changes nothing.
@@ -36,15 +39,28 @@ export interface JournalNotice {
   readonly message: string
 }
 
-const alone =
-  'restore the directory from a backup; or let doctor write the notes that can be read to a zip (--export FILE), start Quire on an empty directory, and import the zip.'
+const alone = message(
+  'log.advice-alone',
+  'If this is your only device, restore a backup, or export the readable notes with “quire doctor --export FILE” and import them into an empty data directory.',
+)
 
-const advices: Readonly<Record<JournalRefused['kind'], string>> = {
-  damaged: `Do not delete anything. If other devices of the group are alive, remove this device there and add it again: it gets everything back. A device that is alone: ${alone}`,
-  'behind-its-mark': `A part of the log is missing: the directory is older than what this device once promised, or its end was lost. In a group the device comes back under a new id and gets everything from the others. A device that is alone: ${alone}`,
-  'newer-format':
-    'Update Quire on this device to the version that wrote this directory, or a later one.',
-  disk: 'Check the disk and its permissions, then start again: everything is read and checked anew.',
+export const advices: Readonly<Record<JournalRefused['kind'], Message>> = {
+  damaged: sentences(
+    message(
+      'log.advice-damaged',
+      'Do not delete anything. If you have other devices, remove this device there and add it again to get all your notes back.',
+    ),
+    alone,
+  ),
+  'behind-its-mark': sentences(
+    message(
+      'log.advice-behind',
+      'Part of the log is missing, as after restoring an older copy. In a group, add the device again under a new id to get all your notes back.',
+    ),
+    alone,
+  ),
+  'newer-format': message('log.advice-newer', 'Update Quire on this device.'),
+  disk: message('log.advice-disk', 'Check the disk and its permissions, then start Quire again.'),
 }
 
 export interface RefusedPlace {
@@ -59,5 +75,5 @@ export function refused(
   message: string,
 ): JournalRefused {
   const { file, offset = null, entryIndex = null } = place
-  return { kind, file, offset, entryIndex, message, advice: advices[kind] }
+  return { kind, file, offset, entryIndex, message, advice: advices[kind].text }
 }

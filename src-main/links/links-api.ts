@@ -1,5 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { Calls } from '../../src-shared/ipc/calls.ts'
 import { inlineTagsUndo, type Renamed } from '../../src-shared/ipc/links.ts'
 import { paragraphsOf } from '../../src-shared/links/anchors.ts'
@@ -147,4 +148,6 @@ export class LinksApi {
   }
 }
 
-const wordsGone = notNow('The note has changed, and these words are no longer there.')
+const wordsGone = notNow(
+  message('link.text-gone', 'The note has changed, and this text is no longer in it.'),
+)

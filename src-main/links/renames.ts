@@ -5,6 +5,8 @@
 
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { inverted, repairEdits } from '../../src-shared/links/link-repair.ts'
 import { isSamePath, type NotePath, namesOf } from '../../src-shared/links/note-names.ts'
@@ -119,7 +121,10 @@ export class Renames {
   undo(token: string): Promise<Result> {
     const undo = this.#undos.get(token)
     this.#undos.delete(token)
-    return undo?.() ?? Promise.resolve(fail(notNow('This can no longer be undone.')))
+    return (
+      undo?.() ??
+      Promise.resolve(fail(notNow(message('undo.expired', 'This can no longer be undone.'))))
+    )
   }
 
   /** Returns the token that `undo` takes. */
@@ -284,6 +289,13 @@ function withoutNotebook(change: NameChange): NameChange {
 }
 
 function nameTaken({ folder, name }: NotePath): Refused {
-  const where = folder === '' ? '' : ` in “${folder}”`
-  return { kind: 'name-taken', message: `There is already a note named “${name}”${where}.` }
+  return userError(
+    'name-taken',
+    folder === ''
+      ? message('note.name-taken', 'There is already a note named “{name}”.', { name })
+      : message('note.name-taken-in', 'There is already a note named “{name}” in “{folder}”.', {
+          name,
+          folder,
+        }),
+  )
 }

@@ -1,6 +1,8 @@
 /** Rewrites the `#tags` in texts when a tag is renamed. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import {
   isInlineTag,
   planTagRename,
@@ -37,8 +39,16 @@ export class TagRenames {
       .filter(({ trashed, text }) => !trashed && text?.tags.some((tag) => isUnderTag(tag, from)))
       .map(({ names }) => names.id)
     if (ids.length === 0 || isInlineTag(to)) return ok(ids)
-    const message = `“${from}” also stands in the text of notes, where “#${to}” would be no tag. Use letters, digits, “_”, “-” and “/”.`
-    return fail({ kind: 'does-not-fit', message })
+    return fail(
+      userError(
+        'does-not-fit',
+        message(
+          'tag.not-inline',
+          '“{from}” is also used in the text of notes, where “#{to}” wouldn’t be a tag. Use letters, digits, “_”, “-” and “/”.',
+          { from, to },
+        ),
+      ),
+    )
   }
 
   rewrite(ids: readonly NoteId[], { from, to }: TagChange): Promise<Outcome<null, Refused>> {

@@ -3,6 +3,8 @@ import { createHash } from 'node:crypto'
 import { createReadStream, lstatSync, renameSync, type Stats, unlinkSync } from 'node:fs'
 import { lstat, mkdir, open, readdir, readFile, rm, rmdir, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix } from 'node:path'
+import { TextError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { isLeftOut, manifestName } from '../../src-shared/notes/file-names.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 import { sha256 } from './records.ts'
@@ -14,7 +16,7 @@ const ownerPrefix = 'device-'
 const temporaryName = /(?:~|\.(?:tmp|swp|swx|bak|part|crdownload))$|^(?:~\$|\.?#)|^4913$/i
 
 /** Its message is for the user. */
-export class MirrorError extends Error {
+export class MirrorError extends TextError {
   override readonly name = 'MirrorError'
 }
 
@@ -46,7 +48,11 @@ export class MirrorFolder {
     await mkdir(own, { recursive: true })
     if ((await readdir(own)).some((name) => name.startsWith(ownerPrefix) && name !== this.#mark)) {
       throw new MirrorError(
-        `Another device keeps its mirror in ${this.root}. Choose another folder, or delete ${ownDir} there.`,
+        message(
+          'mirror.other-device',
+          'Another device keeps its mirror in {folder}. Choose another folder, or delete {ownDir} there.',
+          { folder: this.root, ownDir },
+        ),
       )
     }
     await writeFile(join(own, '.gitignore'), '*\n')
@@ -58,7 +64,11 @@ export class MirrorFolder {
   async ensureAvailable(fileSystem: number): Promise<void> {
     if ((await lstat(join(this.root, ownDir, this.#mark)).catch(nullIfMissing)) !== null) return
     if ((await stat(this.root).catch(nullIfMissing))?.dev !== fileSystem) {
-      throw new MirrorError(`${this.root} isn’t available. Is its disk connected?`)
+      throw new MirrorError(
+        message('mirror.unavailable', '{folder} isn’t available. Is its disk connected?', {
+          folder: this.root,
+        }),
+      )
     }
     await this.claim()
   }
@@ -171,7 +181,10 @@ export class MirrorFolder {
     await this.#makeFolders(posix.dirname(dir))
     const found = await lstat(join(this.root, dir)).catch(nullIfMissing)
     if (found === null) await mkdir(join(this.root, dir))
-    else if (!found.isDirectory()) throw new MirrorError(`“${dir}” is not an ordinary folder.`)
+    else if (!found.isDirectory())
+      throw new MirrorError(
+        message('mirror.not-folder', '“{dir}” is not an ordinary folder.', { dir }),
+      )
   }
 
   #stagedFile(path: string, hash: string): string {

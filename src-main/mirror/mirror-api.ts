@@ -4,6 +4,8 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import { mirrorDir } from '../data-dir/layout.ts'
@@ -69,18 +71,25 @@ export class MirrorApi {
 
   /** Resumes the stored mirror, unless another folder is `wanted`. A folder that cannot be used does not stop the device. */
   async start(wanted: string | undefined): Promise<void> {
-    let error: string | null = null
+    let error: Text | null = null
     const resuming = this.#turn.then(() => this.#resume(wanted))
     this.#turn = resuming.catch(() => {
-      error = `${settingsFile} can’t be read. Choose the mirror folder again.`
+      error = message('mirror.settings', '{file} can’t be read. Choose the mirror folder again.', {
+        file: settingsFile,
+      })
     })
     await this.#turn
     if (wanted !== undefined) {
       const chosen = await this.choose(wanted)
-      error = chosen.ok ? null : chosen.error.message
+      error = chosen.ok ? null : causeOf(chosen.error)
     }
     if (error !== null)
-      this.#failed = { folder: wanted ?? '', isUpToDate: false, error, skipped: [] }
+      this.#failed = {
+        folder: wanted ?? '',
+        isUpToDate: false,
+        ...textField('error', error),
+        skipped: [],
+      }
   }
 
   /** Null turns the mirror off. The old folder keeps its files. */
@@ -89,7 +98,8 @@ export class MirrorApi {
     this.#turn = choosing.catch(() => undefined)
     return choosing.then(
       () => ok(this.status),
-      (error: unknown) => fail(notNow(messageOf(error, folder ?? 'The mirror'))),
+      (error: unknown) =>
+        fail(notNow(messageOf(error, folder ?? message('mirror.name', 'The mirror')))),
     )
   }
 
@@ -109,11 +119,15 @@ export class MirrorApi {
   async #choose(given: string | null): Promise<void> {
     const { disk, dataDir, install, changed } = this.#ports
     if (given !== null && !isAbsolute(given))
-      throw new MirrorError('Give the full path of the mirror folder.')
+      throw new MirrorError(
+        message('mirror.full-path', 'Enter the full path of the mirror folder.'),
+      )
     const folder = given === null ? null : resolve(given)
     if (folder !== null && folder === this.#mirror?.status.folder) return
     if (folder !== null && (isWithin(folder, dataDir) || isWithin(dataDir, folder))) {
-      throw new MirrorError('Choose a mirror folder that is apart from Quire’s data directory.')
+      throw new MirrorError(
+        message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data directory.'),
+      )
     }
     const settings =
       folder === null

@@ -1,6 +1,8 @@
 /** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { causeOf, type Text, textField } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../src-shared/ipc/backup-calls.ts'
 import type { Disk } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
@@ -34,7 +36,7 @@ export class Mirror {
   readonly #stopping = new AbortController()
   readonly #running: Promise<void>
   #open: { readonly session: Session; readonly incoming: Incoming } | null = null
-  #error: string | null = null
+  #error: Text | null = null
   #isBehind = true
   #hasNews = false
   #scanAt = 0
@@ -50,8 +52,8 @@ export class Mirror {
     return {
       folder: this.#ports.folder.root,
       isUpToDate: !this.#isBehind && this.#error === null,
-      error: this.#error,
-      skipped: skipped.map(([path, { reason }]) => ({ path, reason })),
+      ...textField('error', this.#error),
+      skipped: skipped.map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
     }
   }
 
@@ -161,9 +163,13 @@ export class Mirror {
   }
 }
 
-export function messageOf(error: unknown, folder: string): string {
-  if (error instanceof MirrorError) return error.message
-  const { code, message } = error as NodeJS.ErrnoException
-  if (code === 'ENOSPC' || code === 'EDQUOT') return `The disk of ${folder} is full.`
-  return `${folder} can’t be updated: ${message}.`
+export function messageOf(error: unknown, folder: Text): Text {
+  if (error instanceof MirrorError) return causeOf(error)
+  const { code } = error as NodeJS.ErrnoException
+  if (code === 'ENOSPC' || code === 'EDQUOT')
+    return message('mirror.disk-full', 'The disk that holds {folder} is full.', { folder })
+  return message('mirror.failed', '{folder} can’t be updated: {cause}.', {
+    folder,
+    cause: causeOf(error),
+  })
 }

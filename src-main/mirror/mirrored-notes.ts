@@ -4,6 +4,7 @@ import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { Offload } from '../../src-shared/base/offload.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
+import { causeOf } from '../../src-shared/i18n/fields.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { rebased } from '../../src-shared/notes/editing/rebase.ts'
 import { keptFields } from '../../src-shared/notes/fields.ts'
@@ -113,6 +114,6 @@ function planMerge(
 }
 
 function accepted<T>(outcome: Outcome<T, Refused>): T {
-  if (!outcome.ok) throw new MirrorError(outcome.error.message)
+  if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
   return outcome.value
 }

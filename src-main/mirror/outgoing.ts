@@ -1,5 +1,6 @@
 /** Brings the mirror's files up to date with the notes. */
 import type { NoteId } from '../../src-shared/base/ids.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { encodedMarkdown } from '../export/markdown-file.ts'
 import { MirrorError } from './folder.ts'
 import { type Entry, sha256 } from './records.ts'
@@ -81,7 +82,7 @@ async function replace(
     }
   }
   if (!isPlaced && (await folder.find(path)) === null)
-    throw new MirrorError('A folder or a link is in its place.')
+    throw new MirrorError(message('mirror.name-taken', 'A folder or a link already has this name.'))
   return isPlaced
 }
 

@@ -1,5 +1,7 @@
 /** One folder while it is available: what both directions of the mirror share. */
 import type { Clock } from '../../src-shared/base/clock.ts'
+import { causeOf, type Text } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { MirrorError, type MirrorFolder } from './folder.ts'
 import { Layout } from './layout.ts'
@@ -22,7 +24,7 @@ const fileErrors = new Set([
 ])
 
 export interface Skipped {
-  readonly reason: string
+  readonly reason: Text
   /** Whether a file with this stamp is not tried again yet. */
   waitsFor(stamp: string | null): boolean
 }
@@ -70,11 +72,14 @@ export class Session {
       this.skipped.delete(path)
       return result
     } catch (error) {
-      const { code = '', message } = error as NodeJS.ErrnoException
+      const { code = '' } = error as NodeJS.ErrnoException
       if (error instanceof DiskFailed || !(error instanceof MirrorError || fileErrors.has(code)))
         throw error
       const until = this.#clock.now() + skipMs
-      const reason = error instanceof MirrorError ? message : `The system refuses it (${code}).`
+      const reason =
+        error instanceof MirrorError
+          ? causeOf(error)
+          : message('mirror.no-access', 'The file can’t be accessed ({code}).', { code })
       this.skipped.set(path, {
         reason,
         waitsFor: (now) => now === stamp && this.#clock.now() < until,

@@ -130,7 +130,7 @@ function noticesOf(file: string, { state, offset, behind }: OutboxRead): OutboxN
   const asideAs = `${file}.${state}`
   const message =
     state === 'torn'
-      ? 'The last write before the device stopped did not arrive whole. It was never reported as saved. The file is kept.'
-      : 'A part of the edits that are only on this device is unreadable. What can be read is here; the file is kept.'
+      ? 'The last write before Quire stopped is incomplete. It was never reported as saved. The file is kept.'
+      : 'Some unsynced edits are unreadable. The others were recovered, and the file is kept.'
   return [{ kind: state, file, offset, asideAs, behind, message }]
 }

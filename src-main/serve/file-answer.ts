@@ -16,14 +16,14 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
   if (name === webName) {
     const address = searchParams.get('address') ?? ''
     if (!files.wanted.has(address))
-      return problemResponse('no-such-file', 'no window has asked for this picture')
+      return problemResponse('no-such-file', 'no window has requested this image')
     const picture = await files.fromWeb(address)
     if (!picture.ok) return refusal(picture.error)
     const { type, bytes } = picture.value
     return new Response(streamed(bytes), { headers: shownHeaders(type) })
   }
   const opened = await files.content(name)
-  if (opened === null) return problemResponse('no-such-file', 'its bytes are not on this device')
+  if (opened === null) return problemResponse('no-such-file', 'the file is not on this device yet')
   return fileAnswer(opened, headers, 'shown')
 }
 

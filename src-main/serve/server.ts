@@ -154,16 +154,15 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
   backupRoutes(app, options.device)
   eventRoutes(app, options.device)
   app.get(`${shownFilesPath}:key/:name`, async (c) => {
-    if (!keys.has(c.req.param('key')))
-      return problemResponse('no-such-call', 'no page has this key')
+    if (!keys.has(c.req.param('key'))) return problemResponse('no-such-call', 'unknown page key')
     connections.proven(c.env.incoming.socket)
     return shownFile(options.device.files, c.req.raw)
   })
   refuseOtherMethods(app)
-  app.all('/v1/*', () => problemResponse('no-such-call', 'see the list of calls'))
+  app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))
   const { assets } = options
   if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
-  app.all('*', () => problemResponse('wrong-method', 'pages are only read'))
+  app.all('*', () => problemResponse('wrong-method', 'pages are read-only'))
   app.onError((error) => {
     options.log.error(`serve: a request broke: ${error.stack ?? error.message}`)
     return problemResponse('broken', 'Something went wrong. Your saved notes are safe.')
@@ -181,7 +180,7 @@ function refuseOtherMethods(app: Api): void {
   for (const [path, known] of methods) {
     const allow = [...known].sort().join(', ')
     app.all(path, () => {
-      const response = problemResponse('wrong-method', `this call takes ${allow}`)
+      const response = problemResponse('wrong-method', `allowed methods: ${allow}`)
       response.headers.set('allow', allow)
       return response
     })

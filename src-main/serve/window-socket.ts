@@ -1,6 +1,8 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
+import { type UserError, userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
 import { type CallName, isCallName } from '../../src-shared/ipc/calls.ts'
 import { type EventName, eventNames } from '../../src-shared/ipc/contract.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
@@ -117,9 +119,15 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   page.on('message', (data: RawData, isBinary: boolean) => {
     options.beforeAnswer()
     const frame = isBinary ? null : parseFrame(data.toString())
-    if (frame === null) return page.close(1003, 'not an ask')
+    if (frame === null) return page.close(1003, 'invalid request')
     if (underWay >= windowAsksMax) {
-      return send({ id: frame.id, problem: { kind: 'not-now', message: 'Too many asks at once.' } })
+      return send({
+        id: frame.id,
+        problem: userError(
+          'not-now',
+          message('socket.busy', 'Too many requests at once. Try again.'),
+        ),
+      })
     }
     underWay++
     handlers[frame.call](frame.ask, window)
@@ -163,8 +171,11 @@ function parseFrame(text: string): Frame | null {
   return isCallName(call) ? { id, call, ask } : null
 }
 
-function problemOf(error: unknown, log: Log): { kind: string; message: string } {
+function problemOf(error: unknown, log: Log): UserError {
   if (error instanceof MalformedAsk) return { kind: 'malformed', message: error.message }
   log.error(`serve: a call broke: ${error instanceof Error ? error.stack : String(error)}`)
-  return { kind: 'broken', message: 'Something went wrong. Your saved notes are safe.' }
+  return userError(
+    'broken',
+    message('device.internal', 'Something went wrong. Your saved notes are safe.'),
+  )
 }

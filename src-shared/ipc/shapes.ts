@@ -99,7 +99,7 @@ export const placesShape = z
 /** The first validation error, as one line with its path: `steps.0.author: …`. */
 export function describeIssues(error: z.ZodError): string {
   const first = error.issues[0]
-  if (first === undefined) return 'it does not have the right shape'
+  if (first === undefined) return 'the request is invalid'
   const place = first.path.map(String).join('.')
   return place === '' ? first.message : `${place}: ${first.message}`
 }

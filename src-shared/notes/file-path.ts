@@ -1,35 +1,47 @@
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
+import { type Message, message } from '../i18n/message.ts'
 import { mergedBodyMaxInWords, pathLengthMax } from './replicated/limits.ts'
 
 /** File systems' limit for one path segment, in UTF-8 bytes. For the whole path see `pathLengthMax`. */
 export const nameBytesMax = 255
 
-export const tooLong = `It is longer than ${mergedBodyMaxInWords}.`
+export const tooLong = message('import.too-long', 'It is larger than {max}.', {
+  max: mergedBodyMaxInWords,
+})
 
 /** Validates a path, and removes `./` and doubled slashes. */
-export function checkedName(path: string): Outcome<string, string> {
+export function checkedName(path: string): Outcome<string, Message> {
   const fault = pathFault(path)
   if (fault !== null) return fail(fault)
   const names = path.split('/').filter((name) => name !== '' && name !== '.')
   const fullName = names.at(-1)
-  if (fullName === undefined || path.endsWith('/')) return fail('It is a folder, not a file.')
-  if (names.includes('..')) return fail('Its path leads out of the folder (“..”).')
+  if (fullName === undefined || path.endsWith('/'))
+    return fail(message('path.folder', 'It is a folder, not a file.'))
+  if (names.includes('..'))
+    return fail(message('path.outside', 'Its path leads out of the folder (“..”).'))
   if (names.some((name) => utf8Length(name) > nameBytesMax)) {
-    return fail(`A name in its path is longer than ${nameBytesMax} bytes.`)
+    return fail(
+      message('path.name-too-long', 'A name in its path is longer than {max} bytes.', {
+        max: nameBytesMax,
+      }),
+    )
   }
   return ok(names.join('/'))
 }
 
-function pathFault(path: string): string | null {
-  if (path.length > pathLengthMax) return `Its path is longer than ${pathLengthMax} characters.`
-  if (path.startsWith('/')) return 'Its path is absolute.'
+function pathFault(path: string): Message | null {
+  if (path.length > pathLengthMax)
+    return message('path.too-long', 'Its path is longer than {max} characters.', {
+      max: pathLengthMax,
+    })
+  if (path.startsWith('/')) return message('path.absolute', 'Its path is absolute.')
   // `A: plan.md` is an ordinary name outside Windows.
-  if (/^[A-Za-z]:(?! )/.test(path)) return 'Its path begins with a drive letter.'
-  if (path.includes('\\'))
-    return 'Its path holds a backslash, which means another thing on every system.'
-  if (/\p{Cc}/u.test(path)) return 'Its path holds a control character.'
-  return isWellFormed(path) ? null : 'Its path is not valid Unicode.'
+  if (/^[A-Za-z]:(?! )/.test(path))
+    return message('path.drive', 'Its path begins with a drive letter.')
+  if (path.includes('\\')) return message('path.backslash', 'Its path contains a backslash.')
+  if (/\p{Cc}/u.test(path)) return message('path.control', 'Its path contains a control character.')
+  return isWellFormed(path) ? null : message('path.unicode', 'Its path is not valid Unicode.')
 }
 
 /** "" at the top level. */

@@ -48,9 +48,9 @@ test('what is no picture, is not there, or moves for ever is refused in words', 
     const answer = await webPicture(at + path, anywhere)
     return answer.ok ? null : answer.error.message
   }
-  expect(await why('/page')).toContain('no picture')
-  expect(await why('/gone')).toContain('answers 404')
-  expect(await why('/round')).toContain('answers 302')
+  expect(await why('/page')).toContain('isn’t an image')
+  expect(await why('/gone')).toContain('status 404')
+  expect(await why('/round')).toContain('status 302')
   expect(asked.filter((path) => path === '/round')).toHaveLength(6)
 })
 
@@ -114,7 +114,7 @@ test.each([
     then(response)
   })
   await expect(download(`${at}/late`, options)).rejects.toThrow()
-  await expect(download(`${at}/early`, options)).rejects.toThrow('could not be fetched')
+  await expect(download(`${at}/early`, options)).rejects.toThrow('Couldn’t download the image')
 })
 
 test('a server that never responds is given up at the deadline', async () => {

@@ -106,7 +106,7 @@ test('a new device that waits says its code, who adds it, and when it is in', as
   const added = await run(a.dir, 'add', '--address', address, '--code', code)
   expect(added.code).toBe(exitCodes.done)
   expect((await waiting).code).toBe(exitCodes.done)
-  expect(said.at(-1)).toBe('This device is in a group with A now.')
+  expect(said.at(-1)).toBe('This device is now in a group with A.')
 })
 
 test('waiting ends with the code: nobody typed it, and it was taken away', async () => {
@@ -133,7 +133,7 @@ test('recover works on a running device and on a stopped one; anything else need
   await house.settled([a.device, b.device])
   applied(await a.device.notes.create({ body: 'kept' }, wait))
   await until('B has it', async () => (await b.device.notes.all()).length === 1)
-  expect((await run(a.dir, 'recover')).text).toContain('can be removed instead')
+  expect((await run(a.dir, 'recover')).text).toContain('Remove a lost device instead')
   await b.stop()
   await until('nobody leads', async () => (await a.device.status()).cluster.leaderId === null)
   const asked = await run(a.dir, 'recover')

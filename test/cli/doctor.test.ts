@@ -137,7 +137,7 @@ test('doctor --repair makes no new log where one membership was about to take th
   writeFileSync(join(path, 'switch.json'), '{"version":1}')
   const before = contentOf(path)
   const { status, said } = await doctor('--data-dir', path, '--repair')
-  expect(said).toContain('Start Quire: it finishes that')
+  expect(said).toContain('Start Quire to finish switching')
   expect(status).toBe(1)
   expect(contentOf(path)).toEqual(before)
 })

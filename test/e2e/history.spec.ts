@@ -151,7 +151,7 @@ test('a version that is nowhere within reach says so, and the others can be look
 }) => {
   main.notes.add({ body: '# Saturday market' })
   givePast(main, shoppingPast, [])
-  const message = 'This version is on another device only, which is asleep or out of reach now.'
+  const message = 'This version is on another device only, which is offline.'
   main.answers['notes/version'] = async () => {
     return { ok: false as const, error: { kind: 'not-now', message } }
   }

@@ -45,7 +45,7 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
     '1 notebook',
     '1 attachment',
   ])
-  await expect(dialog).toContainText('A passage in it is encrypted')
+  await expect(dialog).toContainText('Part of it is encrypted')
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
   await press(page, 'Cancel')
   await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)

@@ -65,7 +65,10 @@ test.each([
   ['UTF-16, high end first', [0xfe, 0xff, 0, 0x61], 'UTF-16'],
 ])('%s is refused', (_, bytes, reason) => {
   const decoded = decodedMarkdown(Uint8Array.from(bytes))
-  expect(decoded).toEqual({ ok: false, error: expect.stringContaining(reason) })
+  expect(decoded).toEqual({
+    ok: false,
+    error: expect.objectContaining({ text: expect.stringContaining(reason) }),
+  })
 })
 
 test('a file may be as long as a note, and not a byte longer', () => {
@@ -74,7 +77,10 @@ test('a file may be as long as a note, and not a byte longer', () => {
   withMark.set([0xef, 0xbb, 0xbf])
   expect(decodedMarkdown(withMark).ok).toBe(true)
   const longer = decodedMarkdown(new Uint8Array(mergedBodyBytesMax + 1).fill(0x61))
-  expect(longer).toEqual({ ok: false, error: 'It is longer than 32 MiB.' })
+  expect(longer).toEqual({
+    ok: false,
+    error: expect.objectContaining({ text: 'It is larger than 32 MiB.' }),
+  })
 })
 
 test.each([
@@ -119,7 +125,10 @@ test.each([
   ['notes.md.exe', 'not Markdown'],
   ['.DS_Store', 'not Markdown'],
 ])('%j is refused, saying why', (path, reason) => {
-  expect(checkedPath(path)).toEqual({ ok: false, error: expect.stringContaining(reason) })
+  expect(checkedPath(path)).toEqual({
+    ok: false,
+    error: expect.objectContaining({ text: expect.stringContaining(reason) }),
+  })
 })
 
 test('a path may be as long as the limit says, a name in it too, and no longer', () => {

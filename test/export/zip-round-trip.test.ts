@@ -44,7 +44,13 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
   const shelf = await Shelf.open()
   expect(await shelf.takeZip(once(zip))).toMatchObject({
     imported: files.length,
-    refused: [{ path: 'binary.md', reason: expect.stringContaining('It is not text') }],
+    refused: [
+      {
+        path: 'binary.md',
+        reason: expect.stringContaining('It is not text'),
+        reasonI18n: expect.objectContaining({ code: 'import.unknown-encoding' }),
+      },
+    ],
   })
   const out = shelf.files()
   for (const { path, bytes } of files) {

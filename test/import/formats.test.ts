@@ -375,5 +375,5 @@ test('HTML: follows the declared encoding, extracts embedded pictures and names 
 })
 
 test('a file of no known format is refused with the formats that are read', async () => {
-  await expect(read('x.json', '{"a": 1}')).rejects.toThrow('no other export that Quire can read')
+  await expect(read('x.json', '{"a": 1}')).rejects.toThrow('can’t import this kind of file')
 })

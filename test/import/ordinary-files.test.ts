@@ -107,7 +107,7 @@ test('files that are spelled differently give the title, tags and date of a clea
   expect(shelf.titles).toEqual(Array(9).fill('Café'))
   for (const note of shelf.notes()) expect(note).toMatchObject({ tags: ['a', 'b'], createdAt: utc })
   expect(shelf.notes().filter(({ body }) => body === clean)).toHaveLength(4)
-  expect(report.warnings).toEqual([
+  expect(report.warnings).toMatchObject([
     { path: 'notepad.md', reason: 'It was read as UTF-16LE and converted to UTF-8.' },
     { path: 'ansi.md', reason: 'It was read as Windows-1252 and converted to UTF-8.' },
   ])
@@ -127,7 +127,7 @@ test('the report names an ambiguous date and the tags that were cut or left out'
   })
   expect(['null', 'commas'].map((title) => shelf.note(title).tags)).toEqual([[], ['a b', 'c']])
   expect(shelf.note('more').tags).toHaveLength(tagsMax)
-  expect(report.warnings).toEqual([
+  expect(report.warnings).toMatchObject([
     { path: 'date.md', reason: expect.stringContaining('“created: 03/04/2020” is ambiguous') },
     { path: 'more.md', reason: 'It has 101 tags, and a note can have 100. Left out: “t100”.' },
     { path: 'long.md', reason: expect.stringContaining('Shortened') },
@@ -176,7 +176,7 @@ test('guesses from the names alone, says when it is unsure, and follows a choice
   const zip = explorerZip('gbk', { '笔记.md': '' })
   const guessed = await read('a.zip', zip)
   expect(Object.keys(guessed.files)).toEqual(['笔记.md'])
-  expect(guessed.lines).toEqual([expect.stringContaining('That is a guess')])
+  expect(guessed.lines).toEqual([expect.stringContaining('If they look wrong')])
   expect(Object.keys((await read('a.zip', zip, { codePage: 'cp437' })).files)).toEqual(['▒╩╝╟.md'])
   await expect(read('a.zip', zip, { codePage: 'morse' })).rejects.toThrow('codePage')
 })

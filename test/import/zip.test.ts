@@ -107,7 +107,7 @@ test.each<[string, RawEntry, string]>([
   [
     'a symbolic link',
     { name: 'link.md', data: '/etc/passwd', mode: 0o120777 },
-    'not a file but a link',
+    'a link or a device, not a file',
   ],
   ['a device', { name: 'device.md', mode: 0o020666 }, 'a device'],
   [
@@ -117,7 +117,7 @@ test.each<[string, RawEntry, string]>([
   ],
   ['packed with bzip2', { name: 'b.md', data: 'x', claims: { method: 12 } }, 'not supported'],
   ['a wrong checksum', { name: 'c.md', data: 'x', claims: { crc: 1 } }, 'checksum'],
-  ['JSON of no known app', { name: 'p.json', data: '{}' }, 'It is JSON'],
+  ['JSON of no known app', { name: 'p.json', data: '{}' }, 'This JSON file'],
   [
     'more than it claims',
     { name: 'm.md', data: 'x'.repeat(5_000_000), isPacked: true, claims: { size: 10 } },
@@ -146,7 +146,7 @@ test('a file may be as long as a note with its mark, and not a byte longer', asy
   const [refused] = await told([
     { name: 'a.md', claims: { size: mergedBodyBytesMax + 4, method: 8 } },
   ])
-  expect(refused).toEqual(['a.md', 'It is longer than 32 MiB.'])
+  expect(refused).toEqual(['a.md', 'It is larger than 32 MiB.'])
 })
 
 async function refusal(
@@ -167,7 +167,10 @@ test('a zip with too many entries is refused as a whole, one with as many as may
   const entry = { name: 'a.png' }
   expect(await refusal(inPieces(rawZip([entry], archiveEntriesMax), 1 << 20))).toBeNull()
   const error = await refusal(inPieces(rawZip([entry], archiveEntriesMax + 1), 1 << 20))
-  expect(error).toEqual({ kind: 'too-large', message: 'The zip holds more than 100,000 files.' })
+  expect(error).toMatchObject({
+    kind: 'too-large',
+    message: 'The zip contains more than 100,000 files.',
+  })
 })
 
 test('a bomb is refused by what it claims, before anything is unpacked', async () => {
@@ -178,9 +181,9 @@ test('a bomb is refused by what it claims, before anything is unpacked', async (
   const error = await refusal(
     inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax + 1)),
   )
-  expect(error).toEqual({
+  expect(error).toMatchObject({
     kind: 'too-large',
-    message: 'The files in the zip come to more than 1024 MiB.',
+    message: 'The files in the zip add up to more than 1024 MiB.',
   })
 })
 
@@ -195,9 +198,9 @@ test('what unpacks to far more than its size is taken in only when that was conf
     refusal(inPieces(zip, 1 << 20), new WatchedDisk(), isConfirmed)
   expect(await asked(zipOf(unaskedBytesMax))).toBeNull()
   const larger = unaskedBytesMax + 2
-  expect(await asked(zipOf(larger))).toEqual({
+  expect(await asked(zipOf(larger))).toMatchObject({
     kind: 'to-confirm',
-    message: 'This zip of 1 KiB unpacks to 64 MiB, which every device will hold.',
+    message: 'This zip of 1 KiB unpacks to 64 MiB, which will be stored on every device.',
   })
   expect(await asked(zipOf(larger), true)).toBeNull()
   // Not more than may be expected of a zip of this size.
@@ -237,7 +240,7 @@ test('more bytes than a zip may have are not waited for', async () => {
     }
   }
   const error = await refusal(endless(), disk)
-  expect(error).toEqual({ kind: 'too-large', message: 'The file is larger than 4 GiB.' })
+  expect(error).toMatchObject({ kind: 'too-large', message: 'The file is larger than 4 GiB.' })
   expect(written).toBe(uploadBytesMax)
   expect(isStopped).toBe(true)
 })

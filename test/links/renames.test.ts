@@ -245,7 +245,7 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
   const body = '#trips, #Travel/japan #travel #travelling `#travel` [[Note#travel]]'
   const note = await create(device, { title: 'Notes', body, tags: ['travel'] })
   const rename = (to) => device.notes.renameAll({ what: 'tag', from: 'travel', to }, wait)
-  expect(refusal(await rename('two words')).message).toContain('would be no tag')
+  expect(refusal(await rename('two words')).message).toContain('wouldn’t be a tag')
   expect(await device.notes.all()).toMatchObject([{ tags: ['travel'] }])
   expect(value(await rename('trips')).notes).toEqual([note])
   expect(await text(device, note)).toBe(

@@ -161,7 +161,7 @@ test('a page reads files by a key of its own, for as long as it is open', async 
   const web = await fetch(`${api}/files/${key}/web?address=http://127.0.0.1:9/a.png`)
   expect([web.status, await web.text()]).toEqual([
     404,
-    expect.stringContaining('no window has asked'),
+    expect.stringContaining('no window has requested'),
   ])
   page.close()
   await until('the key to be worth nothing', async () => (await fetch(at)).status === 404)

@@ -97,7 +97,7 @@ testInContainers(
     )
     first.signal('SIGCONT')
     expect(await late).toBe('no answer')
-    await until('the first to end', () => first.errors.includes('has taken its notes over'))
+    await until('the first to end', () => first.errors.includes('is now using its data directory'))
     expect((await write('and again')).status).toBe(201)
     await second.end('SIGKILL')
     const third = await at('stopped').start()

@@ -34,7 +34,7 @@ test('the notice of a conversion stays across restarts until it is dismissed', a
   const dir = unpack(readFixture('7101224').Laptop, await house.newDir())
   await house.stop(await house.start('Laptop', dir))
   const device = await house.start('Laptop', dir)
-  expect((await device.status()).upgrade).toContain('group of one')
+  expect((await device.status()).upgrade).toContain('Your notes were converted')
   device.dismiss('upgrade')
   expect((await device.status()).upgrade).toBeUndefined()
   await house.stop(device)

@@ -226,5 +226,5 @@ export class NotesApi {
 
 const noMajority: Refused = {
   kind: 'unavailable',
-  message: 'Too few devices are awake to be sure that nothing newer is elsewhere.',
+  message: 'Not enough devices are online to confirm that this is the latest version.',
 }

@@ -1,5 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { filesShownIn } from '../../export/export-files.ts'
@@ -119,7 +121,10 @@ export class TransferApi {
   }
 }
 
-const givenUp: Refused = {
-  kind: 'not-now',
-  message: 'Another import was begun before this one had come in. Nothing of it was taken.',
-}
+const givenUp: Refused = userError(
+  'not-now',
+  message(
+    'import.superseded',
+    'Another import started before this one was uploaded. Nothing was imported from it.',
+  ),
+)

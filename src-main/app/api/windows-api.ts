@@ -1,5 +1,8 @@
+import { validationMessage } from '../../../src-main/requests/validation-message.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { WindowPlace } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
@@ -86,10 +89,7 @@ export class WindowsApi {
       case 'too-large':
         return fail(tooLarge)
       case 'refused':
-        return fail({
-          kind: 'does-not-fit',
-          message: `It cannot be taken: ${pushed.error.reason}.`,
-        })
+        return fail(userError('does-not-fit', validationMessage(pushed.error.reason)))
     }
   }
 
@@ -137,4 +137,7 @@ function isKept(member: Membership, id: NoteId): Promise<Outcome<null, Refused>>
   )
 }
 
-const openAgain: Refused = { kind: 'not-now', message: 'This note has to be opened again.' }
+const openAgain: Refused = userError(
+  'not-now',
+  message('note.reopen', 'Open this note again to continue.'),
+)

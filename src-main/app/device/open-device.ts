@@ -5,7 +5,8 @@ import { newEpoch } from '../../../src-shared/base/ids.ts'
 import { noOffload, type Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
+import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { FirstRow } from '../../../src-shared/ipc/contract.ts'
 import { restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
@@ -226,7 +227,15 @@ async function settingsOf(
   if (!read.ok) {
     const { kind, file } = read.error
     if (kind === 'newer') return fail(newer(file))
-    return fail({ kind: 'damaged', message: `${file}: ${read.error.message}. Mend or remove it.` })
+    return fail(
+      userError(
+        'damaged',
+        message('start.settings', 'Couldn’t read {file}: {cause}. Fix or delete the file.', {
+          file,
+          cause: read.error.message,
+        }),
+      ),
+    )
   }
   const wanted = options.name ?? read.value?.name ?? options.defaultName ?? hostname()
   const name = cleanName(wanted) || 'My device'

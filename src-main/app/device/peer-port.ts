@@ -1,4 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { DeviceSettings } from '../../data-dir/device-settings.ts'
 import { isOwnAddress } from '../../host/own-hosts.ts'
 import type { SecureChannel } from '../../net/channel.ts'
@@ -35,8 +37,15 @@ export async function withPort(
     if (started.ok) return ok(create({ host, port: probe.port }))
     why = started.error.message
   }
-  const where = host ?? 'any address of this machine'
-  return fail({ kind: 'listen', message: `This device cannot listen on ${where}: ${why}.` })
+  return fail(
+    userError(
+      'listen',
+      message('start.listen', 'This device cannot listen on {host}: {cause}.', {
+        host: host ?? message('start.any-address', 'any address'),
+        cause: why,
+      }),
+    ),
+  )
 }
 
 /**

@@ -1,4 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/shapes.ts'
@@ -213,7 +215,14 @@ function isUnasked(ids: readonly string[], confirmed: boolean | undefined): bool
 }
 
 function askFirst(notes: number): Refused {
-  return { kind: 'not-now', message: `These are ${notes} notes: it has to be confirmed first.` }
+  return userError(
+    'not-now',
+    message(
+      'note.confirm-many',
+      'Confirm that you want to delete {notes, plural, one {# note} other {# notes}}.',
+      { notes },
+    ),
+  )
 }
 
 async function quietly(

@@ -7,6 +7,8 @@ import { get as getSecure } from 'node:https'
 import { isIP } from 'node:net'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
+import { causeOf, sentences, TextError, userError } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Refused } from '../../requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
 import {
@@ -52,17 +54,17 @@ export async function webPicture(
   const deadline = AbortSignal.timeout(options.totalMsMax)
   const limits = { signal: deadline, timeout: options.silentMsMax }
   let wasPublic = false
-  const whyNot = (ip: string): string | null => {
+  const whyNot = (ip: string): Message | null => {
     const scope = options.scopeOf(ip)
-    if (scope === 'own') return 'it leads to this machine itself'
+    if (scope === 'own') return message('web-image.own-address', 'it points to this computer')
     return scope === 'private' && wasPublic
-      ? 'a public server redirects to a private address'
+      ? message('web-image.private-address', 'a public server redirects to a private address')
       : null
   }
   let url = parsed(address)
   for (let left = redirectsMax; ; left--) {
     if (url === null || !/^https?:$/.test(url.protocol) || url.username !== '') {
-      return refused('Its address is not one of the web.')
+      return refused(message('web-image.not-web', 'This link isn’t a web address.'))
     }
     const { host } = url
     const proxied = await proxyRoute(url, options.proxyFor)
@@ -71,14 +73,26 @@ export async function webPicture(
         ? sendDirectly(url, whyNot, limits)
         : sendByProxy(url, proxied, whyNot, limits)
     const answer = await responseTo(sending, deadline).catch((error: Error) => error)
-    if (answer instanceof Error) return refused(`${host} cannot be reached: ${answer.message}.`)
+    if (answer instanceof Error)
+      return refused(
+        message('web-image.unreachable', 'Couldn’t reach {host}: {cause}.', {
+          host,
+          cause: causeOf(answer),
+        }),
+      )
     const { statusCode = 0, headers } = answer
     if (statusCode === 200) return judged(url, answer)
     const server = proxied === null ? answer.socket.remoteAddress : proxied.addresses[0]
     wasPublic ||= server === undefined || options.scopeOf(server) === 'public'
     answer.destroy()
     const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
-    if (!isMoved || left === 0) return refused(`${host} answers ${statusCode}.`)
+    if (!isMoved || left === 0)
+      return refused(
+        message('web-image.status', '{host} responded with status {status}.', {
+          host,
+          status: statusCode,
+        }),
+      )
     url = parsed(headers.location ?? '', url.href)
   }
 }
@@ -88,7 +102,7 @@ function parsed(address: string, base?: string): URL | null {
 }
 
 /** Gives the reason why an IP address must not be contacted. */
-type WhyNot = (ip: string) => string | null
+type WhyNot = (ip: string) => Message | null
 
 const requestHeaders = { accept: 'image/*', 'user-agent': 'Mozilla/5.0 (compatible; Quire)' }
 
@@ -116,7 +130,7 @@ async function sendByProxy(
   limits: RequestLimits,
 ): Promise<ClientRequest> {
   const reason = addresses.map(whyNot).find((each) => each !== null)
-  if (reason !== undefined) throw new Error(reason)
+  if (reason !== undefined) throw new TextError(reason)
   return getThroughProxy(proxy, url, limits, requestHeaders)
 }
 
@@ -126,7 +140,7 @@ async function sendDirectly(
   limits: RequestLimits,
 ): Promise<ClientRequest> {
   const reason = isIP(hostOf(url)) === 0 ? null : whyNot(hostOf(url))
-  if (reason !== null) throw new Error(reason)
+  if (reason !== null) throw new TextError(reason)
   const get = url.protocol === 'https:' ? getSecure : getPlain
   return get(url, {
     agent: false,
@@ -138,7 +152,8 @@ async function sendDirectly(
         if (error !== null) return done(error, [])
         const allowed = found.filter((each) => whyNot(each.address) === null)
         const [first] = allowed
-        if (first === undefined) return done(new Error(whyNot(found[0]?.address ?? '') ?? ''), [])
+        if (first === undefined)
+          return done(new TextError(whyNot(found[0]?.address ?? '') ?? ''), [])
         if (options.all === true) done(null, allowed)
         else done(null, first.address, first.family)
       }),
@@ -153,11 +168,13 @@ async function responseTo(
     const sent = await sending
     // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
     sent.on('error', () => undefined)
-    sent.on('timeout', () => sent.destroy(new Error('it does not respond')))
+    sent.on('timeout', () =>
+      sent.destroy(new TextError(message('web-image.silent', 'it does not respond'))),
+    )
     const [response] = await once(sent, 'response')
     return response
   } catch (error) {
-    throw deadline.aborted ? new Error('it takes too long') : error
+    throw deadline.aborted ? new TextError(message('web-image.slow', 'it takes too long')) : error
   }
 }
 
@@ -172,12 +189,14 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
       head = Buffer.concat([head, next.value])
     }
   } catch {
-    return refused('The download stalled or the connection broke.')
+    return refused(
+      message('web-image.interrupted', 'The download stalled or the connection was lost.'),
+    )
   }
   const type = typeOf(head.subarray(0, kindBytes))
   if (shownAs(type) !== 'picture') {
     answer.destroy()
-    return refused('What is at this address is no picture.')
+    return refused(message('web-image.not-image', 'This link isn’t an image.'))
   }
   const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
   return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, answer) })
@@ -209,6 +228,11 @@ function decoded(name: string): string {
   }
 }
 
-function refused(message: string): { readonly ok: false; readonly error: Refused } {
-  return fail({ kind: 'not-now', message: `The picture could not be fetched. ${message}` })
+function refused(cause: Message): { readonly ok: false; readonly error: Refused } {
+  return fail(
+    userError(
+      'not-now',
+      sentences(message('web-image.failed', 'Couldn’t download the image.'), cause),
+    ),
+  )
 }

@@ -65,7 +65,7 @@ export function upload(
   from: ImportSource,
   { source = from.source, codePage = '', yes = false }: ImportOptions,
 ): Promise<ImportReport> {
-  if (from.size > uploadBytesMax) throw new CommandError(uploadTooLarge)
+  if (from.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
   const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
   return withProgress(out.streams.stderr, 'Reading', async (progress) => {
     const before = await countNotes(api)

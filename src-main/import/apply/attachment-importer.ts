@@ -1,5 +1,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fileKey, type NamedFile, pathFault, sourceOf } from '../../../src-shared/files/file.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
 import { namesPerCommand } from '../../attachments/naming.ts'
 import type { SourceAttachment } from '../importer.ts'
@@ -21,9 +23,10 @@ export class AttachmentIntake {
     named: Pick<NamedFile, 'source' | 'path'>,
   ): Promise<Outcome<null, Reason>> {
     const fault = pathFault(named.path)
-    if (fault !== null) return fail(`It cannot be taken: ${fault}.`)
+    if (fault !== null)
+      return fail(message('import.bad-name', 'Its name can’t be used: {cause}.', { cause: fault }))
     const stored = await this.#attachments.store(path, bytes)
-    if (!stored.ok) return fail(stored.error.message)
+    if (!stored.ok) return fail(causeOf(stored.error))
     const file = { source: sourceOf(named.source), path: named.path, ...stored.value }
     // An export repeats a file that notes in several folders link to.
     if (this.#waiting.has(fileKey(file))) await this.settle()
@@ -38,7 +41,7 @@ export class AttachmentIntake {
     if (standing === 'taken') return fail(taken)
     const record = this.#attachments.record(file)
     const back = record === null ? ok(null) : await this.#attachments.mark(record, 'kept')
-    return back.ok ? back : fail(back.error.message)
+    return back.ok ? back : fail(causeOf(back.error))
   }
 
   /** Resolves when the names of all files taken so far are durable. */
@@ -50,5 +53,7 @@ export class AttachmentIntake {
   }
 }
 
-const taken: Reason =
-  'Another file is here under this name, or one that differs only in upper and lower case. Rename it to take it in as well.'
+const taken: Reason = message(
+  'import.name-taken',
+  'Another file already has this name, ignoring upper and lower case. Rename it and import it again.',
+)

@@ -1,3 +1,4 @@
+import { readField, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { shownPath } from '../refusal.ts'
@@ -12,8 +13,9 @@ export class Report {
   readonly refused: ReportLine[] = []
   readonly #warnings: ReportLine[] = []
 
-  warn(path: string, reasons: readonly string[]): void {
-    for (const reason of reasons) this.#warnings.push({ path: shownPath(path), reason })
+  warn(path: string, reasons: readonly Text[]): void {
+    for (const reason of reasons)
+      this.#warnings.push({ path: shownPath(path), ...textField('reason', reason) })
   }
 
   add({ files, refused, warnings = [] }: ImportReport): void {
@@ -28,7 +30,10 @@ export class Report {
     return {
       imported: created.length + changed.length,
       unchanged: unchanged.length,
-      refused: this.refused.map(({ path, reason }) => ({ path, reason })),
+      refused: this.refused.map((line) => ({
+        path: line.path,
+        ...textField('reason', readField(line, 'reason')),
+      })),
       warnings: this.#warnings,
       files: { created, changed, unchanged, attached, trashed },
     }

@@ -1,4 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
@@ -52,7 +54,7 @@ export class ImportUndo {
       const reason = await (change.kind === 'created'
         ? this.#trash(change, isSame)
         : this.#revert(change))
-      if (reason !== null) undone.kept.push({ path: change.path, reason })
+      if (reason !== null) undone.kept.push({ path: change.path, ...textField('reason', reason) })
       else undone[change.kind === 'created' ? 'trashed' : 'reverted']++
     }
     for (let at = 0; at < this.#changes.length; at += undoneAtOnceMax)
@@ -76,11 +78,12 @@ export class ImportUndo {
   async #trash(
     { id, hash }: ImportedChange & { kind: 'created' },
     hasSameMetadata: boolean,
-  ): Promise<string | null> {
+  ): Promise<Text | null> {
     const text = await this.#ports.text(id)
-    if (!hasSameMetadata || textHash(text ?? '') !== hash) return 'It was edited after the import.'
+    if (!hasSameMetadata || textHash(text ?? '') !== hash)
+      return message('import.edited-since', 'It was edited after the import.')
     const written = await this.#ports.writes.wish(id, { kind: 'trash' }, wait)
-    return written.ok ? null : written.error.message
+    return written.ok ? null : causeOf(written.error)
   }
 
   async #revert({
@@ -89,12 +92,12 @@ export class ImportUndo {
     after,
     base,
     file,
-  }: ImportedChange & { kind: 'changed' }): Promise<string | null> {
+  }: ImportedChange & { kind: 'changed' }): Promise<Text | null> {
     const merge = (from: string, text: string) =>
       this.#ports.writes.takeFile(id, { ...file, base: from, text, hash: textHash(text) }, wait)
     let written = await merge(after, before)
     // Records the earlier file as the origin, so that importing the newer one again brings its changes again.
     if (written.ok && base !== null && base !== before) written = await merge(base, base)
-    return written.ok ? null : written.error.message
+    return written.ok ? null : causeOf(written.error)
   }
 }

@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, ImportRun, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type {
   CodePageGuess,
@@ -103,10 +105,15 @@ export class Importing {
     if (!member.ok) return member
     const undoable = this.#undoable.get(id)
     if (undoable?.member !== member.value) {
-      return fail({
-        kind: 'not-found',
-        message: 'This import was undone already, or Quire was restarted since.',
-      })
+      return fail(
+        userError(
+          'not-found',
+          message(
+            'import.undo-expired',
+            'This import was already undone, or Quire has restarted since.',
+          ),
+        ),
+      )
     }
     this.#undoable.delete(id)
     return ok(await undoable.undo.run())

@@ -10,6 +10,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type Offload, offloadFor } from '../../../src-shared/base/offload.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, readField } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import { namedSince } from '../../../src-shared/links/note-names.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
@@ -98,7 +100,7 @@ export class NoteIntake {
     try {
       for await (const item of items) {
         if (item.kind === 'refused') report.refused.push(item)
-        else if (item.kind === 'warning') report.warn(item.path, [item.reason])
+        else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
         else if (item.kind !== 'note' && isLeftOut(item.file.path)) continue
         // Attachments share one reader, so each must finish before the next starts.
         else if (item.kind === 'attachment') await this.#attachment(item.file, report, item.source)
@@ -179,7 +181,7 @@ export class NoteIntake {
     const fault = !checked.ok
       ? checked.error
       : this.#seen.has(checked.value)
-        ? 'It is there twice: the first one was taken.'
+        ? message('import.duplicate', 'It appears twice. Only the first was imported.')
         : null
     if (fault !== null) report.refused.push(refusal(given, fault))
     if (!checked.ok || fault !== null) return null
@@ -205,12 +207,12 @@ export class NoteIntake {
     const same = await sameNote(file, this.#known, this.#ports)
     if (same !== null) {
       const written = await this.#change(file, same)
-      if (!written.ok) report.refused.push(refusal(path, written.error.message))
+      if (!written.ok) report.refused.push(refusal(path, causeOf(written.error)))
       else (same.isChanged ? report.changed : report.unchanged).push(shownPath(path))
       return
     }
     const created = await this.#create(file, report, converted)
-    if (!created.ok) return void report.refused.push(refusal(path, created.error.message))
+    if (!created.ok) return void report.refused.push(refusal(path, causeOf(created.error)))
     const { id } = created.value
     const isTrashed =
       converted?.trashed && (await this.#ports.writes.wish(id, { kind: 'trash' }, this.#wait())).ok

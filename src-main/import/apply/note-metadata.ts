@@ -1,4 +1,5 @@
 import { isWellFormed } from '../../../src-shared/base/utf8.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportedNote } from '../importer.ts'
@@ -21,7 +22,11 @@ export function validMetadata(note: ImportedNote): ValidMetadata {
   let { text } = note
   if (whole.length > titleLengthMax) {
     warnings.push(
-      `Its title was shortened to ${titleLengthMax} characters. The whole title is in the text.`,
+      message(
+        'import.title-shortened',
+        'Its title was shortened to {max} characters. The whole title is in the text.',
+        { max: titleLengthMax },
+      ),
     )
     const start = frontMatterOf(text)?.end ?? 0
     if (!text.includes(whole)) text = `${text.slice(0, start)}# ${whole}\n\n${text.slice(start)}`
@@ -40,7 +45,7 @@ export function validMetadata(note: ImportedNote): ValidMetadata {
 }
 
 export type Converted = Omit<ImportedNote, 'path' | 'text'> & {
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Reason[]
 }
 
 /** What a Markdown file says about itself. */

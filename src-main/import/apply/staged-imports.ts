@@ -1,4 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportProgress } from '../../../src-shared/ipc/imports.ts'
 import type { Refused } from '../../requests/errors.ts'
@@ -87,10 +89,16 @@ export class StagedImports {
     }
     return this.#step(window, run, 'adding', async (staged) => {
       if (staged.files.length + parts.length > stagedFilesMax)
-        return fail({
-          kind: 'too-large',
-          message: `More than ${stagedFilesMax.toLocaleString('en')} files were chosen.`,
-        })
+        return fail(
+          userError(
+            'too-large',
+            message(
+              'import.too-many-files',
+              'You can import at most {max, number} files at once.',
+              { max: stagedFilesMax },
+            ),
+          ),
+        )
       staged.scratch.rewind(staged.end)
       staged.previewed = null
       for (const { from, bytes, isLast, ...file } of parts) {
@@ -120,12 +128,18 @@ export class StagedImports {
         staged.files.map((file) => ({ ...file, range: all.slice(file.start, file.end) })),
       )) {
         const one = await openImport(scratch, upload, options)
-        if (!one.ok)
-          return fail({
-            ...one.error,
-            message:
-              upload.kind === 'file' ? `${upload.name}: ${one.error.message}` : one.error.message,
-          })
+        if (!one.ok && upload.kind === 'file') {
+          return fail(
+            userError(
+              one.error.kind,
+              message('import.file-error', '{name}: {cause}', {
+                name: upload.name,
+                cause: causeOf(one.error),
+              }),
+            ),
+          )
+        }
+        if (!one.ok) return one
         opened.push(one.value)
       }
       const preview = await this.#ports.preview(opened, options.language, staged)
@@ -190,7 +204,7 @@ function discard({ scratch }: Staged): Promise<unknown> {
   return scratch.remove().catch(() => undefined)
 }
 
-const interrupted: Refused = {
-  kind: 'not-now',
-  message: 'The import was interrupted before it began. Choose the files again.',
-}
+const interrupted: Refused = userError(
+  'not-now',
+  message('import.interrupted', 'The import was interrupted. Choose the files again.'),
+)

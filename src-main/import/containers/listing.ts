@@ -1,3 +1,5 @@
+import { type Text, TextError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { SourceEntry } from '../importer.ts'
 import type { Reason } from '../refusal.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
@@ -8,15 +10,18 @@ export interface ListedEntry extends SourceEntry {
   readonly fault?: Reason | undefined
 }
 
-export const notAFile: Reason = 'It is not a file but a link or a device.'
+export const notAFile: Reason = message(
+  'import.not-a-file',
+  'It is a link or a device, not a file.',
+)
 
 /** Nothing is imported. */
-export class ImportRefused extends Error {
+export class ImportRefused extends TextError {
   override readonly name = 'ImportRefused'
   readonly kind: 'too-large' | 'to-confirm' | 'malformed'
 
-  constructor(kind: ImportRefused['kind'], message: string) {
-    super(message)
+  constructor(kind: ImportRefused['kind'], text: Text) {
+    super(text)
     this.kind = kind
   }
 }

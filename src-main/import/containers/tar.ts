@@ -1,13 +1,17 @@
 import { pipeline, Readable } from 'node:stream'
 import { constants, createGunzip } from 'node:zlib'
 import { extract } from 'tar-stream'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { Unreadable } from '../importer.ts'
 import { type ListedEntry, notAFile, storedEntry } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
-export const cutOff =
-  'It is cut off or damaged. What comes before that place was imported; export it again for the rest.'
+export const cutOff = message(
+  'import.archive-cut-off',
+  'It is cut off or damaged, so only the first part was imported. Export it again for the rest.',
+)
 
 /** Lists a tar file. Rejects with `Unreadable` at the place where it is cut off or damaged. */
 export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
@@ -25,7 +29,11 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
     end = start + size
     const time = mtime && !Number.isNaN(mtime.getTime()) ? mtime.toISOString() : undefined
     const isFile = type === 'file' || type === 'contiguous-file'
-    const fault = !isFile ? notAFile : end > range.size ? 'It is cut off.' : undefined
+    const fault = !isFile
+      ? notAFile
+      : end > range.size
+        ? message('import.cut-off', 'It is cut off.')
+        : undefined
     const path = name.replace(/^\.\//, '') + (type === 'directory' ? '/' : '')
     entries.push({ ...storedEntry(path, range.slice(start, end), time), fault })
     data.on('error', () => undefined) // `tar` reports it too
@@ -56,6 +64,8 @@ export async function* gunzipped(range: ByteRange): AsyncGenerator<Uint8Array> {
     yield* pipeline(Readable.from(chunksOf(range), { objectMode: false }), gunzip, () => {})
   } catch (cause) {
     if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    throw new Unreadable(`It is damaged: ${cause.message}.`)
+    throw new Unreadable(
+      message('import.damaged', 'It is damaged: {cause}.', { cause: causeOf(cause) }),
+    )
   }
 }

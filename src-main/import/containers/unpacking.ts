@@ -1,4 +1,6 @@
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { CodePageGuess } from '../../../src-shared/ipc/imports.ts'
 import { isLeftOut, isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import {
@@ -59,7 +61,7 @@ export class Unpacking {
   /** The files in an archive. If all are in one folder called `source`, that folder is stripped from their paths. */
   async archive(name: string, range: ByteRange, source: string): Promise<SourceEntry[]> {
     const listed = await this.#list(name, range).catch((cause: unknown) => {
-      throw cause instanceof Unreadable ? new ImportRefused('malformed', cause.message) : cause
+      throw cause instanceof Unreadable ? new ImportRefused('malformed', causeOf(cause)) : cause
     })
     const folder = `${source}/`
     const isInFolder =
@@ -108,7 +110,11 @@ export class Unpacking {
         isPart || (exportArchive.test(path) && !hasPages) || (!hasNotes && archiveName.test(path))
       if (!isOpened) expanded.push(entry)
       else if (depth >= nestingMax) {
-        const reason = `It is nested more than ${nestingMax} archives deep. Unpack it, and import what is inside.`
+        const reason = message(
+          'import.nested',
+          'It is nested more than {max} archives deep. Unpack it, and import what is inside.',
+          { max: nestingMax },
+        )
         this.refused.push(refusal(path, reason))
       } else {
         // The parts of one export are laid over each other.
@@ -126,7 +132,7 @@ export class Unpacking {
       return entries.map((inner) => ({ ...inner, path: joinPath(folder, inner.path) }))
     } catch (cause) {
       if (!(cause instanceof Unreadable)) throw cause
-      this.refused.push(refusal(entry.path, cause.message))
+      this.refused.push(refusal(entry.path, causeOf(cause)))
       return []
     }
   }
@@ -141,12 +147,16 @@ export class Unpacking {
     try {
       for await (const entry of kind === 'tar' ? listTar(range) : listZip(range)) {
         if (++this.#entries > archiveEntriesMax)
-          throw tooLarge(`The zip holds more than ${archiveEntriesMax.toLocaleString('en')} files.`)
+          throw tooLarge(
+            message('import.zip-entries', 'The zip contains more than {max, number} files.', {
+              max: archiveEntriesMax,
+            }),
+          )
         listed.push(entry)
       }
     } catch (cause) {
       if (kind !== 'tar' || !(cause instanceof Unreadable)) throw cause
-      this.refused.push(refusal(name || 'The export', cause.message))
+      this.refused.push(refusal(name || 'The export', causeOf(cause)))
     }
     return kind === 'tar' ? listed : this.#withNames(listed as ZipEntry[])
   }
@@ -170,7 +180,7 @@ export class Unpacking {
     for await (const chunk of chunks) {
       this.#spooledBytes += chunk.length
       if (this.#spooledBytes > archiveFilesBytesMax) throw tooMuch(archiveFilesBytesMax)
-      this.#checkGrowth(this.#spooledBytes, 'more than ')
+      this.#checkGrowth(this.#spooledBytes, true)
       await this.#scratch.append(chunk)
     }
     return this.#scratch.since(start)
@@ -184,16 +194,28 @@ export class Unpacking {
     }
     if (texts > archiveTextBytesMax) throw tooMuch(archiveTextBytesMax)
     if (files > archiveFilesBytesMax) throw tooMuch(archiveFilesBytesMax)
-    this.#checkGrowth(texts + files, '')
+    this.#checkGrowth(texts + files, false)
   }
 
-  #checkGrowth(bytes: number, about: string): void {
+  #checkGrowth(bytes: number, isPartial: boolean): void {
     if (this.#options.isConfirmed) return
     if (bytes <= Math.max(unaskedBytesMax, unaskedGrowthMax * this.#packedBytes)) return
-    const packed = Math.ceil(this.#packedBytes / 1024).toLocaleString('en')
-    const unpacked = Math.round(bytes / 2 ** 20).toLocaleString('en')
-    const message = `This zip of ${packed} KiB unpacks to ${about}${unpacked} MiB, which every device will hold.`
-    throw new ImportRefused('to-confirm', message)
+    const packed = Math.ceil(this.#packedBytes / 1024)
+    const unpacked = Math.round(bytes / 2 ** 20)
+    throw new ImportRefused(
+      'to-confirm',
+      isPartial
+        ? message(
+            'import.zip-grows-beyond',
+            'This zip of {packed, number} KiB unpacks to more than {unpacked, number} MiB, which will be stored on every device.',
+            { packed, unpacked },
+          )
+        : message(
+            'import.zip-grows',
+            'This zip of {packed, number} KiB unpacks to {unpacked, number} MiB, which will be stored on every device.',
+            { packed, unpacked },
+          ),
+    )
   }
 }
 
@@ -207,10 +229,14 @@ async function sampleTexts(entries: readonly ListedEntry[]): Promise<string> {
   return texts.join('\n').replaceAll('\ufffd', '')
 }
 
-function tooLarge(message: string): ImportRefused {
-  return new ImportRefused('too-large', message)
+function tooLarge(text: Message): ImportRefused {
+  return new ImportRefused('too-large', text)
 }
 
 function tooMuch(bytes: number): ImportRefused {
-  return tooLarge(`The files in the zip come to more than ${bytes / 2 ** 20} MiB.`)
+  return tooLarge(
+    message('import.zip-bytes', 'The files in the zip add up to more than {max} MiB.', {
+      max: bytes / 2 ** 20,
+    }),
+  )
 }

@@ -7,6 +7,8 @@ import {
   RandomAccessReader,
 } from 'yauzl'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { Unreadable } from '../importer.ts'
 import type { Reason } from '../refusal.ts'
@@ -30,7 +32,11 @@ export async function* listZip(range: ByteRange): AsyncGenerator<ZipEntry> {
   } catch (cause) {
     if (reader.failure !== null) throw reader.failure
     if (!(cause instanceof Error)) throw cause
-    throw new Unreadable(`This is not a zip, or a damaged one (${cause.message}).`)
+    throw new Unreadable(
+      message('import.not-zip', 'This is not a zip file, or it is damaged ({cause}).', {
+        cause: causeOf(cause),
+      }),
+    )
   }
 }
 
@@ -54,7 +60,9 @@ class RangeReader extends RandomAccessReader {
     this.#range.read(position, position + length).then(
       (bytes) => {
         target.set(bytes, offset)
-        done(bytes.length < length ? new Error('it ends too early') : null)
+        done(
+          bytes.length < length ? new TextError(message('zip.cut-off', 'it ends too early')) : null,
+        )
       },
       (failure: Error) => {
         this.failure = failure
@@ -117,12 +125,15 @@ export function withSlashes(name: string, isUnix: boolean): string {
 }
 
 function faultOf(entry: Entry, name: string, isUnix: boolean): Reason | undefined {
-  if (name.includes('\ufffd')) return 'Its name is not valid Unicode.'
+  if (name.includes('\ufffd')) return message('zip.name', 'Its name is not valid Unicode.')
   // Unix keeps the kind of a file in the upper half of the attributes; 0 where a packer left it out.
   const kind = entry.externalFileAttributes >>> 28
   if (isUnix && kind !== 0 && kind !== regularFile) return notAFile
-  if (entry.isEncrypted()) return 'It is encrypted. Unpack the zip with its password first.'
-  return entry.canDecodeFileData() ? undefined : 'It is packed in a way that is not supported.'
+  if (entry.isEncrypted())
+    return message('zip.encrypted', 'It is encrypted. Unpack the zip with its password first.')
+  return entry.canDecodeFileData()
+    ? undefined
+    : message('zip.method', 'Its compression method is not supported.')
 }
 
 const localHeaderBytes = 30
@@ -132,7 +143,7 @@ const packingBytesMax = 64 * 1024
 async function dataOf({ zip, offset, packedSize }: Packed): Promise<ByteRange> {
   const header = Buffer.from(await zip.read(offset, offset + localHeaderBytes))
   if (header.length < localHeaderBytes || header.readUInt32LE(0) !== 0x04034b50)
-    throw new Error('its header is missing')
+    throw new TextError(message('zip.header', 'its header is missing'))
   const start = offset + localHeaderBytes + header.readUInt16LE(26) + header.readUInt16LE(28)
   return zip.slice(start, start + packedSize)
 }
@@ -143,7 +154,7 @@ async function dataOf({ zip, offset, packedSize }: Packed): Promise<ByteRange> {
  */
 async function unpacked(packed: Packed): Promise<Uint8Array> {
   const { size, packedSize } = packed
-  if (packedSize > size + packingBytesMax) throw new Error('it is longer than it says')
+  if (packedSize > size + packingBytesMax) throw new TextError(wrongSize)
   const data = await (await dataOf(packed)).read(0, packedSize)
   // One buffer that fits, instead of 16 KiB for each small file.
   const options = { maxOutputLength: Math.max(1, size), chunkSize: size + constants.Z_MIN_CHUNK }
@@ -160,7 +171,7 @@ async function* streamed(packed: Packed): AsyncGenerator<Uint8Array> {
     let [size, sum] = [0, 0]
     for await (const chunk of packed.isStored ? data : pipeline(source(), inflate(), () => {})) {
       size += chunk.length
-      if (size > packed.size) throw new Error('it is longer than it says')
+      if (size > packed.size) throw new TextError(wrongSize)
       sum = crc32(chunk, sum)
       yield chunk
     }
@@ -170,12 +181,16 @@ async function* streamed(packed: Packed): AsyncGenerator<Uint8Array> {
   }
 }
 
+const wrongSize = message('zip.size', 'its size is wrong')
+
 function verify(packed: Packed, size: number, sum: number): void {
-  if (size !== packed.size) throw new Error('it is not as long as it says')
-  if (sum !== packed.checksum) throw new Error('its checksum is wrong')
+  if (size !== packed.size) throw new TextError(wrongSize)
+  if (sum !== packed.checksum) throw new TextError(message('zip.checksum', 'its checksum is wrong'))
 }
 
 function asDamage(cause: unknown): never {
   if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-  throw new Unreadable(`It is damaged: ${cause.message}.`)
+  throw new Unreadable(
+    message('import.damaged', 'It is damaged: {cause}.', { cause: causeOf(cause) }),
+  )
 }

@@ -1,3 +1,4 @@
+import { message } from '../../../src-shared/i18n/message.ts'
 import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer } from '../importer.ts'
 import { warning } from '../refusal.ts'
@@ -39,7 +40,10 @@ export const appleNotes: Importer = {
         if (/\.(heic|tiff?)$/i.test(path))
           yield warning(
             path,
-            'It was imported, but Quire cannot show HEIC or TIFF pictures in a note.',
+            message(
+              'import.heic',
+              'It was imported, but Quire can’t show HEIC or TIFF images in a note.',
+            ),
           )
         continue
       }

@@ -5,6 +5,8 @@
 import { createHash } from 'node:crypto'
 import iconv from 'iconv-lite'
 import sax from 'sax'
+import { sentences } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
 import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
@@ -75,9 +77,17 @@ export async function* readEnex(
   }
   if (builder.isComplete) return
   const title = builder.note?.fields.get('title')
-  const place = title ? ` in the note ${listed([title])}` : ''
+  const cut = title
+    ? message('import.cut-off-in', 'It is cut off in the note {title}.', { title: listed([title]) })
+    : message('import.cut-off', 'It is cut off.')
   throw new Unreadable(
-    `It is cut off${place}. The notes before that place were imported; export it again for the rest.`,
+    sentences(
+      cut,
+      message(
+        'import.first-notes',
+        'The notes before that were imported; export it again for the rest.',
+      ),
+    ),
   )
 }
 

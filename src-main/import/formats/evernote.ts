@@ -9,6 +9,8 @@ import {
 } from '../../../src-shared/html/dom.ts'
 import { escapeMarkdown, fencedCode } from '../../../src-shared/html/escape.ts'
 import { checkedAttribute } from '../../../src-shared/html/normalize.ts'
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { exportName, folderOf } from '../../../src-shared/notes/file-path.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
 import { refusal } from '../refusal.ts'
@@ -54,7 +56,7 @@ export const evernote: Importer = {
         }
       } catch (cause) {
         if (!(cause instanceof Unreadable)) throw cause
-        yield refusal(entry.path || 'The export', cause.message)
+        yield refusal(entry.path || 'Evernote', causeOf(cause))
       }
     }
   },
@@ -90,7 +92,10 @@ async function titlesIn(entries: readonly SourceEntry[]): Promise<Titles> {
 
 function* convert(note: EnexNote, path: string, titles: Titles): Generator<ImportItem> {
   if (note.fault !== null) {
-    const encrypted = 'It is encrypted. Export it again as ENEX.'
+    const encrypted = message(
+      'import.evernote-encrypted',
+      'It is encrypted. Export it again as ENEX.',
+    )
     return yield refusal(path, note.fault === 'encrypted' ? encrypted : tooLongToParse)
   }
   const missing = new Missing()
@@ -163,7 +168,10 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
   if (hasSecrets)
     yield refusal(
       path,
-      'A passage in it is encrypted, and was kept unreadable. Decrypt it in Evernote and export again.',
+      message(
+        'import.evernote-passage',
+        'Part of it is encrypted and can’t be read. Decrypt it in Evernote and export again.',
+      ),
     )
   yield* missing.report(path)
 }

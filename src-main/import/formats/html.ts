@@ -1,4 +1,5 @@
 import { type HtmlElement, remove, selectAll } from '../../../src-shared/html/dom.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { folderOf, stemOf } from '../../../src-shared/notes/file-path.ts'
@@ -50,7 +51,8 @@ export const html: Importer = {
       const page = yield* readText(entry, source, declaredEncoding)
       if (page === null) continue
       yield* isolated(entry.path, () => convert(entry, page, path, pages))
-      if (isAmongMarkdown) yield warning(entry.path, 'It is HTML, and was converted to Markdown.')
+      if (isAmongMarkdown)
+        yield warning(entry.path, message('import.html', 'It was converted from HTML to Markdown.'))
     }
   },
 }

@@ -1,4 +1,5 @@
 import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
@@ -54,7 +55,10 @@ export const joplin: Importer = {
         encrypted.add(id)
         yield refusal(
           entry.path,
-          'It is encrypted. Let Joplin decrypt all items, and export again.',
+          message(
+            'import.joplin-encrypted',
+            'It is encrypted. Let Joplin decrypt all items, and export again.',
+          ),
         )
       } else if (item !== null) {
         // The texts are read again later, so that they are not all in memory.
@@ -115,7 +119,10 @@ async function* readItem(entry: SourceEntry, source: ImportSource): Reporting<It
     lines.map((line) => [line.split(':', 1)[0], line.replace(/^[^:]*: ?/, '')]),
   )
   if (properties.type_ === undefined) {
-    yield refusal(entry.path, 'It is cut off, or not an item of Joplin.')
+    yield refusal(
+      entry.path,
+      message('import.joplin-unknown', 'It is cut off, or not a Joplin item.'),
+    )
     return null
   }
   const head = text.slice(0, Math.max(0, gap))

@@ -1,4 +1,5 @@
 import { linkDestination, linkLabel } from '../../../src-shared/html/escape.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
@@ -74,7 +75,11 @@ export const keep: Importer = {
     if (decorated.length > 0)
       yield warning(
         'Google Keep',
-        `Colours and collaborators are not imported. They were set on ${listed(decorated)}.`,
+        message(
+          'import.keep-colours',
+          'Colours and collaborators are not imported. They were set on {notes}.',
+          { notes: listed(decorated) },
+        ),
       )
   },
 }

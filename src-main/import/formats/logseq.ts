@@ -1,3 +1,4 @@
+import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
@@ -51,7 +52,10 @@ export const logseq: Importer = {
       // Settings, and Logseq's own copies of old versions.
       if (inner.startsWith('logseq/')) continue
       if (inner.startsWith('whiteboards/'))
-        yield refusal(entry.path, 'It is a whiteboard, which Quire cannot show.')
+        yield refusal(
+          entry.path,
+          message('import.whiteboard', 'It is a whiteboard, which Quire can’t show.'),
+        )
       else if (inner.startsWith('assets/') || !/\.(md|markdown|org)$/i.test(inner)) {
         files.set(entry.path, inner)
         yield { kind: 'attachment', file: { path: inner, bytes: entry.stream() } }

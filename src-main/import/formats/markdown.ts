@@ -1,3 +1,5 @@
+import { causeOf } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { isNoteFile, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -21,14 +23,20 @@ export const markdown: Importer = {
     for (const entry of entries) {
       const { path } = entry
       if (/\.json$/i.test(path))
-        yield refusal(path, 'It is JSON, but no export that Quire can read.')
+        yield refusal(
+          path,
+          message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.'),
+        )
       else if (/\.enex$/i.test(path))
-        yield refusal(path, 'It does not start like an export of Evernote.')
+        yield refusal(path, message('import.not-enex', 'It doesn’t look like an Evernote export.'))
       else yield await asItIs(entry)
       if (isArchiveName(path))
         yield warning(
           path,
-          'It is an archive, and was kept as an attachment. If it holds notes, import it by itself.',
+          message(
+            'import.archive-attached',
+            'This archive was kept as an attachment. If it contains notes, import it separately.',
+          ),
         )
     }
   },
@@ -64,7 +72,7 @@ async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
   try {
     return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt } }
   } catch (cause) {
-    if (cause instanceof Unreadable) return refusal(path, cause.message)
+    if (cause instanceof Unreadable) return refusal(path, causeOf(cause))
     throw cause
   }
 }

@@ -1,4 +1,5 @@
 import { fencedCode, markdownTable } from '../../../src-shared/html/escape.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { Importer, ImportItem } from '../importer.ts'
 import { listed, warning } from '../refusal.ts'
 import { timeFromMs } from '../text/dates.ts'
@@ -58,7 +59,11 @@ export const roam: Importer = {
       if (empty.length > 0)
         yield warning(
           entry.path || 'Roam Research',
-          `Empty pages were left out, and links to them kept: ${listed(empty)}.`,
+          message(
+            'import.roam-empty',
+            'Empty pages were skipped, but links to them were kept: {pages}.',
+            { pages: listed(empty) },
+          ),
         )
     }
   },
@@ -136,6 +141,9 @@ function* convert(
   if (text.includes('https://firebasestorage.googleapis.com/'))
     yield warning(
       path,
-      'Its pictures or files are still on Roam’s servers: the export holds only their addresses.',
+      message(
+        'import.roam-files',
+        'Its images or files are still on Roam’s servers: the export contains only links to them.',
+      ),
     )
 }

@@ -1,4 +1,5 @@
 import { escapeMarkdown, fencedCode, markdownTable } from '../../../src-shared/html/escape.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
@@ -60,8 +61,11 @@ export const standardNotes: Importer = {
       )
       if (all.some(({ content }) => typeof content === 'string'))
         yield refusal(
-          entry.path || 'The backup',
-          'It is encrypted. In Standard Notes, download a decrypted backup.',
+          entry.path || 'Standard Notes',
+          message(
+            'import.standard-notes-encrypted',
+            'It is encrypted. In Standard Notes, download a decrypted backup.',
+          ),
         )
       const items = new Map(
         all
@@ -73,7 +77,10 @@ export const standardNotes: Importer = {
       for (const [id, file] of ofType(/\|File$/))
         yield refusal(
           asText(contentOf(file).name) || id,
-          'Standard Notes does not put attached files into a backup.',
+          message(
+            'import.standard-notes-files',
+            'Standard Notes doesn’t include attachments in its backups.',
+          ),
         )
       const tags = tagsByNote(items)
       const notes = new Map(

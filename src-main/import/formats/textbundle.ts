@@ -1,3 +1,4 @@
+import { message } from '../../../src-shared/i18n/message.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
@@ -124,7 +125,10 @@ async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerat
     if (note.bear?.encrypted || note.bear?.locked) {
       yield refusal(
         folder || note.title,
-        'It is encrypted. Remove its password in Bear, and export again.',
+        message(
+          'import.bear-encrypted',
+          'It is encrypted. Remove its password in Bear, and export again.',
+        ),
       )
       if (entry.size === 0) continue
     }

@@ -1,6 +1,7 @@
 import { analyse } from 'chardet'
 import iconv from 'iconv-lite'
 import { fromUtf8 } from '../../../src-shared/base/utf8.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 
 export interface DecodedText {
   readonly text: string
@@ -96,6 +97,8 @@ function guessEncoding(buffer: Buffer, latin1: string, language: string): string
   return supersetOf(guess.name)
 }
 
-export function convertedFrom(encoding: string): string {
-  return `It was read as ${encoding} and converted to UTF-8.`
+export function convertedFrom(encoding: string): Message {
+  return message('import.converted', 'It was read as {encoding} and converted to UTF-8.', {
+    encoding,
+  })
 }

@@ -1,4 +1,5 @@
 import { parse as parseToml, TomlDate } from 'smol-toml'
+import { message } from '../../../src-shared/i18n/message.ts'
 import {
   frontMatterLengthMax,
   frontMatterOf,
@@ -69,12 +70,19 @@ export function factsIn(text: string): FrontMatterFacts {
       if (written === null || isNull(written) || /\{\{|<%/.test(written)) continue
       const read = readDate(written)
       if (read.kind === 'time') return read.time
-      const cause =
-        read.kind === 'ambiguous'
-          ? 'is ambiguous: day, month and year can be read in more than one order'
-          : 'is not a date that Quire can read'
+      const property = `${key}: ${shownPath(written)}`
       warnings.push(
-        `“${key}: ${shownPath(written)}” ${cause}, so it was not used. Write dates as 2020-03-25.`,
+        read.kind === 'ambiguous'
+          ? message(
+              'import.date-ambiguous',
+              '“{property}” is ambiguous, so it was not used. Write dates as 2020-03-25.',
+              { property },
+            )
+          : message(
+              'import.date-unknown',
+              '“{property}” is not a date that Quire can read, so it was not used. Write dates as 2020-03-25.',
+              { property },
+            ),
       )
     }
     return null
@@ -140,9 +148,13 @@ function tomlIn(head: string, warnings: Reason[]): Properties | null {
     const items = Array.isArray(tags) ? tags.map(String) : splitTags(String(tags).split(','), true)
     return { isPlainYaml: false, end: found[0].length, tags: items, text }
   } catch (cause) {
-    const message = cause instanceof Error ? cause.message.split('\n')[0] : ''
+    const [line = ''] = cause instanceof Error ? cause.message.split('\n') : []
     warnings.push(
-      `Its TOML front matter was kept as text, but gave no title, tags or dates (${message}).`,
+      message(
+        'import.toml',
+        'Its TOML front matter couldn’t be read, and was kept as text ({cause}).',
+        { cause: line },
+      ),
     )
     return null
   }
@@ -184,7 +196,13 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
     .filter((tag) => tag !== '')
   const long = whole.filter((tag) => tag.length > tagLengthMax)
   if (long.length > 0)
-    warnings.push(`A tag has at most ${tagLengthMax} characters. Shortened: ${listed(long)}.`)
+    warnings.push(
+      message(
+        'import.tags-shortened',
+        'A tag can have at most {max} characters. Shortened: {tags}.',
+        { max: tagLengthMax, tags: listed(long) },
+      ),
+    )
   const cut = whole.map((tag) =>
     tag
       .slice(0, tagLengthMax)
@@ -194,7 +212,11 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
   const tags = [...new Set(cut.filter((tag) => tagFault(tag) === null))]
   if (tags.length > tagsMax) {
     warnings.push(
-      `It has ${tags.length} tags, and a note can have ${tagsMax}. Left out: ${listed(tags.slice(tagsMax))}.`,
+      message(
+        'import.tags-dropped',
+        'It has {count} tags, and a note can have {max}. Left out: {tags}.',
+        { count: tags.length, max: tagsMax, tags: listed(tags.slice(tagsMax)) },
+      ),
     )
   }
   return sortedTags(tags.slice(0, tagsMax))

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { type HtmlElement, parseHtml, selectAll } from '../../../src-shared/html/dom.ts'
 import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
 import { elementToMarkdown, htmlToText } from '../../../src-shared/html/to-markdown.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportItem } from '../importer.ts'
 import { warning } from '../refusal.ts'
 import { parseWellFormed } from './light-dom.ts'
@@ -36,7 +37,10 @@ export function* convertHtml(
     return elementToMarkdown(root)
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause
-    yield warning(path, 'Its HTML is nested too deeply. Only its words were kept.')
+    yield warning(
+      path,
+      message('import.html-nested', 'Its HTML is nested too deeply. Only the text was kept.'),
+    )
     return escapeMarkdown(htmlToText(html))
   }
 }

@@ -1,5 +1,7 @@
 /** Reading the entries of an export as text or JSON. */
 import iconv from 'iconv-lite'
+import { causeOf, sentences } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { type ImportItem, type ImportSource, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
@@ -43,7 +45,9 @@ export async function sniff(
   return found
 }
 
-export const tooLongToParse = `It is longer than ${documentBytesMax / 2 ** 20} MiB.`
+export const tooLongToParse = message('import.too-long', 'It is larger than {max}.', {
+  max: `${documentBytesMax / 2 ** 20} MiB`,
+})
 
 /** A generator that yields lines for the report and returns a value. Use it with `yield*`. */
 export type Reporting<T> = AsyncGenerator<ImportItem, T>
@@ -59,12 +63,12 @@ export async function* readText(
     const bytes = await entry.bytes()
     const declared = declaredIn(Buffer.from(bytes.subarray(0, 4096)).toString('latin1'))
     const decoded = decodeText(bytes, language, declared)
-    if (decoded === null) throw new Unreadable('It is not text.')
+    if (decoded === null) throw new Unreadable(message('import.not-text', 'It is not text.'))
     if (decoded.encoding !== null) yield warning(entry.path, convertedFrom(decoded.encoding))
     return decoded.text
   } catch (cause) {
     if (!(cause instanceof Unreadable)) throw cause
-    yield refusal(entry.path, cause.message)
+    yield refusal(entry.path, causeOf(cause))
     return null
   }
 }
@@ -86,7 +90,12 @@ export function* isolated(
     yield* convert()
   } catch (cause) {
     if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    yield refusal(path, `It could not be converted (${cause.message}).`)
+    yield refusal(
+      path,
+      message('import.not-converted', 'It couldn’t be converted ({cause}).', {
+        cause: cause.message,
+      }),
+    )
   }
 }
 
@@ -123,8 +132,12 @@ export async function* readJson(
   const whole = parseJson(text)
   if (whole !== undefined) return whole
   const part = depth > 0 ? parseJson(untilLastRecord(text, depth)) : undefined
-  const rest = part === undefined ? '' : ' What comes before that place was imported.'
-  yield refusal(entry.path, `It is cut off or damaged: it is not valid JSON.${rest}`)
+  const rest =
+    part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
+  yield refusal(
+    entry.path,
+    sentences(message('import.bad-json', 'It is cut off or damaged: it is not valid JSON.'), rest),
+  )
   return part
 }
 

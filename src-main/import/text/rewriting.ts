@@ -1,5 +1,6 @@
 /** Changes to the Markdown of other apps. */
 import { stringify } from 'yaml'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -96,14 +97,23 @@ export class Missing {
 
   report(path: string): ImportItem[] {
     const files = [...this.files].map((name) =>
-      refusal(name, `It is attached to ${listed([path])}, but is not in the export.`),
+      refusal(
+        name,
+        message(
+          'import.attachment-missing',
+          'It is attached to {note}, but is not in the export.',
+          { note: listed([path]) },
+        ),
+      ),
     )
     if (this.notes.size === 0) return files
     return [
       ...files,
       warning(
         path,
-        `It links to what could not be found in the export: ${listed([...this.notes])}.`,
+        message('import.links-missing', 'It links to notes that are not in the export: {notes}.', {
+          notes: listed([...this.notes]),
+        }),
       ),
     ]
   }

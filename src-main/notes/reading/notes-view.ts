@@ -140,7 +140,7 @@ export class NotesView {
   page(ask: ListNotes): Outcome<NotePage, Refused> {
     const after = ask.cursor === null ? null : readCursor(ask.cursor)
     if (ask.cursor !== null && after === null) {
-      return fail({ kind: 'malformed', message: 'cursor: not one of ours' })
+      return fail({ kind: 'malformed', message: 'cursor: invalid' })
     }
     if ((ask.query ?? '').length > queryLengthMax) {
       return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })

@@ -3,6 +3,8 @@ import type { ConditionWaiter } from '../../../src-shared/base/condition-waiter.
 import { type DeviceId, type NoteId, newEpoch } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Random } from '../../../src-shared/base/random.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { changesIn, withMoves } from '../../../src-shared/notes/editing/moves.ts'
 import { isMove } from '../../../src-shared/notes/editing/preconditions.ts'
@@ -130,7 +132,12 @@ export class Renames {
     }
     // The oldest are dropped, and those are being watched: `whyNot` limits the others.
     if (!(await this.#jobs.update((jobs) => [...jobs, job].slice(-2 * renameJobsMax)))) {
-      return fail({ kind: 'stopped', message: 'The disk takes nothing now. Nothing was renamed.' })
+      return fail(
+        userError(
+          'stopped',
+          message('rename.disk', 'Couldn’t write to the disk. Nothing was renamed.'),
+        ),
+      )
     }
     return ok({ id, notes: await this.#move(job) })
   }
@@ -143,7 +150,13 @@ export class Renames {
       if (fault !== null) return doesNotFit(fault)
     }
     if (this.#unsent.length < renameJobsMax) return null
-    return notNow(`${renameJobsMax} renames are waiting for your other devices already.`)
+    return notNow(
+      message(
+        'rename.too-many',
+        '{count} renames are already waiting to sync. Try again when your other devices are online.',
+        { count: renameJobsMax },
+      ),
+    )
   }
 
   /** The names that change in each note, as this device shows it. */

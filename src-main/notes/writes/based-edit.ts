@@ -1,5 +1,8 @@
+import { validationMessage } from '../../../src-main/requests/validation-message.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { fitsInBytes } from '../../../src-shared/base/utf8.ts'
+import { type Text, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import { type Document, scriptAuthor } from '../../../src-shared/notes/editing/document.ts'
 import { type Rebased, rebased, type SinceBase } from '../../../src-shared/notes/editing/rebase.ts'
@@ -28,10 +31,14 @@ import type { Edited, PlannedEdit } from './planned-edit.ts'
  * pending ones, so that they merge and never overwrite.
  */
 
-export const tooLarge: Refused = {
-  kind: 'too-large',
-  message: `One edit adds at most ${bodyMaxInWords}, and a note holds at most ${mergedBodyMaxInWords}.`,
-}
+export const tooLarge: Refused = userError(
+  'too-large',
+  message(
+    'note.too-large',
+    'One edit can add at most {editMax}, and a note can hold at most {noteMax}.',
+    { editMax: bodyMaxInWords, noteMax: mergedBodyMaxInWords },
+  ),
+)
 
 /** Whether the revision has only just arrived, so that an edit without it counts as live typing, not as an offline edit. */
 export type IsLive = (rev: number) => boolean
@@ -58,7 +65,7 @@ export function planChanges(
   ask: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
 ): Planned {
   const changes = readChanges(ask.changes)
-  if (changes === null) return refuse('does-not-fit', 'That is not a change set.')
+  if (changes === null) return refuse('does-not-fit', 'The changes are not a valid change set.')
   const base = textAt(document.note, ask.baseRev)
   if (base === null) return baseUnknown(document, ask.baseRev)
   const fault = misfit(changes, base)
@@ -81,7 +88,7 @@ export function planText(
   const { baseRev, body, isLive } = ask
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
   const fault = textFault(body)
-  if (fault !== null) return refuse('does-not-fit', `It cannot be taken: ${fault}.`)
+  if (fault !== null) return refuse('does-not-fit', validationMessage(fault))
   let since: SinceBase | null = null
   if (baseRev !== null) {
     const base = textAt(document.note, baseRev)
@@ -125,7 +132,7 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)
   const why = after.error.kind === 'refused' ? after.error.reason : after.error.kind
-  return refuse('does-not-fit', `It cannot be taken: ${why}.`)
+  return refuse('does-not-fit', validationMessage(why))
 }
 
 function baseUnknown(document: Document, baseRev: number): Outcome<never, Refused> {
@@ -141,7 +148,7 @@ function baseUnknown(document: Document, baseRev: number): Outcome<never, Refuse
 
 function refuse(
   kind: Refused['kind'],
-  message: string,
+  text: Text,
 ): { readonly ok: false; readonly error: Refused } {
-  return fail({ kind, message })
+  return fail(userError(kind, text))
 }

@@ -1,5 +1,8 @@
 /** Edits of everything but a note's text. */
+
+import { validationMessage } from '../../../src-main/requests/validation-message.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -50,5 +53,5 @@ function retagged(document: Document, after: readonly string[]): TagsEdit {
 }
 
 export function doesNotFit(reason: string): Refused {
-  return { kind: 'does-not-fit', message: `It cannot be taken: ${reason}.` }
+  return userError('does-not-fit', validationMessage(reason))
 }

@@ -1,6 +1,8 @@
 /** Writes by scripts and menus, and their result. */
 
 import type { NoteId } from '../../../src-shared/base/ids.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import type { FieldValues } from '../../../src-shared/notes/fields.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
@@ -39,7 +41,7 @@ export type Written =
     }
   | { readonly state: 'saved'; readonly id: NoteId; readonly rev: number }
 
-export const reviewedElsewhere: Refused = {
-  kind: 'not-now',
-  message: 'This was reviewed already, here or on another device.',
-}
+export const reviewedElsewhere: Refused = userError(
+  'not-now',
+  message('conflict.resolved', 'This conflict was already resolved.'),
+)

@@ -2,6 +2,8 @@ import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import type { Creation } from '../../../src-shared/notes/editing/opening.ts'
@@ -19,6 +21,7 @@ import { planFile, type TakenFile } from './imported-file.ts'
 import { doesNotFit, wishesOf, withWishes } from './metadata-edit.ts'
 import { type Edit, offloaded } from './planned-edit.ts'
 import { appended, planMerge, type TextMerge } from './text-edits.ts'
+import { notPurged, notSaved, unreadable } from './write-errors.ts'
 import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
 import { reviewedElsewhere } from './write-requests.ts'
 
@@ -248,32 +251,22 @@ function answerTo(document: Document, fate: Fate | null): Result {
     case 'applied':
       return ok({ state: 'applied', id, rev: fate.rev, index: fate.index })
     case 'gone':
-      return fail({
-        kind: 'not-found',
-        message:
-          'This note was deleted for ever on another device meanwhile. Words that were on their way are kept in a note of their own.',
-      })
+      return fail(
+        userError(
+          'not-found',
+          message(
+            'note.deleted-elsewhere',
+            'This note was permanently deleted on another device. Your unsynced edits were saved as a new note.',
+          ),
+        ),
+      )
     case 'refused':
       if (fate.reason === reviewedAlready) return fail(reviewedElsewhere)
       if (fate.reason === changedSinceSeen) return fail(notPurged)
       return fail(doesNotFit(fate.reason))
     case 'removed':
-      return fail({ kind: 'removed', message: 'This device was removed from its group.' })
+      return fail(
+        userError('removed', message('status.removed', 'This device was removed from its group.')),
+      )
   }
-}
-
-const notSaved: Refused = {
-  kind: 'stopped',
-  message:
-    'This change was not saved, because the disk refused it. It may still arrive if the disk recovers, so read the note before you repeat it.',
-}
-
-const notPurged: Refused = {
-  kind: 'changed-meanwhile',
-  message: 'The note was not deleted, because it was changed on another device meanwhile.',
-}
-
-const unreadable: Refused = {
-  kind: 'stopped',
-  message: 'The text of this note cannot be read from the disk. Nothing was changed.',
 }

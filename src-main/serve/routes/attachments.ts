@@ -56,7 +56,8 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const address = addressIn(c.req.url)
     if (address === null) return noAddress()
     const ending = '/restore'
-    if (!address.endsWith(ending)) return problemResponse('no-such-call', 'see the list of calls')
+    if (!address.endsWith(ending))
+      return problemResponse('no-such-call', 'see docs/api.md for the routes')
     const marked = await files.mark(address.slice(0, -ending.length), 'kept')
     return marked.ok ? json(shown(marked.value)) : refusal(marked.error)
   })
@@ -75,7 +76,7 @@ function addressIn(url: string): string | null {
 }
 
 function noAddress(): Response {
-  return problemResponse('malformed', 'the path of a file, percent-encoded')
+  return problemResponse('malformed', 'expected the percent-encoded path of a file')
 }
 
 export function shown({ path, size, type, hash, ...rest }: FileFacts) {

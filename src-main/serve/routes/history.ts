@@ -35,7 +35,7 @@ export function historyRoutes(app: Api, device: Device): void {
     }
     const cursor = query.get('cursor') || null
     if (cursor !== null && wholeNumber(cursor) === null) {
-      return problemResponse('malformed', 'cursor: not one of ours')
+      return problemResponse('malformed', 'cursor: invalid')
     }
     const page = await device.versions.list(id, { limit, cursor })
     if (!page.ok) return refusal(page.error)
@@ -50,7 +50,7 @@ export function historyRoutes(app: Api, device: Device): void {
     const query = queryOf(c.req.url)
     const before = wholeNumber(query.get('before') ?? '')
     if (before === null) {
-      return problemResponse('malformed', 'before: the revision that is the first to be kept')
+      return problemResponse('malformed', 'before: expected the oldest revision to keep')
     }
     const wait = waitOf(query)
     return wait === null ? badWait() : written(await device.versions.forget(id, before, wait), 200)
@@ -81,7 +81,8 @@ export function historyRoutes(app: Api, device: Device): void {
     const id = c.req.param('id')
     if (!isNoteId(id)) return noNote(id)
     const review = reviewShape.safeParse(c.req.param('review'))
-    if (!review.success) return problemResponse('malformed', 'the receipt: its revision, or title')
+    if (!review.success)
+      return problemResponse('malformed', 'the review id: expected a revision number or "title"')
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
     const ask = await readJson(c.env.incoming, resolveShape)
@@ -104,7 +105,7 @@ async function named(
   const id = request.param('id')
   if (!isNoteId(id)) return noNote(id)
   const rev = wholeNumber(request.param('rev'))
-  if (rev === null) return problemResponse('malformed', 'the revision: a number')
+  if (rev === null) return problemResponse('malformed', 'the revision: expected a number')
   const wait = waitOf(queryOf(request.url))
   return wait === null ? badWait() : answer(id, rev, wait)
 }

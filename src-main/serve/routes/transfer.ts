@@ -41,7 +41,7 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
 
   app.get('/downloads/:key', (c) => {
     const ids = downloads.get(c.req.param('key'))
-    if (ids === undefined) return problemResponse('no-such-call', 'no download has this key')
+    if (ids === undefined) return problemResponse('no-such-call', 'unknown download key')
     downloads.delete(c.req.param('key'))
     connections.proven(c.env.incoming.socket)
     return zipOf(device.transfer.exportZip(ids))
@@ -63,7 +63,7 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
     const isConfirmed = yesOrNo(c.req.query('confirmed') ?? 'false')
     if (isConfirmed === null) return problemResponse('malformed', 'confirmed: true or false')
     if (Number(c.req.header('content-length')) > uploadBytesMax)
-      return problemResponse('too-large', uploadTooLarge)
+      return problemResponse('too-large', uploadTooLarge.text)
     const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(c.req.header('accept-language') ?? '')?.[0]
     const from = {
       source: source.data,

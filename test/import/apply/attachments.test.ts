@@ -70,8 +70,8 @@ test('two vaults may call two pictures alike; a changed one under the same name 
   await shelf.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
   expect([...shelf.desk.machine.state.files.keys()].sort()).toEqual(['a/image.png', 'b/image.png'])
   const changed = await shelf.take({ 'image.png': 'three' }, 'A')
-  expect(changed.refused).toEqual([
-    { path: 'image.png', reason: expect.stringContaining('Another file is here under this name') },
+  expect(changed.refused).toMatchObject([
+    { path: 'image.png', reason: expect.stringContaining('Another file already has this name') },
   ])
   const cases = await shelf.take({ 'x.png': 'x', 'X.png': 'X' }, 'C')
   expect(cases.files.attached).toEqual(['x.png'])

@@ -235,8 +235,8 @@ test('bins and settings of other programs are left out without a word; the rest 
   })
   expect(report.files.created).toEqual(['.hidden.md'])
   expect(report.files.attached).toEqual(['picture.png'])
-  expect(report.refused).toEqual([
-    { path: 'quire.json', reason: expect.stringMatching(/^It is JSON/) },
+  expect(report.refused).toMatchObject([
+    { path: 'quire.json', reason: expect.stringMatching(/^This JSON file/) },
   ])
 })
 
