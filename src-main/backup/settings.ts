@@ -1,10 +1,10 @@
 /** `backups.json` in the data directory: the schedule, and what this device remembers of its backups. */
 import { z } from 'zod'
 import { message } from '../../src-shared/i18n/message.ts'
+import { backupSettingsFile as file } from '../data-dir/layout.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
-const file = 'backups.json'
 const version = 1
 
 const schema = z.object({

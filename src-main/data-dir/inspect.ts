@@ -14,7 +14,15 @@ import { listLogs } from '../outbox/outbox-files.ts'
 import { scan } from '../store/scan.ts'
 import { readOldOutbox } from '../upgrade/old-outbox.ts'
 import { readSettings, settingsFile } from './device-settings.ts'
-import { inboxDir, intentFile, invitationFile, joiningDir, membershipDirs } from './layout.ts'
+import {
+  backupSettingsFile,
+  inboxDir,
+  intentFile,
+  invitationFile,
+  joiningDir,
+  membershipDirs,
+  mirrorDir,
+} from './layout.ts'
 import { litterIn } from './stale-files.ts'
 import { lossWords, unsentMissing } from './unsent-mark.ts'
 
@@ -190,8 +198,8 @@ async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
 
 const known = [
   ...membershipDirs.map((dir) => `${dir}/`),
-  ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, 'set-aside/'],
-  ...[settingsFile, 'lock', 'lock.guard'],
+  ...['logs/', 'files/', 'old/', `${joiningDir}/`, `${inboxDir}/`, `${mirrorDir}/`, 'set-aside/'],
+  ...[settingsFile, backupSettingsFile, 'lock', 'lock.guard'],
 ]
 
 async function topFindings(disk: Disk): Promise<JournalFinding[]> {

@@ -13,6 +13,7 @@ import { withRoom } from '../journal/reserve.ts'
 import { litterIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
+export const backupSettingsFile = 'backups.json'
 
 /**
  * The directories of a membership. The current membership is at the top of the data directory; one that is being joined is built

@@ -202,6 +202,14 @@ test('what a killed process left behind is named, and is no damage', async () =>
   expect((await litterIn(disk)).toSorted()).toEqual(left.toSorted())
 })
 
+test('the files of backups and the mirror are not reported as unknown', async () => {
+  const disk = await used()
+  disk.tamper('backups.json', bytes('{}'))
+  await disk.makeDir('mirror')
+  const { findings } = await checkUp(disk)
+  expect(findings.filter(({ file }) => /^(backups|mirror)/.test(file))).toEqual([])
+})
+
 test('a stranger is mentioned, and a disk that cannot be read is not called sound', async () => {
   const disk = await used()
   disk.tamper('holiday.jpg', bytes('x'))
