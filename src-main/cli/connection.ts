@@ -1,5 +1,5 @@
 /** Finds the device behind a data directory: the desktop app, a headless device, or one that is opened for the command. */
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
@@ -105,10 +105,13 @@ export async function withDevice<T>(
 }
 
 function missingNotes({ dataDir, isDataDirGiven }: Context): CommandError {
-  return isDataDirGiven && !existsSync(dataDir)
-    ? new CommandError(
-        `The folder ${dataDir} doesn’t exist. Check --data-dir.`,
-        exitCodes.notRunning,
-      )
-    : new NoNotesYet(dataDir)
+  try {
+    readdirSync(dataDir)
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code !== 'ENOENT') return new CommandError(`Couldn’t open the folder ${dataDir} (${code}).`)
+    const message = `The folder ${dataDir} doesn’t exist. Check --data-dir.`
+    if (isDataDirGiven) return new CommandError(message, exitCodes.notRunning)
+  }
+  return new NoNotesYet(dataDir)
 }

@@ -124,7 +124,10 @@ test('bad input and unclear names change nothing, and piped text is kept', async
   for (const stdin of ['', ' \n', Buffer.from([0xff, 0xfe]), 'x'.repeat(bodyBytesMax + 1)]) {
     expect(await run(['add'], { stdin })).toMatchObject({ code: 1, stdout: '' })
   }
-  const ids = [(await json('add', 'Plan')).id, (await json('add', 'Plan')).id]
+  const ids = [
+    (await json('add', 'Plan')).id,
+    (await json('add', 'Plan', '--title', '', '--notebook', '')).id,
+  ]
   const unclear = await run(['append', 'Plan'], { stdin: 'from a pipe' })
   expect(unclear.code).toBe(1)
   for (const id of ids) expect(unclear.stderr).toContain(id)
@@ -315,5 +318,6 @@ test('reading creates no files in an empty or mistyped directory', async () => {
   expect(await on(dir).json('list')).toEqual([])
   expect((await on(dir).run(['show', 'x'])).code).toBe(1)
   expect((await on(join(dir, 'typo')).run(['list'])).code).toBe(3)
+  expect((await on(import.meta.filename).run(['list'])).stderr).toContain('ENOTDIR')
   expect(readdirSync(dir)).toEqual([])
 })

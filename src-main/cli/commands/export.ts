@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { mkdir, open, readdir, rename, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import type { Status } from '../../../src-shared/ipc/contract.ts'
@@ -24,12 +24,14 @@ export const exportNotes: Command<{ force?: boolean }> = {
     await checkTarget(path, isZip, force)
     // An export that fails must not look like a whole one, or damage the file that it replaces.
     const partial = isZip ? `${path}.${process.pid}.partial` : join(path, '.export.partial')
-    const removePartial = (): void => rmSync(partial, { force: true })
+    const removePartial = (): void => {
+      if (existsSync(partial)) rmSync(partial)
+    }
     const keepRunning = exitOnSignal()
     process.once('exit', removePartial)
     const exported = await withDevice(context, ({ api }) =>
       withProgress(out.streams.stderr, 'Exporting', async (progress) => {
-        await mkdir(dirname(partial), { recursive: true })
+        await makeFolder(dirname(partial))
         const contents = await download(api, partial, progress)
         if (isZip) await rename(partial, path)
         else {
@@ -67,6 +69,13 @@ async function checkTarget(path: string, isZip: boolean, mayReplace: boolean): P
   if ((await readdir(path)).length > 0) {
     throw new CommandError(`${path} isn’t empty. Choose a new folder, or a name that ends in .zip.`)
   }
+}
+
+/** Node's own `recursive` never returns where the system refuses a folder with ENOENT, as /proc does. */
+async function makeFolder(path: string): Promise<void> {
+  if (existsSync(path)) return
+  if (dirname(path) !== path) await makeFolder(dirname(path))
+  await mkdir(path)
 }
 
 async function download(api: ApiClient, path: string, progress: Progress) {

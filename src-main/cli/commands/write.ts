@@ -21,9 +21,11 @@ export const add: Command<{ title?: string; tag?: string[]; notebook?: string }>
   async run(context, words, { title, tag, notebook }) {
     const body = await readText(context, words)
     if (body.trim() === '' && !title?.trim()) throw noText('add')
-    const tags = tag?.map((each) => each.replace(/^#/, ''))
+    const tags = tag?.map((each) => each.replace(/^#/, '')).filter(Boolean)
+    // An unset shell variable means that there is none.
+    const note = { body, tags, title: title?.trim() || null, notebook: notebook || null }
     await write(context, { words, text: body, verb: 'Added', mayCreate: true }, ({ api, wait }) =>
-      api.call('POST', `/v1/notes${wait}`, { body, title, tags, notebook }),
+      api.call('POST', `/v1/notes${wait}`, note),
     )
   },
 }
