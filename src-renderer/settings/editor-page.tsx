@@ -53,7 +53,7 @@ export function EditorPage({ onLeave }: { readonly onLeave: () => void }) {
       />
       <Toggle
         label={t('Share open notes and cursors')}
-        hint={t('See where you’re editing on your other devices, and let them see this one.')}
+        hint={t('Show which note is open on each of your devices, and where the cursor is.')}
         isOn={useStore(presence).on}
         onChange={presence.turn}
       />
