@@ -8,11 +8,6 @@ export function inFigures(number: number): string {
   return numbers.format(number)
 }
 
-/** "1 note", "1,204 notes". */
-export function count(number: number, one: string, many: string = `${one}s`): string {
-  return `${inFigures(number)} ${number === 1 ? one : many}`
-}
-
 /** "A", "A and B", "A, B and C". */
 export function listed(names: readonly string[]): string {
   const locale = currentLocale()

@@ -1,5 +1,7 @@
 /** Guesses the code page of the names in a zip that Windows made without Unicode. */
+
 import iconv from 'iconv-lite'
+import { msg } from '../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess } from '../../../src-shared/ipc/imports.ts'
 
 interface CodePage {
@@ -17,14 +19,14 @@ const western = /[àáâãäåæçèéêëìíîïñòóôõöøùúûüýÿßð
 const codePages: readonly CodePage[] = [
   {
     name: 'cp850',
-    label: 'Western European',
+    label: msg('Western European'),
     languages: /^(en-(?!us)|de|fr|es|pt|it|nl|da|sv|n[bno]|fi|is|ca)/,
     usual: western,
   },
-  { name: 'cp437', label: 'United States', languages: /^en(-us|$)/, usual: western },
+  { name: 'cp437', label: msg('United States'), languages: /^en(-us|$)/, usual: western },
   {
     name: 'gbk',
-    label: 'Simplified Chinese',
+    label: msg('Simplified Chinese'),
     languages: /^zh(?!-(hant|tw|hk|mo))/,
     usual: [
       [0xa1a1, 0xa3fe],
@@ -33,7 +35,7 @@ const codePages: readonly CodePage[] = [
   },
   {
     name: 'shift_jis',
-    label: 'Japanese',
+    label: msg('Japanese'),
     languages: /^ja/,
     usual: [
       [0x8140, 0x8396],
@@ -42,7 +44,7 @@ const codePages: readonly CodePage[] = [
   },
   {
     name: 'cp949',
-    label: 'Korean',
+    label: msg('Korean'),
     languages: /^ko/,
     usual: [
       [0xa1a1, 0xa3fe],
@@ -51,25 +53,40 @@ const codePages: readonly CodePage[] = [
   },
   {
     name: 'big5',
-    label: 'Traditional Chinese',
+    label: msg('Traditional Chinese'),
     languages: /^zh-(hant|tw|hk|mo)/,
     usual: [[0xa140, 0xc67e]],
   },
-  { name: 'cp866', label: 'Cyrillic', languages: /^(ru|uk|be|bg|kk)/, usual: /[а-яёєїў№]/i },
+  { name: 'cp866', label: msg('Cyrillic'), languages: /^(ru|uk|be|bg|kk)/, usual: /[а-яёєїў№]/i },
   {
     name: 'cp852',
-    label: 'Central European',
+    label: msg('Central European'),
     languages: /^(pl|cs|sk|hu|hr|sl|ro|sq)/,
     usual: /[áäâăąćčçďđéęëěíîĺľłńňóôöőŕřśšşßťţúůüűýźžż]/i,
   },
-  { name: 'cp857', label: 'Turkish', languages: /^(tr|az)/, usual: /[çğıİöşüâîû]/i },
-  { name: 'cp737', label: 'Greek', languages: /^el/, usual: /\p{sc=Greek}/u },
-  { name: 'cp775', label: 'Baltic', languages: /^(lt|lv|et)/, usual: /[āąäčēėęģīįķļņõöšūųüž]/i },
-  { name: 'cp862', label: 'Hebrew', languages: /^he/, usual: /\p{sc=Hebrew}/u },
-  { name: 'cp720', label: 'Arabic', languages: /^(ar|fa|ur)/, usual: /\p{sc=Arabic}/u },
-  { name: 'cp874', label: 'Thai', languages: /^th/, usual: /\p{sc=Thai}/u },
-  { name: 'windows-1252', label: 'Western European (Windows)', languages: /^$/, usual: western },
-  { name: 'windows-1251', label: 'Cyrillic (Windows)', languages: /^$/, usual: /[а-яёєіїў№]/i },
+  { name: 'cp857', label: msg('Turkish'), languages: /^(tr|az)/, usual: /[çğıİöşüâîû]/i },
+  { name: 'cp737', label: msg('Greek'), languages: /^el/, usual: /\p{sc=Greek}/u },
+  {
+    name: 'cp775',
+    label: msg('Baltic'),
+    languages: /^(lt|lv|et)/,
+    usual: /[āąäčēėęģīįķļņõöšūųüž]/i,
+  },
+  { name: 'cp862', label: msg('Hebrew'), languages: /^he/, usual: /\p{sc=Hebrew}/u },
+  { name: 'cp720', label: msg('Arabic'), languages: /^(ar|fa|ur)/, usual: /\p{sc=Arabic}/u },
+  { name: 'cp874', label: msg('Thai'), languages: /^th/, usual: /\p{sc=Thai}/u },
+  {
+    name: 'windows-1252',
+    label: msg('Western European (Windows)'),
+    languages: /^$/,
+    usual: western,
+  },
+  {
+    name: 'windows-1251',
+    label: msg('Cyrillic (Windows)'),
+    languages: /^$/,
+    usual: /[а-яёєіїў№]/i,
+  },
 ]
 
 export function isCodePage(name: string): boolean {
