@@ -8,6 +8,7 @@ import { closingOf, quitQuestion } from '../../src-main/shell/closing.ts'
 import { SettingsFile } from '../../src-main/shell/desktop-settings.ts'
 import { lossQuestion } from '../../src-main/shell/handing-over.ts'
 import { keyRing } from '../../src-main/shell/key-ring.ts'
+import { applyLanguage } from '../../src-main/shell/language.ts'
 import { openAtLogin, opensAtLogin } from '../../src-main/shell/login-item.ts'
 import { prepareSession } from '../../src-main/shell/pages.ts'
 import { preparePlatform } from '../../src-main/shell/platform-setup.ts'
@@ -15,7 +16,7 @@ import { Preferences } from '../../src-main/shell/preferences.ts'
 import { failureQuestion, openKeyQuestion, refusalQuestion } from '../../src-main/shell/problem.ts'
 import { ask, notice } from '../../src-main/shell/question.ts'
 import { afterPack } from '../../src-main/shell/resources/after-pack.mjs'
-import { setLanguage } from '../../src-shared/i18n/translate.ts'
+import { currentLocale, setLanguage } from '../../src-shared/i18n/translate.ts'
 import { app, BrowserWindow, safeStorage, stand } from './stand-in/electron.ts'
 
 vi.mock('electron', () => import('./stand-in/electron.ts'))
@@ -130,6 +131,15 @@ test('web images use the proxy that the system names', async () => {
   Object.assign(stand.setting, { proxy: 'PROXY cache.example:3128' })
   const [[proxyFor]] = setProxyResolver.mock.calls
   expect(await proxyFor('https://example.com/')).toEqual({ host: 'cache.example', port: 3128 })
+})
+
+test('the shell speaks the chosen language, else the first of the system’s that it knows', async () => {
+  onTestFinished(() => setLanguage('en', {}))
+  Object.assign(stand.setting, { languages: ['fr-FR', 'de-AT', 'en-GB'] })
+  await applyLanguage('system')
+  expect(currentLocale()).toBe('de')
+  await Promise.all([applyLanguage('zh-Hans'), applyLanguage('en')])
+  expect(currentLocale()).toBe('en')
 })
 
 test('every text of the dialogs comes from the catalogue', () => {
