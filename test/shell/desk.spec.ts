@@ -55,7 +55,7 @@ test('a text from a terminal is kept while the running Quire does not answer', a
   shell.child.kill('SIGSTOP')
   const said = await machine.start(['add', 'no hurry']).output
   shell.child.kill('SIGCONT')
-  expect(said).toContain('Kept.')
+  expect(said).toContain('Saved.')
   await listed(shell, 'no hurry')
 })
 

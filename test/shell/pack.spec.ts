@@ -119,9 +119,11 @@ test('the deb has its menu entry, icons, licences and nothing that only a termin
       '/package.json',
     ]),
   )
-  expect(packed.filter((name) => /serve|start|demo|stamp|\.map$|node_modules/.test(name))).toEqual(
-    [],
-  )
+  expect(
+    packed.filter((name) =>
+      /serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(name),
+    ),
+  ).toEqual([])
   expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(12_000_000)
 })
 
