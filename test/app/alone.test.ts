@@ -47,7 +47,7 @@ test('everything is there again after a restart', async () => {
   )
 })
 
-test('what the shell says of this machine is shown until it was read, also after a restart', async () => {
+test('a notice from the shell is shown until it is read, also after a restart', async () => {
   const dir = await house.newDir()
   const caution = 'The key lies open.'
   const noticed = async (device: Awaited<ReturnType<typeof house.start>>) => {
@@ -67,7 +67,7 @@ test('what the shell says of this machine is shown until it was read, also after
   expect(await noticed(third)).toContain(caution)
 })
 
-test('a directory in use is refused by name', async () => {
+test('opening a directory in use fails with an error that names it', async () => {
   const dir = await house.newDir()
   await house.start('Laptop', dir)
   const error = await house.start('Second', dir).catch((refused: Error) => refused.message)
@@ -75,7 +75,7 @@ test('a directory in use is refused by name', async () => {
   expect(error).toContain(dir)
 })
 
-test('a write that changes nothing answers the revision that is', async () => {
+test('a write that changes nothing returns the current revision', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'same' }, wait))
   expect(applied(await device.notes.putText(id, { body: 'same', baseRev: 1 }, wait)).rev).toBe(1)
@@ -93,7 +93,7 @@ test('an edit of an older revision merges and never overwrites', async () => {
   expect(body).toBe('pears\nbread\nmilk\neggs\n')
 })
 
-test('what cannot be taken is refused with its reason, and nothing changes', async () => {
+test('an invalid write is rejected with a reason and changes nothing', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'four' }, wait))
   const kind = async (asked: Promise<Parameters<typeof refusal>[0]>) =>
@@ -117,7 +117,7 @@ test('what cannot be taken is refused with its reason, and nothing changes', asy
   expect([summary.rev, body]).toEqual([1, 'four'])
 })
 
-test('a note that says only when it was edited last was not begun after that', async () => {
+test('a note with only an edit date gets a creation date no later than that', async () => {
   const device = await house.start('Laptop')
   const updatedAt = '2001-02-03T04:05:06.000Z'
   const { id } = applied(await device.notes.create({ body: 'old', updatedAt }, wait))
@@ -146,7 +146,7 @@ test('a note of 8 MiB goes through in parts', async () => {
   expect(value(await device.notes.read(id, plain)).body).toBe(body)
 })
 
-test('a list comes in pages that neither repeat nor leave out', async () => {
+test('paging through a list neither repeats nor skips notes', async () => {
   const device = await house.start('Laptop')
   const ids: string[] = []
   for (let n = 0; n < 7; n += 1) {

@@ -20,7 +20,7 @@ async function two() {
   return { here, there, hereDir, thereDir }
 }
 
-test('a store that has vanished is no empty store: the device stops and says so, and the others keep all (joplin#4223, joplin#883)', async () => {
+test('a device whose storage vanished stops with an error, and the others keep all notes (joplin#4223, joplin#883)', async () => {
   const { here, there, thereDir } = await two()
   const { id } = applied(await here.notes.create({ body: 'all there is' }, wait))
   await until('both have it', async () => (await textOf(there, id)) === 'all there is')
@@ -36,7 +36,7 @@ test('a store that has vanished is no empty store: the device stops and says so,
   expect((await here.notes.all()).map((note) => note.id)).toEqual([id])
 })
 
-test('a database of last week that is put back brings nothing old back and removes nothing new (Trilium#8639)', async () => {
+test('restoring an old database neither revives old data nor removes new data (Trilium#8639)', async () => {
   const { here, there, thereDir } = await two()
   const { id } = applied(await here.notes.create({ body: 'last week' }, wait))
   await until('both have it', async () => (await textOf(there, id)) === 'last week')
@@ -95,7 +95,7 @@ test('whatever two devices do to one note at once, there is one note and one of 
   expect(note?.tags.filter((tag) => tag === 'shared' || tag === 'work')).toEqual(['shared', 'work'])
 })
 
-test('what is merged does not depend on what was cached: without its notes’ files a device merges the same (siyuan#18836, lowdb#549)', async () => {
+test('a device merges to the same result after its cached note files are deleted (siyuan#18836, lowdb#549)', async () => {
   const { here, there, hereDir, thereDir } = await two()
   const { id } = applied(await here.notes.create({ body: 'one\ntwo\n' }, wait))
   await until('both have it', async () => (await textOf(there, id)) === 'one\ntwo\n')
@@ -112,7 +112,7 @@ test('what is merged does not depend on what was cached: without its notes’ fi
   })
 })
 
-test('a newcomer that has notes is not let in without a word about them, and neither side loses any (joplin#1358)', async () => {
+test('joining with existing notes needs a decision about them, and neither side loses any (joplin#1358)', async () => {
   const member = await house.start('Member')
   const newcomer = await house.start('Newcomer')
   const { id: mine } = applied(await member.notes.create({ body: 'mine' }, wait))

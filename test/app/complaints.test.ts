@@ -128,7 +128,7 @@ test('the cursor stays with its words while somebody types before and behind it 
   })
 })
 
-test('asleep while the others wrote for days, then all edit: nobody’s additions are dropped (obsidian-livesync#994)', async () => {
+test('edits after days offline merge without dropping anybody’s additions (obsidian-livesync#994)', async () => {
   const two = await twoDevices()
   const third = await house.start('Third')
   await house.pair(two.here, third)
@@ -155,7 +155,7 @@ test('asleep while the others wrote for days, then all edit: nobody’s addition
   expect(text.split('from the sleeper\n').length).toBe(2)
 })
 
-test('what is written before a device has met anybody does not overwrite what it has not seen (obsidian-livesync#122)', async () => {
+test('edits made before the first connection do not overwrite unseen changes (obsidian-livesync#122)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'list:\n')
   const met = await apart(two, id, {
@@ -184,7 +184,7 @@ test('checkboxes, lists, front matter and a table that both touched are neither 
   await until('both have both', async () => (await agreed(met, id)) === wanted)
 })
 
-test('a second install with a copied identity erases nothing, here or there, and says what is wrong (anytype-ts#2241)', async () => {
+test('a second install with a copied identity reports the problem and erases nothing (anytype-ts#2241)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'the only copy')
   await house.stop(two.there)
@@ -221,7 +221,7 @@ test('a storm of renames on both sides ends in one title, one note and no confli
   expect(await agreed(two, id)).toBe('untouched')
 })
 
-test('looking at notes, and writing what is there already, makes no entry (siyuan#15329, siyuan#8518)', async () => {
+test('reading notes and writing unchanged content add no log entry (siyuan#15329, siyuan#8518)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'as it is')
   const before = (await two.here.status()).cluster.commitIndex
@@ -246,7 +246,7 @@ test('two edits within the same second are both kept: no window of time is a mer
   await until('both are in it', async () => (await agreed(two, id)) === 'one, here\n\ntwo, there\n')
 })
 
-test('one’s own words stay on the screen while nobody agrees to them, and through a restart (logseq#11362)', async () => {
+test('uncommitted local edits stay visible, also after a restart (logseq#11362)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'agreed')
   await house.stop(two.there)
@@ -273,7 +273,7 @@ test('nothing is called safe or synced while nobody else has it (logseq#8873, an
   expect(summary.durability.state).toBe('saved')
 })
 
-test('a note can be written in at once, long before the group is met (joplin#11660)', async () => {
+test('a note is editable before the device connects to its group (joplin#11660)', async () => {
   const two = await twoDevices()
   const id = await shared(two, 'first')
   await house.stop(two.here)
@@ -285,7 +285,7 @@ test('a note can be written in at once, long before the group is met (joplin#116
   expect((await here.status()).cluster.leaderId).toBe(null)
 })
 
-test('one note that waits stops no other (notesnook#3410)', async () => {
+test('one blocked note does not stop others from syncing (notesnook#3410)', async () => {
   const two = await twoDevices()
   const stuck = await shared(two, 'stuck')
   const free = await shared(two, 'free')

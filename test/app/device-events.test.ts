@@ -23,7 +23,7 @@ function events() {
   return { clock, asked, made }
 }
 
-test('what nobody hears is not made: lists of notes and statuses cost nothing without a window', () => {
+test('note lists and statuses are not computed without a subscriber', () => {
   const { clock, asked, made } = events()
   const heard: DeviceEvent[] = []
   made.hear((event) => heard.push(event), ['device'])
@@ -35,7 +35,7 @@ test('what nobody hears is not made: lists of notes and statuses cost nothing wi
   expect(heard).toEqual([{ name: 'device', event: { id: '7' } }])
 })
 
-test('who gives no names hears everything, until it stops', () => {
+test('a subscriber without a filter gets every event until it unsubscribes', () => {
   const { clock, asked, made } = events()
   const heard: DeviceEvent[] = []
   const stop = made.hear((event) => heard.push(event))
@@ -49,7 +49,7 @@ test('who gives no names hears everything, until it stops', () => {
   expect(asked).toEqual(['1', '2'])
 })
 
-test('a note that changes with every key is told of at once, then once in a gap, and always as it stands in the end', () => {
+test('rapid changes of a note emit one event at once, then throttled ones, ending with the final state', () => {
   const { clock, asked, made } = events()
   made.hear(() => undefined, ['notes'])
   for (let key = 0; key < 4; key++) {

@@ -7,7 +7,7 @@ const household = new Household()
 
 afterEach(() => household.close())
 
-test('how the files are doing stands in the status, and in the lines that a window shows', async () => {
+test('storage diagnostics appear in the status and in the window’s lines', async () => {
   const device = await household.start('A')
   for (let n = 0; n < 3; n++) applied(await device.notes.create({ body: `note ${n}` }, wait))
   const diagnostics = await until('the files of the notes are written', async () => {

@@ -26,7 +26,7 @@ async function losing(dir: string, write: () => Promise<void>): Promise<void> {
   await copyFile(kept, segment)
 }
 
-test('[22] a device in a group whose log ends before its mark stands still, stays readable, and comes back under a new id', async () => {
+test('[22] a member with a truncated log halts, stays readable, and rejoins under a new id', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
   const [a, c] = [await household.start('A', dirs[0]), await household.start('C')]
   let b = await household.start('B', dirs[1])
@@ -63,7 +63,7 @@ test('[22] a device in a group whose log ends before its mark stands still, stay
   value(await a.group.remove(oldId))
 })
 
-test('with the others gone for good, a device whose log ends before its mark goes on alone with what it has', async () => {
+test('a member with a truncated log can recover alone when the others are lost', async () => {
   const dir = await household.newDir()
   const a = await household.start('A')
   let b = await household.start('B', dir)
@@ -88,7 +88,7 @@ test('with the others gone for good, a device whose log ends before its mark goe
   expect((await b.status()).trouble).toBe(null)
 })
 
-test('a group of one whose log ends before its mark refuses to go on, and says doctor', async () => {
+test('a group of one with a truncated log refuses to start and points to doctor', async () => {
   const dir = await household.newDir()
   const device = await household.start('A', dir)
   applied(await device.notes.create({ body: 'early' }, wait))

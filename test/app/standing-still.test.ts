@@ -53,7 +53,7 @@ async function started(disk: LyingDisk) {
   return { member, asked, hear: wirings[0]?.events.onMessage ?? nothing }
 }
 
-test('a member whose leader counts on an entry that it lacks says so and stands still, also after a restart', async () => {
+test('a member that lacks an entry it acknowledged reports it and halts, also after a restart', async () => {
   const disk = new LyingDisk()
   await disk.makeDir('identity')
   const { member, asked, hear } = await started(disk)

@@ -53,7 +53,7 @@ class SickDisk implements HostDisk {
   }
 }
 
-test('a full disk: nothing is acknowledged, it is said, and it goes on when there is space', async () => {
+test('a full disk is reported, nothing is acknowledged, and writing resumes when there is space', async () => {
   const dir = await house.newDir()
   const disk = new SickDisk(dir)
   const device = await house.start('Laptop', dir, { disk })
@@ -107,7 +107,7 @@ const hasty: Clock = {
   after: (ms, call) => systemClock.after(ms >= 30_000 ? ms / 40 : ms, call),
 }
 
-test('an invitation into a group that cannot be reached can be given up, and nothing is lost', async () => {
+test('joining an unreachable group can be cancelled without losing data', async () => {
   const dir = await house.newDir()
   const device = await house.start('Laptop', dir, { clock: hasty })
   const { id } = applied(await device.notes.create({ body: 'mine' }, wait))
@@ -156,7 +156,7 @@ test('an invitation into a group that cannot be reached can be given up, and not
   await until('it came along', async () => (await textOf(host2, id)) === 'mine, still')
 })
 
-test('a word that was typed while the code was shown comes along, though no notes were announced', async () => {
+test('text typed while the pairing code is shown is carried into the group', async () => {
   const a = await house.start('A')
   const b = await house.start('B')
   const { id } = applied(await b.notes.create({}, wait))

@@ -61,7 +61,7 @@ test('a window creates a note, types in it and finds it again', async () => {
   expect(await calls['notes/close']({ id }, 'w')).toBeNull()
 })
 
-test('what has the wrong shape is refused as data where the answer has room for it', async () => {
+test('invalid parameters return an error value from calls that have an error result', async () => {
   const calls = await opened()
   const bad: [CallName, unknown][] = [
     ['notes/open', null],
@@ -91,7 +91,7 @@ test('what has the wrong shape is refused as data where the answer has room for 
   }
 })
 
-test('and rejects where it has none', async () => {
+test('invalid parameters reject calls that have no error result', async () => {
   const calls = await opened()
   const bad: [CallName, unknown][] = [
     ['status/get', {}],
@@ -105,7 +105,7 @@ test('and rejects where it has none', async () => {
   for (const [name, ask] of bad) await expect(calls[name](ask, 'w')).rejects.toThrow(MalformedAsk)
 })
 
-test('limits are what may just be', async () => {
+test('values exactly at a limit are accepted', async () => {
   const calls = await opened()
   const title = await calls['notes/create']({ title: 'x'.repeat(titleUnitsMax) }, 'w')
   expect(title.ok).toBe(true)
@@ -117,7 +117,7 @@ test('limits are what may just be', async () => {
   expect(await calls['notes/search'](query, 'w')).toMatchObject({ hits: [], total: 0 })
 })
 
-test('a note that is not there is refused in words', async () => {
+test('a request for an unknown note returns an error message', async () => {
   const calls = await opened()
   for (const name of ['notes/trash', 'notes/restore', 'notes/purge'] as const) {
     expect(await calls[name]({ ids: [noteId] }, 'w')).toMatchObject({

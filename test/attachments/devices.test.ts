@@ -64,7 +64,7 @@ test('a picture that is added on one device is on the other, and on one that is 
   expect((await bytesAt(phone, 'Tomato soup.png'))?.equals(large)).toBe(true)
 })
 
-test('a film of many megabytes, which has a connection of its own, is the same on the other device', async () => {
+test('a large video is transferred intact over its own connection', async () => {
   const [desktop, laptop] = (await household.group('Den', 'Loft')) as [Device, Device]
   const film = randomBytes(12 * 2 ** 20)
   value(await desktop.files.put('film.bin', [film], wait))
@@ -72,7 +72,7 @@ test('a film of many megabytes, which has a connection of its own, is the same o
   expect((await bytesAt(laptop, 'film.bin'))?.equals(film)).toBe(true)
 })
 
-test('two pictures of one name keep their own, and the same picture is there once', async () => {
+test('two images with one name stay distinct, and identical images are stored once', async () => {
   const device = await household.start('Alone')
   const note = applied(await device.notes.create({ body: '' }, wait)).id
   expect(await add(device, note, 'image.png', png('one'))).toBe('image.png')
@@ -82,7 +82,7 @@ test('two pictures of one name keep their own, and the same picture is there onc
   expect((await bytesAt(device, 'image-2.PNG'))?.equals(png('two'))).toBe(true)
 })
 
-test('a device that nobody can agree with takes a picture all the same, under a name of its own; a restart keeps it', async () => {
+test('a device without a majority accepts an image under a local name and keeps it over a restart', async () => {
   const [one, other] = (await household.group('One', 'Other')) as [Device, Device]
   const note = applied(await one.notes.create({ body: 'x' }, wait)).id
   await household.stop(other)
@@ -98,7 +98,7 @@ test('a device that nobody can agree with takes a picture all the same, under a 
   expect(await one.files.list({ note: null, unused: null })).toHaveLength(2)
 })
 
-test('who joins a group brings its pictures, and notes go on showing their own', async () => {
+test('a joining device brings its images, and each note still shows the right ones', async () => {
   const [group, newcomer] = [await household.start('Group'), await household.start('Newcomer')]
   for (const [device, words] of [
     [group, 'theirs'],
@@ -144,7 +144,7 @@ test('a file is deleted by command, comes back from the trash, and its bytes go 
   expect(again).toMatchObject({ state: 'applied', facts: { path: 'b.png', isTrashed: false } })
 })
 
-test('the rest of an upload is not taken for all of it', async () => {
+test('the remainder of an interrupted upload is not accepted as the whole file', async () => {
   const device = await household.start('Cut')
   const note = applied(await device.notes.create({ body: '' }, wait)).id
   const piece = { run: 'r', note, name: 'a.png', bytes: png('half') }
@@ -155,7 +155,7 @@ test('the rest of an upload is not taken for all of it', async () => {
   expect(await device.files.list({ note: null, unused: null })).toEqual([])
 })
 
-test('a copy that is found damaged is fetched again, and the sentence follows', async () => {
+test('a damaged copy is fetched again, and the status sentence is updated', async () => {
   const dir = await household.newDir()
   const [desktop, before] = [await household.start('Desk'), await household.start('Lap', dir)]
   await household.pair(desktop, before)

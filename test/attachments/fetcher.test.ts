@@ -22,7 +22,7 @@ import { LyingDisk } from '../support/lying-disk.ts'
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 const film = Buffer.alloc(100 * pieceBytes, 'film')
 
-test('while somebody writes one piece comes at a time, with a rest between; afterwards as many as before', async () => {
+test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
   const clock = new HandClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const added = await there.add('film', [film])
@@ -137,7 +137,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   return { clock, fetcher, seen, isHere, addPicture, forget: () => there.remove(record.hash) }
 }
 
-test('a large file comes through a pipe, in ranges that grow while the way is quick', async () => {
+test('a large file is fetched through a pipe in ranges that grow on a fast connection', async () => {
   const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length })
   fetcher.start()
   clock.advance(1_000)
@@ -148,7 +148,7 @@ test('a large file comes through a pipe, in ranges that grow while the way is qu
   fetcher.close()
 })
 
-test('what a broken pipe did not bring comes over the link', async () => {
+test('after a pipe breaks, the rest of the file is fetched over the peer link', async () => {
   const { clock, fetcher, seen, isHere } = await piped({ bytesMax: film.length / 2 })
   fetcher.start()
   clock.advance(1_000)
@@ -159,7 +159,7 @@ test('what a broken pipe did not bring comes over the link', async () => {
   fetcher.close()
 })
 
-test('a file that is deleted while a pipe brings it is refused, and no fault', async () => {
+test('deleting a file during its fetch through a pipe rejects it without a failure', async () => {
   const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
   fetcher.start()
   fetcher.giveWay()
@@ -174,7 +174,7 @@ test('a file that is deleted while a pipe brings it is refused, and no fault', a
   fetcher.close()
 })
 
-test('while somebody writes a pipe brings one piece at a time, with a rest before it', async () => {
+test('a pipe fetches one chunk at a time, with pauses, during typing', async () => {
   const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
   fetcher.start()
   fetcher.giveWay()
@@ -191,7 +191,7 @@ test('while somebody writes a pipe brings one piece at a time, with a rest befor
   fetcher.close()
 })
 
-test('a picture that a window wants overtakes a film, which then goes on where it was', async () => {
+test('an image requested by a window is fetched ahead of a video, which then resumes', async () => {
   const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
   const pass = async (rests: number): Promise<void> => {
     for (let n = 0; n < rests; n++) {

@@ -34,7 +34,7 @@ async function told(lacks: readonly string[]) {
   return { holders, peers, poll, members, records }
 }
 
-test('a new file is on its way for the sentence as soon as for the badge', async () => {
+test('the status sentence and the badge show a new file as pending at the same time', async () => {
   const { holders, records } = await told([])
   expect(holders.isAnyLacking).toBe(false)
   const added = { ...picture, path: 'b.png', changedAt: 6 }
@@ -43,7 +43,7 @@ test('a new file is on its way for the sentence as soon as for the badge', async
   expect([holders.has('2', added), holders.isAnyLacking]).toEqual([false, true])
 })
 
-test('no file is on its way to a device that was removed', async () => {
+test('no file counts as pending for a removed device', async () => {
   const { holders, members } = await told([hash])
   expect(holders.isAnyLacking).toBe(true)
   members.pop()

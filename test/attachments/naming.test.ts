@@ -38,7 +38,7 @@ function alone(
   })
 }
 
-test('a name that nobody has agreed to yet is given again after a start', async () => {
+test('an uncommitted file name is proposed again after a restart', async () => {
   const disk = new LyingDisk()
   await alone(disk).giveAll([soup])
   const next = alone(disk.crash(() => false))
@@ -46,7 +46,7 @@ test('a name that nobody has agreed to yet is given again after a start', async 
   expect(next.pending).toEqual([soup])
 })
 
-test('an agreed name stays on the disk until the log there knows it to be agreed', async () => {
+test('a committed name stays on disk until the local log records the commit', async () => {
   const [disk, files, saved] = [new LyingDisk(), new Map<string, FileRecord>(), { commit: 6 }]
   const naming = alone(disk, files, saved)
   const afterTickAndCrash = async () => {
@@ -63,7 +63,7 @@ test('an agreed name stays on the disk until the log there knows it to be agreed
   expect(await afterTickAndCrash()).toEqual([])
 })
 
-test('whose name was taken meanwhile gets the next one', async () => {
+test('a file whose name was taken meanwhile gets the next free name', async () => {
   const files = new Map<string, FileRecord>()
   const naming = alone(new LyingDisk(), files)
   await naming.giveAll([soup])
@@ -73,7 +73,7 @@ test('whose name was taken meanwhile gets the next one', async () => {
   await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
 })
 
-test('who deletes a picture for ever does not delete the one that has its name by now', async () => {
+test('purging an image does not purge another image that now has its name', async () => {
   const theirs = { ...soup, hash: 'b'.repeat(64), state: 'kept', client: '2', at: '', changedAt: 7 }
   const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
   expect(await naming.mark(soup, 'purged')).toBe(false)

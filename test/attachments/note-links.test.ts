@@ -14,7 +14,7 @@ function noteWith(body: string): Note {
   return log.note
 }
 
-test('a note shows what its text mentions, also when the first file comes after it', () => {
+test('a note is linked to the files it mentions, also when the first file is added later', () => {
   let files: readonly FileRecord[] = []
   const notes = [noteWith('![](a.png) ![](b.png)')]
   const links = new NoteLinks(
@@ -36,7 +36,7 @@ test('a note shows what its text mentions, also when the first file comes after 
   expect(links.filesOf(noteId)).toEqual([])
 })
 
-test('after a start the notes that mention anything are known at once', () => {
+test('notes that mention files are indexed right after a start', () => {
   const log = new Log()
   log.apply(create({ body: '![](a.png)' }))
   const links = new NoteLinks(

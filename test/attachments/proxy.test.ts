@@ -65,7 +65,7 @@ test('an image comes through the proxy, and forbidden addresses stay forbidden t
   expect((await webPicture(`https://127.0.0.1:${port}/`, options)).error.message).toContain('407')
 })
 
-test('an address of this machine on a network counts as its own', () => {
+test('a network address of this machine counts as local', () => {
   const isOwn = (ip: string) => ip === '2001:db8::7'
   expect(['2001:db8::7', '2001:db8::8'].map((ip) => scopeOf(ip, isOwn))).toEqual(['own', 'public'])
 })

@@ -25,7 +25,7 @@ async function site(answer: RequestListener): Promise<{ at: string; asked: strin
 
 const anywhere = { scopeOf: () => 'public' }
 
-test('a picture comes with its type and its name, also from where it moved to', async () => {
+test('an image is downloaded with its type and name, also after a redirect', async () => {
   const { at } = await site(({ url }, response) => {
     if (url === '/old') response.writeHead(302, { location: '/new/red%20door.png' }).end()
     else response.writeHead(200, { 'content-type': 'text/html' }).end(png)
@@ -38,7 +38,7 @@ test('a picture comes with its type and its name, also from where it moved to', 
   expect(Buffer.concat(pieces).equals(png)).toBe(true)
 })
 
-test('what is no picture, is not there, or moves for ever is refused in words', async () => {
+test('a non-image, a missing image and a redirect loop fail with an error message', async () => {
   const { at, asked } = await site(({ url }, response) => {
     if (url === '/page') response.end('<!doctype html>')
     else if (url === '/round') response.writeHead(302, { location: '/round' }).end()
@@ -54,7 +54,7 @@ test('what is no picture, is not there, or moves for ever is refused in words', 
   expect(asked.filter((path) => path === '/round')).toHaveLength(6)
 })
 
-test('services of this machine are not asked, whatever a name or a redirect leads to', async () => {
+test('local services are never requested, even through a host name or redirect', async () => {
   const { at, asked } = await site((_request, response) => response.end(png))
   const port = new URL(at).port
   for (const address of [
@@ -122,7 +122,7 @@ test('a server that never responds is given up at the deadline', async () => {
   await expect(download(at, { totalMsMax: 200 })).rejects.toThrow('it takes too long')
 })
 
-test('a reader that gives up closes the connection', async () => {
+test('cancelling the read closes the connection', async () => {
   let isClosed = false
   const { at } = await site((_request, response) => {
     response.on('close', () => {

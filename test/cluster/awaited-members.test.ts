@@ -14,20 +14,20 @@ function ticked(
   return found
 }
 
-test(`who says nothing for ${awaitedTicks} ticks is named, and not one tick sooner`, () => {
+test(`a new member is reported after ${awaitedTicks} silent ticks, and no sooner`, () => {
   const awaited = new AwaitedMembers()
   expect(ticked(awaited, awaitedTicks, silent('2'))).toBe(null)
   expect(ticked(awaited, 1, silent('2'))).toBe('2')
 })
 
-test('who takes the log in is waited for, however long it takes', () => {
+test('a member that is receiving the log never times out', () => {
   const awaited = new AwaitedMembers()
   for (let match = 1; match < 5; match++) {
     expect(ticked(awaited, awaitedTicks - 1, silent('2', match))).toBe(null)
   }
 })
 
-test('who has spoken once may sleep for ever, and so may a voter', () => {
+test('a voter, or a member that has responded once, never times out', () => {
   const awaited = new AwaitedMembers()
   const copy = { ...silent('2'), joined: 'heard' } as const
   const voter = { ...silent('3'), role: 'voter' } as const

@@ -28,7 +28,7 @@ function agreement() {
   return { subject, peers, told, learned }
 }
 
-test('[R2] without a leader all are told again, and at its first tick the count begins anew', () => {
+test('[R2] without a leader the commit position is resent to all, and the timer restarts at a leader’s first tick', () => {
   const { subject, told } = agreement()
   const others = (): readonly string[] => ['2', '3']
   for (let n = 1; n < agreedAgainTicks; n++) subject.tick(false, others)
@@ -40,7 +40,7 @@ test('[R2] without a leader all are told again, and at its first tick the count 
   expect(told).toEqual(['2', '3'])
 })
 
-test('[R2] what is told is learnt, and what is no place in a log is refused', async () => {
+test('[R2] a reported commit position is adopted, and an invalid one is rejected', async () => {
   const { peers, learned } = agreement()
   expect((await peers.answer('2', agreedAsk, { index: 7, term: 2 })).ok).toBe(true)
   expect((await peers.answer('2', agreedAsk, { index: 0, term: 2 })).ok).toBe(false)
@@ -48,7 +48,7 @@ test('[R2] what is told is learnt, and what is no place in a log is refused', as
   expect(learned).toEqual([{ index: 7, term: 2 }])
 })
 
-test('[R2] a report from a term that no election leads to is ignored', async () => {
+test('[R2] a report with an implausible term is ignored', async () => {
   const { peers, learned } = agreement()
   const atLimit = { index: 7, term: 2, reporterTerm: 2 + termLeapMax }
   await peers.answer('2', agreedAsk, atLimit)

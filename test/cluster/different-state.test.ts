@@ -16,7 +16,7 @@ async function comparedOf(device: Device) {
   return (await device.status()).diagnostics.stateHash.compared
 }
 
-test('a device whose state differs from the others is mended from them; what it showed is set aside and its unsent words are kept', async () => {
+test('a diverged device is repaired from the others, quarantines its old state and keeps its unsent edits', async () => {
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])
@@ -46,7 +46,7 @@ test('a device whose state differs from the others is mended from them; what it 
   expect(aside.filter((name) => /^differing-at-\d+\.zip$/.test(name))).toHaveLength(1)
 })
 
-test('two devices that differ are both not believed: both say so, take nothing in, can be exported, and come together by the way that they name', async () => {
+test('two diverged devices both report it, reject writes, allow export, and reunite by the suggested steps', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
   let [a, b] = [await household.start('A', dirs[0]), await household.start('B', dirs[1])]
   await household.pair(a, b)

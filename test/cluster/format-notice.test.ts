@@ -16,7 +16,7 @@ afterEach(async () => {
 
 const context = { id: '7', name: 'D7', addresses: [], pin: null, by: '7' }
 
-test('a device says what it reads until the log has it, and again when its app became another', () => {
+test('a device announces its format version until the log has it, and again after an app update', () => {
   const clock = new HandClock()
   const state = newState()
   const added = { added: ['7'], removed: [], kept: [] }
@@ -49,7 +49,7 @@ test('a device says what it reads until the log has it, and again when its app b
   expect(said).toHaveLength(2)
 })
 
-test('nonsense about formats is refused, equally everywhere', () => {
+test('an invalid format announcement is rejected on every device alike', () => {
   const state = newState()
   const added = { added: ['7'], removed: [], kept: [] }
   state.members = applyMemberChange(new Map(), added, context, 1)
@@ -62,7 +62,7 @@ test('nonsense about formats is refused, equally everywhere', () => {
   expect(state.members.get('7')?.reads).toBeUndefined()
 })
 
-test('a device that joins says by itself what it reads', async () => {
+test('a joining device announces its format version', async () => {
   const [laptop, desktop] = await house.group('Laptop', 'Desktop')
   if (laptop === undefined || desktop === undefined) throw new Error('two')
   const formats = async (device: typeof laptop) => {

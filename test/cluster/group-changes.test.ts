@@ -90,7 +90,7 @@ class Leader {
   }
 }
 
-test('who does not lead answers so, and proposes nothing', async () => {
+test('a non-leader rejects a change and proposes nothing', async () => {
   const leader = new Leader()
   leader.leaderId = '2'
   const answer = await leader.peers.answer('3', 'group/add', newcomer('4'))
@@ -98,7 +98,7 @@ test('who does not lead answers so, and proposes nothing', async () => {
   expect(leader.proposed).toEqual([])
 })
 
-test('a newcomer enters as a copy, once however often it is asked', async () => {
+test('a joiner is added as a learner, once, however often it is requested', async () => {
   const leader = new Leader()
   expect(await leader.peers.answer('2', 'group/add', newcomer('4'))).toEqual(ok(null))
   expect(await leader.peers.answer('2', 'group/add', newcomer('4'))).toEqual(ok(null))
@@ -106,7 +106,7 @@ test('a newcomer enters as a copy, once however often it is asked', async () => 
   expect(leader.proposed[0]?.changes).toEqual([{ type: 'ConfChangeAddLearnerNode', nodeId: 4n }])
 })
 
-test('nothing is proposed that no majority could agree to', async () => {
+test('no change is proposed without a reachable majority', async () => {
   const leader = new Leader()
   leader.hasMajority = false
   for (const [name, body] of [
@@ -127,7 +127,7 @@ test('an id that was removed is never let in again', async () => {
   expect(leader.proposed).toEqual([])
 })
 
-test('a leader that has yet to apply what was agreed before says of nobody that it is gone', async () => {
+test('a leader with unapplied committed entries reports no member as removed', async () => {
   const leader = new Leader()
   const all = leader.members
   leader.members = []
@@ -140,7 +140,7 @@ test('a leader that has yet to apply what was agreed before says of nobody that 
   ])
 })
 
-test('nor does it let in who was removed in what it has yet to apply', async () => {
+test('a leader does not admit an id whose removal it has yet to apply', async () => {
   const leader = new Leader()
   leader.applies = () => leader.tombstones.add('4')
   const answer = await leader.peers.answer('2', 'group/add', newcomer('4'))
@@ -156,7 +156,7 @@ test(`a group has at most ${membersMax} devices`, async () => {
   expect(answer).toMatchObject({ ok: false, error: { kind: 'not-now' } })
 })
 
-test('removing what would lose the majority is refused with the reason', async () => {
+test('a removal that would lose the majority is rejected with a reason', async () => {
   const leader = new Leader()
   leader.members = [member('1'), member('2'), member('3', { online: false })]
   const answer = await leader.peers.answer('1', 'group/remove', { id: '2' })
@@ -194,7 +194,7 @@ test('a leader that is to be removed hands over first and removes nobody', async
   expect(leader.proposed).toEqual([])
 })
 
-test('a copy takes a voter’s place in one change; one that is asleep does not, and the reason is told', async () => {
+test('a learner replaces a voter in one change, and an offline learner is rejected with a reason', async () => {
   const leader = new Leader()
   const copy = { role: 'learner' } as const
   leader.members = [member('1'), member('2'), member('3'), member('4', copy), member('5', copy)]
@@ -222,7 +222,7 @@ test('a copy takes a voter’s place in one change; one that is asleep does not,
   ])
 })
 
-test('a voter that was away for a day and a copy change places in one change, and it is made once', async () => {
+test('a voter offline for a day is swapped with a learner in a single change', async () => {
   const leader = new Leader()
   leader.members = [...leader.members, member('4', { role: 'learner' })]
   leader.roles = {
@@ -252,7 +252,7 @@ test('a voter that was away for a day and a copy change places in one change, an
   ])
 })
 
-test('a copy votes because a person wants it, and the reason is told when it cannot', async () => {
+test('a learner is promoted on request, or the request fails with a reason', async () => {
   const leader = new Leader()
   const copy = { role: 'learner' } as const
   leader.members = [...leader.members, member('4', copy), member('5', { ...copy, online: false })]
@@ -292,7 +292,7 @@ test('leadership is handed over again when the first try came too early', async 
   expect(leader.leaderId).toBe('3')
 })
 
-test('asks of the wrong shape change nothing', async () => {
+test('malformed requests change nothing', async () => {
   const leader = new Leader()
   for (const [name, body] of [
     ['group/can-change', {}],

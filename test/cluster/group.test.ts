@@ -7,7 +7,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('three devices pair by code, and what one writes all have', async () => {
+test('three devices pair by code and replicate each other’s writes', async () => {
   const [a, b, c] = await house.group('Laptop', 'Desktop', 'NAS')
   if (a === undefined || b === undefined || c === undefined) throw new Error('three')
   const { id } = applied(await b.notes.create({ body: 'from the desktop' }, wait))
@@ -86,7 +86,7 @@ test('without a majority edits are kept here, and merge when the others return',
   })
 })
 
-test('a wrong code is refused, the third burns it; a right one is spent once', async () => {
+test('a wrong code is rejected, three wrong tries invalidate it, and a right one works once', async () => {
   const a = await house.start('A')
   const b = await house.start('B')
   const { code, address } = value(await b.pairing.open())
@@ -167,7 +167,7 @@ test('a removed device is cut off, falls silent and stays readable', async () =>
   expect(await textOf(c, id)).toBe('shared')
 })
 
-test('a removed device that slept is told at its first contact, and remembers after a restart', async () => {
+test('a device removed while offline learns of it on connecting, and remembers after a restart', async () => {
   const dir = await house.newDir()
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
@@ -198,7 +198,7 @@ test('the leader removes itself: it hands over first', async () => {
   await house.settled(left)
 })
 
-test('leadership goes where it is asked to go', async () => {
+test('leadership is transferred to the requested device', async () => {
   const devices = await house.group('A', 'B', 'C')
   const [status] = await house.settled(devices)
   const next = devices.find(({ id }) => id !== status?.cluster.leaderId)
@@ -209,7 +209,7 @@ test('leadership goes where it is asked to go', async () => {
   expect(refusal(await asking.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
 })
 
-test('a name is known to all, and kept', async () => {
+test('a device name is replicated and persisted', async () => {
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
   value(await a.group.rename(b.id, 'Study'))
@@ -218,7 +218,7 @@ test('a name is known to all, and kept', async () => {
   expect(names.sort()).toEqual(['A', 'Study'])
 })
 
-test('a fourth device stays a copy, and is promoted when a voter leaves', async () => {
+test('a fourth device stays a learner, and is promoted when a voter leaves', async () => {
   const devices = await house.group('A', 'B', 'C', 'D')
   const [a, b] = devices
   if (a === undefined || b === undefined) throw new Error('four')

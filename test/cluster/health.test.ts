@@ -5,7 +5,7 @@ import { Health } from '../../src-main/cluster/health.ts'
 const outvoted = { kind: 'outvoted', index: 9, others: ['2', '3'] } as const
 const agreed = { kind: 'agreed', index: 12, with: ['2'] } as const
 
-test('a device whose notes differ does not take edits again because it is outdated too', () => {
+test('a diverged device still rejects edits when it also becomes outdated', () => {
   const health = new Health()
   health.judged(outvoted, String)
   health.outdated()
@@ -13,7 +13,7 @@ test('a device whose notes differ does not take edits again because it is outdat
   expect(health.trouble?.message).toContain('update Quire on this device')
 })
 
-test('a full disk is said on an outdated device, and the update again once there is space', () => {
+test('an outdated device reports a full disk, and the needed update again once there is space', () => {
   const health = new Health()
   health.outdated()
   health.blocked('outbox', 'full')
@@ -30,7 +30,7 @@ test('a disk that filled up during a repair is still full after it', () => {
   expect(health.trouble?.kind).toBe('full')
 })
 
-test('nothing that happens later makes a copy a member again', () => {
+test('no later event makes a cloned device a member again', () => {
   const health = new Health()
   health.stop(clone)
   health.outdated()

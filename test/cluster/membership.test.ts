@@ -68,7 +68,7 @@ test('the frozen group: C sleeps for ever, is removed, and D votes in its place 
   applied(await b.notes.create({ body: 'B and D go on' }, wait))
 })
 
-test('a copy that is asleep takes nobody’s place, and what is refused changes nothing', async () => {
+test('an offline learner cannot replace a voter, and the rejected request changes nothing', async () => {
   const { a, b, d } = await frozen()
   await house.stop(d)
   await until('D is known to be asleep', async () => {
@@ -81,7 +81,7 @@ test('a copy that is asleep takes nobody’s place, and what is refused changes 
   expect(members).toHaveLength(4)
 })
 
-test('18 (etcd#15096, #19563): a copy that never came is not made a voter, and who votes is the same after all were stopped', async () => {
+test('18 (etcd#15096, #19563): a learner that never connected is not promoted, and the voters survive a full restart', async () => {
   const dirs = [await house.newDir(), await house.newDir(), await house.newDir()] as const
   const a = await house.start('A', dirs[0])
   const b = await house.start('B', dirs[1])
@@ -113,7 +113,7 @@ test('18 (etcd#15096, #19563): a copy that never came is not made a voter, and w
   applied(await a2.notes.create({ body: 'two are enough' }, wait))
 })
 
-test('23 (etcd FAQ, #21669): with one of three away a device is added, and costs no majority; with one of two away none is', async () => {
+test('23 (etcd FAQ, #21669): a device can be added with one of three offline, but not with one of two', async () => {
   const { a, b, d } = await frozen()
   expect(await roleOf(a, d.id)).toBe('learner')
   await house.stop(d)
@@ -130,7 +130,7 @@ test('23 (etcd FAQ, #21669): with one of three away a device is added, and costs
   expect((await z.pairing.state()).state).toBe('waiting')
 })
 
-test('25: the last device cannot be removed, and the last but one leaves one that goes on', async () => {
+test('25: the last device cannot be removed, and removing one of two leaves a working group', async () => {
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
   value(await b.group.remove(b.id))

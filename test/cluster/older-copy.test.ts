@@ -18,7 +18,7 @@ async function trouble(device: Device): Promise<string | null> {
   return (await device.status()).trouble
 }
 
-test('[22] a device restored from a backup is refused under its old id, also by those that were started since; added anew it has everything, and its unsent words come along', async () => {
+test('[22] a device restored from a backup is rejected under its old id, also by restarted peers, and rejoins with all notes and its unsent edits', async () => {
   const dirs = [await household.newDir(), await household.newDir(), await household.newDir()]
   const names = ['A', 'B', 'C']
   const start = (n: number): Promise<Device> => household.start(names[n] ?? '', dirs[n])
@@ -69,7 +69,7 @@ test('[22] a device restored from a backup is refused under its old id, also by 
   expect(merged).toBe('after the backup, and more')
 })
 
-test('the other device is lost for good: one that was restored from a backup goes on alone, with what it has', async () => {
+test('a device restored from a backup can recover alone when the other device is lost', async () => {
   const dirs = [await household.newDir(), await household.newDir()]
   const a = await household.start('A', dirs[0])
   let b = await household.start('B', dirs[1])

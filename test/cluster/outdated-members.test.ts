@@ -41,7 +41,7 @@ async function removedAfterACopy({
   return removed
 }
 
-test('an original that answers after its copy was refused may go to sleep, and stays a member', async () => {
+test('an original that responds after its clone was rejected stays a member, also when it goes offline', async () => {
   expect(await removedAfterACopy({ answers: true })).toEqual([])
 })
 
@@ -56,7 +56,7 @@ test('a member that calls itself outdated is removed, although it still answers'
 test.each([
   ['an original that slept is not removed with its own vote', 'first', 'found'],
   ['another run, which may be the copy again, is removed', 'second', 'removed'],
-])('after a copy was refused without a majority, %s', async (_, returning, expected) => {
+])('after a clone was rejected without a majority, %s', async (_, returning, expected) => {
   const happened: string[] = []
   let isOnline = false
   const conditions = new ConditionWaiter(new HandClock())

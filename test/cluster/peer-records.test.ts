@@ -28,7 +28,7 @@ const table = (commit: number, match: number, boot: number | null = 5) => ({
   rows: [{ id: '2', match, online: true, boot }],
 })
 
-test('whom a device met it knows after a crash, without having been closed', async () => {
+test('known peers are remembered after a crash', async () => {
   const disk = await newDisk()
   const met = await opened(disk)
   met.set('2', { boot: 5, session, acknowledged: 0 })
@@ -40,7 +40,7 @@ test('whom a device met it knows after a crash, without having been closed', asy
   })
 })
 
-test('what was acknowledged counts as far as it was agreed to, and never falls', async () => {
+test('an acknowledged index counts up to the commit index and never decreases', async () => {
   const met = await opened(await newDisk())
   met.set('2', { boot: 5, session, acknowledged: 0 })
   met.heard(table(10, 14))
@@ -53,7 +53,7 @@ test('what was acknowledged counts as far as it was agreed to, and never falls',
   await met.close()
 })
 
-test('what a later life acknowledged to others is not counted before it was met', async () => {
+test('acknowledgements of a later incarnation are not counted before it has connected', async () => {
   const met = await opened(await newDisk())
   met.set('2', { boot: 5, session, acknowledged: 0 })
   met.heard(table(10, 10, 6))
@@ -66,7 +66,7 @@ test('what a later life acknowledged to others is not counted before it was met'
   await met.close()
 })
 
-test('what was acknowledged is written now and then, and at the close', async () => {
+test('acknowledged indices are saved periodically and on close', async () => {
   const disk = await newDisk()
   const clock = new HandClock()
   const met = await opened(disk, clock)
@@ -84,7 +84,7 @@ test('what was acknowledged is written now and then, and at the close', async ()
   expect((await opened(disk)).get('2')?.acknowledged).toBe(11)
 })
 
-test('a damaged file is set aside, a newer one refuses the start', async () => {
+test('a damaged file is quarantined, and a newer one prevents the start', async () => {
   const disk = await newDisk()
   const met = await opened(disk)
   met.set('2', { boot: 5, session, acknowledged: 7 })

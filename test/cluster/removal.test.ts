@@ -48,7 +48,7 @@ class StuckDisk extends NodeDisk {
 const isRemoved = async (device: Device): Promise<boolean> =>
   (await device.status()).device.role === 'removed'
 
-test('the last voter crashes before it knows that the other went, whose log is longer: it learns it from that one (etcd#7625)', async () => {
+test('the last voter crashes before learning of the other’s removal, and learns it from that one’s longer log (etcd#7625)', async () => {
   const [dirOfA, dirOfB] = [await house.newDir(), await house.newDir()]
   const disk = new StuckDisk(dirOfA)
   const a = await house.start('A', dirOfA, { disk })

@@ -31,48 +31,48 @@ const group = (...members: RoleView[]): GroupRoles => ({
   isSettled: false,
 })
 
-test('as many voters as devices up to three; more where a person wants it, then an odd number', () => {
+test('all devices vote up to three, and a higher voter limit gives an odd number', () => {
   const counts = [1, 2, 3, 4, 5, 6, 7, 8]
   expect(counts.map((members) => votersWanted(members))).toEqual([1, 2, 3, 3, 3, 3, 3, 3])
   expect(counts.map((members) => votersWanted(members, 5))).toEqual([1, 2, 3, 3, 5, 5, 5, 5])
   expect(counts.map((members) => votersWanted(members, 'all'))).toEqual([1, 2, 3, 3, 5, 5, 7, 7])
 })
 
-test('a copy that has caught up becomes a voter', () => {
+test('a learner that has caught up is promoted', () => {
   expect(nextRoleChange(group(voter('1'), copy('2')))).toEqual({ kind: 'promote', id: '2' })
 })
 
-test('[E6] a copy that does not know one of the voters yet stays a copy', () => {
+test('[E6] a learner that does not know every voter yet is not promoted', () => {
   const withMatch = (match: number) =>
     nextRoleChange(group(voter('1'), voter('2', { addedAt: 950 }), copy('3', { match })))
   expect([withMatch(949), withMatch(950)]).toEqual([null, { kind: 'promote', id: '3' }])
 })
 
-test('a device that has not taken over what it was added for stays a copy', () => {
+test('a learner that has not finished joining is not promoted', () => {
   for (const joined of ['silent', 'heard'] as const) {
     expect(nextRoleChange(group(voter('1'), copy('2', { joined })))).toBeNull()
   }
 })
 
-test('a copy that is away stays a copy', () => {
+test('an offline learner is not promoted', () => {
   expect(nextRoleChange(group(voter('1'), copy('2', { active: false })))).toBeNull()
 })
 
-test(`a copy may lack ${promoteLagMax} entries, and not one more`, () => {
+test(`a learner is promoted with a lag of at most ${promoteLagMax} entries`, () => {
   const lag = (entries: number): GroupRoles =>
     group(voter('1'), copy('2', { match: 1_000 - entries, addedAt: 10 }))
   expect(nextRoleChange(lag(promoteLagMax))).toEqual({ kind: 'promote', id: '2' })
   expect(nextRoleChange(lag(promoteLagMax + 1))).toBeNull()
 })
 
-test('while one voter has not acknowledged the entry that names it, a copy stays a copy', () => {
+test('a learner is not promoted until every voter has acknowledged the entry that adds it', () => {
   const asleep = voter('3', { match: 899 })
   expect(nextRoleChange(group(voter('1'), asleep, copy('4')))).toBeNull()
   const awake = voter('3', { match: 900 })
   expect(nextRoleChange(group(voter('1'), awake, copy('4')))).toEqual({ kind: 'promote', id: '4' })
 })
 
-test('nobody is promoted into a group that could not agree afterwards', () => {
+test('no promotion is made that would leave the group without a majority', () => {
   const away = { active: false }
   expect(nextRoleChange(group(voter('1'), voter('2', away), copy('3')))).toEqual({
     kind: 'promote',
@@ -82,13 +82,13 @@ test('nobody is promoted into a group that could not agree afterwards', () => {
   expect(nextRoleChange({ ...dead, wished: 'all' })).toBeNull()
 })
 
-test('a fourth and a fifth device stay copies, until a person wants five to vote', () => {
+test('a fourth and fifth device stay learners until the voter limit is five', () => {
   const five = group(voter('1'), voter('2'), voter('3'), copy('4'), copy('5', { hours: 9 }))
   expect(nextRoleChange(five)).toBeNull()
   expect(nextRoleChange({ ...five, wished: 5 })).toEqual({ kind: 'promote', id: '5' })
 })
 
-test('of five voters those that are on least step back, once that is known', () => {
+test('of five voters those with the least uptime are demoted, once uptime is known', () => {
   const hours = [3, 30, 4, 2, 5]
   const five = (known: boolean): GroupRoles =>
     group(...hours.map((on, at) => voter(String(at + 1), { hours: known ? on : 1 })))
@@ -103,7 +103,7 @@ const household = (...members: RoleView[]): GroupRoles => ({
   isSettled: true,
 })
 
-test('a voter that was away for a day is exchanged for the copy that is on most', () => {
+test('a voter offline for a day is swapped with the learner with the most uptime', () => {
   const copies = [copy('4', { hours: 20 }), copy('5', { hours: 160, match: 900 })]
   const exchange = { kind: 'exchange', id: '3', by: '5' }
   expect(nextRoleChange(household(voter('3', gone), ...copies))).toEqual(exchange)
@@ -113,7 +113,7 @@ test('a voter that was away for a day is exchanged for the copy that is on most'
   expect(nextRoleChange(household(voter('3', { ...gone, active: true }), ...copies))).toBeNull()
 })
 
-test('at most once a day', () => {
+test('voters are swapped at most once a day', () => {
   const tired = household(voter('3', gone), copy('4'))
   expect(nextRoleChange(tired)).toMatchObject({ kind: 'exchange' })
   expect(nextRoleChange({ ...tired, isSettled: false })).toBeNull()
@@ -128,14 +128,14 @@ test('only when majorities of the old and of the new voters are awake', () => {
   expect(nextRoleChange({ ...household(...three), wished: 5 })).toMatchObject({ id: '3' })
 })
 
-test('a copy that is away, behind or unknown to a voter takes nobody’s place', () => {
+test('a learner that is offline, behind or unknown to a voter replaces no voter', () => {
   for (const more of [{ active: false }, { match: 1 }, { joined: 'heard' }, { addedAt: 1_001 }]) {
     const one = copy('4', more as Partial<RoleView>)
     expect(nextRoleChange(household(voter('3', gone), one))).toBeNull()
   }
 })
 
-test('a copy votes because a person wants it: in the place of who is away, or on least; never of the leader', () => {
+test('a learner promoted on request replaces the offline or least available voter, never the leader', () => {
   const copies = [copy('4', { hours: 1 }), copy('5', { hours: 9 })]
   const awake = group(voter('1'), voter('2', { hours: 8 }), voter('3', { hours: 7 }), ...copies)
   expect(changeToVote(awake, '4')).toEqual({ kind: 'exchange', id: '3', by: '4' })
@@ -146,7 +146,7 @@ test('a copy votes because a person wants it: in the place of who is away, or on
   expect(changeToVote(group(voter('1'), copy('2', { match: 1 })), '2')).toBeNull()
 })
 
-test('one voter too many: the one that is away steps back, never the leader', () => {
+test('with one voter too many the offline one is demoted, never the leader', () => {
   const even = group(voter('1'), voter('2'), voter('3', { active: false }), voter('4'))
   expect(nextRoleChange(even)).toEqual({ kind: 'demote', id: '3' })
   const all = group(voter('1', { match: 1 }), voter('2'), voter('3'), voter('4', { match: 900 }))
@@ -156,7 +156,7 @@ test('one voter too many: the one that is away steps back, never the leader', ()
 const four = (one: Partial<RoleView>, ...more: RoleView[]): GroupRoles =>
   group(voter('1'), voter('2'), voter('3', one), ...more)
 
-test('a copy that has caught up steps in for a voter that goes: the chosen one, or the one that can best', () => {
+test('a leaving voter is replaced by the chosen or the best caught-up learner', () => {
   const asleep = { active: false }
   expect(stepsIn(four(asleep, copy('4')), '3')).toBe('4')
   const some = four(asleep, copy('4', { match: 950 }), copy('5'), voter('6'), voter('7'))
@@ -165,7 +165,7 @@ test('a copy that has caught up steps in for a voter that goes: the chosen one, 
   expect(stepsIn(two, '3', '4')).toBe('4')
 })
 
-test('nobody steps in for a copy, where enough voters stay, for whom is away or behind, or where those who stay are too few', () => {
+test('no replacement is made for a learner, with enough voters left, by an offline or lagging learner, or without a majority', () => {
   expect(stepsIn(four({}, copy('4')), '4')).toBeNull()
   expect(stepsIn(group(voter('1'), voter('2'), voter('3')), '3')).toBeNull()
   expect(stepsIn(four({}, copy('4', { active: false })), '3')).toBeNull()

@@ -47,7 +47,7 @@ const removedIn = (book: Roster): string[] =>
     .filter(({ removedAt }) => removedAt !== null)
     .map(({ id }) => id)
 
-test('a device does not tell others of its own removal, whoever told it', () => {
+test('a device never announces its own removal to others', () => {
   expect(removedIn(roster([entry('1', gone), entry('2'), entry('3', gone)]))).toEqual(['3'])
   const told = roster([entry('1'), entry('2')])
   told.learn([entry('1', gone), entry('4')])
@@ -55,7 +55,7 @@ test('a device does not tell others of its own removal, whoever told it', () => 
   expect(told.addressBook().map(({ id }) => id)).toEqual(['1', '2', '4'])
 })
 
-test('who goes keeps its way in while the joint configuration still counts it', () => {
+test('a leaving member may connect while the joint configuration includes it', () => {
   const table = [entry('1'), entry('2'), entry('3', gone)]
   const joint = { ...emptyConfState, voters: [1n, 2n], votersOutgoing: [1n, 2n, 3n] }
   let confState = joint
@@ -65,7 +65,7 @@ test('who goes keeps its way in while the joint configuration still counts it', 
   expect(removedIn(book)).toEqual(['3'])
 })
 
-test('where a member was heard to be comes before where it joined, up to what a table may name', () => {
+test('a member’s recent addresses come before its join addresses, up to the table’s limit', () => {
   const joined = Array.from({ length: addressesMax }, (_, at) => `10.0.0.${at}:1`)
   const book = roster([entry('1'), entry('2', { addresses: joined })], {
     hints: (id) => (id === '2' ? ['10.9.9.9:1', '10.0.0.1:1'] : []),

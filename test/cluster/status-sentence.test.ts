@@ -35,30 +35,30 @@ const group = (members: MemberView[], more: Partial<GroupView> = {}): GroupView 
 const away = { online: false, holdsAll: false } as const
 const unknown = { online: null, holdsAll: null } as const
 
-test('one device: saved here, and no more is claimed', () => {
+test('a single device reports only that notes are saved here', () => {
   expect(sentence(group([self]))).toBe('All notes are saved on this device.')
 })
 
-test('all hold everything', () => {
+test('reports when all devices have everything', () => {
   expect(sentence(group([self, other('Desktop'), other('NAS')]))).toBe(
     'All notes are on all 3 devices.',
   )
 })
 
-test('safe on two, and who will catch up', () => {
+test('reports notes as safe on two devices and names the one behind', () => {
   expect(sentence(group([self, other('Desktop'), other('NAS', away)]))).toBe(
     'All notes are safe (2 of 3). NAS is offline and will sync later.',
   )
 })
 
-test('two offline of three: who is missing, what is kept, when it goes on', () => {
+test('with two of three offline, names them and says what is kept and when sync resumes', () => {
   const members = [self, other('Desktop', unknown), other('ThinkPad', unknown)]
   expect(sentence(group(members, { leaderId: null }))).toBe(
     'Desktop and ThinkPad are offline. Your edits are saved here. Syncing resumes when one of them is back.',
   )
 })
 
-test('the leader just went and a majority is left: it is a matter of a moment', () => {
+test('losing the leader with a majority left is reported as temporary', () => {
   const members = [self, other('Desktop', unknown), other('NAS')]
   expect(sentence(group(members, { leaderId: null, pending: 2 }))).toBe(
     'Desktop is offline. 2 edits are saved here. Syncing resumes in a moment.',
@@ -68,7 +68,7 @@ test('the leader just went and a majority is left: it is a matter of a moment', 
 const copy = (name: string, more: Partial<MemberView> = {}): MemberView =>
   other(name, { role: 'learner', ...more })
 
-test('whoever has no vote is not waited for', () => {
+test('an offline learner is not listed as awaited', () => {
   const leaderless = (...members: MemberView[]) => sentence(group(members, { leaderId: null }))
   const kept = 'Your edits are saved here. Syncing resumes'
   const three = [self, other('Desktop'), other('NAS', unknown)]
@@ -120,7 +120,7 @@ test('a device behind a firewall is not called offline', () => {
   )
 })
 
-test('a copy holds what is written, and counts where that is said', () => {
+test('a learner counts as a holder of the notes', () => {
   const members = [self, other('Desktop', away), other('NAS', away), copy('Old'), copy('Tablet')]
   expect(sentence(group(members))).toContain('All notes are safe (3 of 5).')
   expect(sentence(group([self, other('NAS'), copy('Old')]))).toBe('All notes are on all 3 devices.')
@@ -137,7 +137,7 @@ test('nobody has caught up yet', () => {
   )
 })
 
-test('trouble comes before everything', () => {
+test('a failure takes priority over every other status', () => {
   expect(sentence(group([self], { trouble: 'The disk is full.' }))).toBe('The disk is full.')
 })
 
@@ -182,12 +182,12 @@ test('the last device cannot leave, an unknown one cannot be removed', () => {
   expect(removal([self, other('NAS')], 'nobody').allowed).toBe(false)
 })
 
-test('a copy can be removed while it sleeps', () => {
+test('an offline learner can be removed', () => {
   const copy = other('Copy', { ...away, role: 'learner' })
   expect(removal([self, other('NAS'), copy], 'Copy').allowed).toBe(true)
 })
 
-test('which copy counts in the place of a voter is said where that is sure', () => {
+test('names the learner that replaces a voter when that is certain', () => {
   const three = [self, other('Desktop'), other('NAS')]
   const place = (...copies: MemberView[]) =>
     removal([...three, ...copies], 'NAS').lines.filter((line) => line.includes('in its place'))
@@ -198,7 +198,7 @@ test('which copy counts in the place of a voter is said where that is sure', () 
   expect(place(copy('Old', away))).toEqual([])
 })
 
-test('what is held nowhere else is named', () => {
+test('names data that no other device holds', () => {
   const view = {
     members: [self, other('Desktop'), other('NAS')],
     targetId: 'NAS',

@@ -45,7 +45,7 @@ class Life {
   }
 }
 
-test('a device counts the hours in which it was on, over its restarts, and forgets those before last week', async () => {
+test('uptime hours are counted across restarts and dropped after a week', async () => {
   const life = new Life()
   const first = await life.open()
   life.look(first)
@@ -60,14 +60,14 @@ test('a device counts the hours in which it was on, over its restarts, and forge
   expect(second.own).toEqual({ on: hoursKept, of: hoursKept })
 })
 
-test('always on is who was on for nearly all of a day or more', () => {
+test('a device counts as always on after nearly a full day of uptime', () => {
   expect(isAlwaysOn({ on: 23, of: 23 })).toBe(false)
   expect(isAlwaysOn({ on: 24, of: 24 })).toBe(true)
   expect(isAlwaysOn({ on: 166, of: 168 })).toBe(true)
   expect(isAlwaysOn({ on: 120, of: 168 })).toBe(false)
 })
 
-test('who is silent is away for as many whole hours, also after a restart of who counts', async () => {
+test('offline time is counted in whole hours and survives the observer’s restart', async () => {
   const life = new Life()
   const before = await life.open()
   life.look(before)
@@ -83,7 +83,7 @@ test('who is silent is away for as many whole hours, also after a restart of who
   expect(after.away('3')).toBe(0)
 })
 
-test('after a night in which everybody slept nobody is away, until this device was there to notice', async () => {
+test('time during which this device was off does not count as others being offline', async () => {
   const life = new Life()
   const hours = await life.open()
   life.look(hours)
@@ -95,7 +95,7 @@ test('after a night in which everybody slept nobody is away, until this device w
   expect(hours.away('3')).toBeGreaterThan(dayHours)
 })
 
-test('what another member heard of it counts as heard, and older news changes nothing', async () => {
+test('last-seen times reported by other members count, and older reports are ignored', async () => {
   const life = new Life()
   const hours = await life.open()
   life.look(hours)
@@ -107,7 +107,7 @@ test('what another member heard of it counts as heard, and older news changes no
   expect(hours.away('3')).toBe(5)
 })
 
-test('who votes is settled a day after it changed, also where that was while this device was off', async () => {
+test('the voter set counts as stable a day after a change, also one made while this device was off', async () => {
   const life = new Life()
   const hours = await life.open()
   life.look(hours)
@@ -128,7 +128,7 @@ test('who votes is settled a day after it changed, also where that was while thi
   expect(next.isSettled).toBe(true)
 })
 
-test('a clock that is set back by years leaves nothing in the future', async () => {
+test('setting the clock back by years leaves no future timestamps', async () => {
   const life = new Life()
   const hours = await life.open()
   life.look(hours)
@@ -140,7 +140,7 @@ test('a clock that is set back by years leaves nothing in the future', async () 
   expect(hours.isSettled).toBe(false)
 })
 
-test('a file that cannot be read costs the count and nothing else', async () => {
+test('an unreadable uptime file only loses the counts', async () => {
   for (const text of ['', '{"version":2}', '{"version":1,"on":["a"]}']) {
     const life = new Life()
     await life.disk.makeDir('identity')

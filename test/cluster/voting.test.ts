@@ -8,7 +8,7 @@ const device = (name: string, role: 'voter' | 'learner', on: number, of = 168) =
 })
 const said = (...members: Parameters<typeof votingOf>[0]) => votingOf(members, null).sentence
 
-test('who votes and why, in one sentence', () => {
+test('one sentence explains which devices vote and why', () => {
   const copies = [device('Old', 'learner', 20), device('Tablet', 'learner', 50)]
   const [desktop, laptop] = [device('Desktop', 'voter', 70), device('Laptop', 'voter', 60)]
   expect(said(device('NAS', 'voter', 168), desktop, laptop, ...copies)).toBe(
@@ -23,7 +23,7 @@ test('who votes and why, in one sentence', () => {
   )
 })
 
-test('nothing is claimed that the hours do not show', () => {
+test('the explanation claims only what the uptime hours show', () => {
   const fresh = [device('NAS', 'voter', 3, 3), device('Desktop', 'voter', 3, 3)]
   const quiet = { name: 'Attic', role: 'voter', hours: null } as const
   expect(said(...fresh, quiet, device('Old', 'learner', 2, 2))).toBe('Attic, Desktop and NAS vote.')
@@ -34,7 +34,7 @@ test('nothing is claimed that the hours do not show', () => {
   )
 })
 
-test('up to three devices there is nothing to explain; where all of five vote, what that costs', () => {
+test('there is no explanation up to three devices, and five voters get one of the cost', () => {
   const names = ['A', 'B', 'C', 'D', 'E'].map((name) => device(name, 'voter', 9))
   expect(said(...names.slice(0, 3))).toBeNull()
   expect(votingOf(names, 5)).toMatchObject({

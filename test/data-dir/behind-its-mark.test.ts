@@ -12,7 +12,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('[scenario 22] a device that is alone does not go on with a log that lost its end, and its notes come out', async () => {
+test('[scenario 22] a lone device with a truncated log does not continue, and its notes can be exported', async () => {
   const dataDir = await house.newDir()
   const first = await house.start('Laptop', dataDir)
   applied(await first.notes.create({ body: 'early' }, wait))

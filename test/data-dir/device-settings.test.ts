@@ -20,7 +20,7 @@ const settings = {
 }
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
 
-test('what was written is read, also after a crash', async () => {
+test('saved settings are read back, also after a crash', async () => {
   const disk = new LyingDisk()
   expect(await readSettings(disk)).toEqual({ ok: true, value: null })
   await writeSettings(disk, settings)
@@ -28,7 +28,7 @@ test('what was written is read, also after a crash', async () => {
   expect(await readSettings(after)).toEqual({ ok: true, value: settings })
 })
 
-test('a newer file is refused by name, a damaged one too', async () => {
+test('a newer or damaged settings file is rejected with an error that names it', async () => {
   const disk = new LyingDisk()
   disk.tamper(settingsFile, bytes('{"version":2,"name":"x"}'))
   expect(await readSettings(disk)).toEqual({
@@ -41,7 +41,7 @@ test('a newer file is refused by name, a damaged one too', async () => {
   }
 })
 
-test('the version that members tell each other is the package’s', () => {
+test('the version sent to peers is the package version', () => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
   expect(appVersion).toBe(version)
 })

@@ -58,7 +58,7 @@ async function contents(dir: string): Promise<readonly (readonly [string, string
   return (await Promise.all(read)).sort()
 }
 
-test('an identity without its log never acts again: with notes left the directory is refused', async () => {
+test('a directory with an identity and notes but no log is rejected', async () => {
   const dir = await usedDir()
   await rm(join(dir, 'wal'), { recursive: true })
   const { kind, message } = await refused(dir)
@@ -66,7 +66,7 @@ test('an identity without its log never acts again: with notes left the director
   expect(message).toContain('wal is missing')
 })
 
-test('and with nothing left it starts anew under another id', async () => {
+test('a directory with an identity but no log or notes starts anew under another id', async () => {
   const dir = await house.newDir()
   const first = await house.start('Laptop', dir)
   const before = first.id
@@ -89,19 +89,19 @@ test('a damaged log is refused with file and advice', async () => {
   expect(message).toContain(name)
 })
 
-test('settings of a newer version are refused by name', async () => {
+test('settings of a newer version are rejected with an error that names the file', async () => {
   const dir = await usedDir()
   await writeFile(join(dir, 'settings.json'), '{"version":9}')
   expect(await refused(dir)).toMatchObject({ kind: 'newer' })
 })
 
-test('a directory that cannot be made is refused in words', async () => {
+test('a directory that cannot be created gives an error message', async () => {
   const dir = await house.newDir()
   await writeFile(join(dir, 'file'), '')
   expect(await refused(join(dir, 'file', 'below'))).toMatchObject({ kind: 'disk' })
 })
 
-test('a port that is taken is refused, and the directory is let go of', async () => {
+test('a port in use fails the start and releases the directory', async () => {
   const taken = createServer()
   await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve))
   const { port } = taken.address() as AddressInfo

@@ -68,7 +68,7 @@ async function findingsOf(disk: LyingDisk) {
   }
 }
 
-test('a directory that was used and closed is sound, whatever waits in it is told, and nothing is changed', async () => {
+test('inspecting a closed directory finds it intact, reports pending edits and changes nothing', async () => {
   const disk = await used()
   disk.isReadOnly = true
   const { verdict, findings, summary } = await checkUp(disk)
@@ -101,7 +101,7 @@ test.each([
   expect(await findingsOf(disk)).toEqual({ verdict: 'damaged', files: [file] })
 })
 
-test('rooms that do not go together are damage', async () => {
+test('subdirectories that do not belong together are reported as damage', async () => {
   const without = async (...names: RegExp[]): Promise<LyingDisk> => {
     const disk = await used()
     for (const file of disk.files().keys()) {
@@ -114,7 +114,7 @@ test('rooms that do not go together are damage', async () => {
   expect((await findingsOf(await without(/^notes/))).verdict).toBe('sound') // made anew
 })
 
-test('half way from one membership to another nothing is called damaged: the next start ends it', async () => {
+test('an interrupted membership switch is not damage, and the next start completes it', async () => {
   const disk = await used()
   for (const file of disk.files().keys()) if (/^wal/.test(file)) disk.tamper(file, null)
   expect((await findingsOf(disk)).verdict).toBe('damaged')
@@ -122,7 +122,7 @@ test('half way from one membership to another nothing is called damaged: the nex
   expect(await findingsOf(disk)).toEqual({ verdict: 'repairable', files: ['switch.json'] })
 })
 
-test('a damaged file of a note is made anew, a damaged outbox is not', async () => {
+test('a damaged note file is rebuilt, a damaged outbox is not', async () => {
   const disk = await used()
   const notes = [...disk.files().keys()].filter((file) => /^notes\/0/.test(file))
   flipBit(disk, notes[0] ?? '', 8 * 40)
@@ -152,7 +152,7 @@ test('a history that does not read back to its end is repairable, and nothing el
   expect((await findingsOf(disk)).files).toEqual([name])
 })
 
-test('files of a newer version are damage to nobody: the advice is to update', async () => {
+test('files of a newer version are not damage, and the advice is to update', async () => {
   const newerWal = (content: Buffer): Buffer => {
     content.writeUInt32LE(2, 8)
     content.writeUInt32LE(crc32(content.subarray(0, 12)), 12)
@@ -210,7 +210,7 @@ test('the files of backups and the mirror are not reported as unknown', async ()
   expect(findings.filter(({ file }) => /^(backups|mirror)/.test(file))).toEqual([])
 })
 
-test('a stranger is mentioned, and a disk that cannot be read is not called sound', async () => {
+test('an unknown file is mentioned, and an unreadable disk is not reported as intact', async () => {
   const disk = await used()
   disk.tamper('holiday.jpg', bytes('x'))
   const { verdict, findings } = await checkUp(disk)

@@ -82,7 +82,7 @@ test('the joining membership takes over, the old one is set aside whole', async 
   await expectTakenOver(disk)
 })
 
-test('killed between any two verbs, the next start has the old membership or the new one, never a mixture', async () => {
+test('a kill between any two disk calls leaves the old membership or the new one, never a mixture', async () => {
   let outcome: 'old' | 'new' = 'old'
   for (let verbs = 0; ; verbs += 1) {
     const disk = await newDisk()
@@ -106,7 +106,7 @@ test('killed between any two verbs, the next start has the old membership or the
   expect(outcome).toBe('new')
 })
 
-test('a take-over that a newer version began is refused by name, and nothing is changed', async () => {
+test('a membership switch begun by a newer version is rejected and changes nothing', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
   await replaceFile(disk, 'switch.json', bytes('{"version":2}'))
@@ -115,7 +115,7 @@ test('a take-over that a newer version began is refused by name, and nothing is 
   expect(await text(disk, `${joiningDir}/wal/file`)).toBe('new wal')
 })
 
-test('a joining that never took over is forgotten at the next start', async () => {
+test('an unfinished join is discarded at the next start', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
   await settleLayout(disk)
@@ -138,7 +138,7 @@ test('erasing deletes what Quire wrote, and nothing of anybody else in the same 
   expect(await text(disk, 'wal/file')).toBe('new wal')
 })
 
-test('a file that is in use while a device is erased keeps no start, and is gone with a later one', async () => {
+test('a file that is busy during an erase does not block the start, and a later start removes it', async () => {
   const disk = await newDisk()
   await twoMemberships(disk)
   let isBusy = true

@@ -42,7 +42,7 @@ const isAlone = (device: Device) =>
     return present.length === 1 && cluster.leaderId === device.id
   })
 
-test('two of three are lost for ever: the third founds a new group with all notes, and what only it had', async () => {
+test('with two of three lost, the third founds a new group with all notes and its unsent edits', async () => {
   const { a, dirs, id, trashed } = await bereft()
   const before = await a.status()
   const rev = value(await a.notes.read(id, { linearizable: false })).summary.rev
@@ -87,7 +87,7 @@ test('two of three are lost for ever: the third founds a new group with all note
   expect(parent?.value).toContain(before.cluster.id)
 })
 
-test('a member of the old group is foreign; it comes back by code, and its unsent edits arrive', async () => {
+test('a member of the old group is rejected, rejoins by code, and its unsent edits arrive', async () => {
   const { a, dirs, id } = await bereft()
   value(await a.group.recover('A'))
   await isAlone(a)
@@ -110,7 +110,7 @@ test('a member of the old group is foreign; it comes back by code, and its unsen
   }
 })
 
-test('recovering is refused while the devices can agree, and where there is nobody else', async () => {
+test('recovery is rejected while there is a majority, and in a group of one', async () => {
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
   expect((await a.group.recovering()).allowed).toBe(false)

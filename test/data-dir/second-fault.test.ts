@@ -45,7 +45,7 @@ function filled(disk: LyingDisk): LyingDisk {
   return copy
 }
 
-test('half-written settings that a start has removed do not come back in the place of new ones', async () => {
+test('half-written settings removed by a start do not later replace new ones', async () => {
   const first = new LyingDisk()
   await writeSettings(first)
   cutAt(first, ({ verb }) => verb === 'sync')
@@ -57,7 +57,7 @@ test('half-written settings that a start has removed do not come back in the pla
   for (const after of everyCrash(disk)) expect(after.files().get('settings.json')).toEqual(settings)
 })
 
-test('nor does a half-made segment of the log', async () => {
+test('a half-made log segment removed by a start does not later replace a new one', async () => {
   const [first, small] = [new LyingDisk(), { segmentBytesMax: 200 }]
   const { journal } = await opened(first, small)
   await journal.save(null, entries(1, 5))
@@ -90,7 +90,7 @@ test('a copy of the mark that a killed process had not synced is not torn togeth
   for (let seed = 1; seed <= 50; seed++) await opened(disk.crash(luck(seededRandom(seed))))
 })
 
-test('on a full disk, a reserve that a kill left half made is room for the next start', async () => {
+test('on a full disk a half-made reserve file is freed for the next start', async () => {
   const roomy = new LyingDisk()
   await writeSettings(roomy)
   await (await opened(roomy)).journal.close()
@@ -114,7 +114,7 @@ test('an interrupted erase is finished on a full disk', async () => {
   expect([...disk.files().keys()]).toEqual([])
 })
 
-test('a file that is fetched on after a failed fsync is whole after a power cut', async () => {
+test('a fetch resumed after a failed fsync is intact after a power cut', async () => {
   const [disk, bytes] = [new LyingDisk(), Buffer.alloc(2_000, 7)]
   const hash = createHash('sha256').update(bytes).digest('hex')
   const arriving = () => new Contents({ disk, warn: ignore }).arriving(hash, bytes.length)

@@ -16,7 +16,7 @@ const newMachine = () =>
     outdated: nothing,
   })
 
-test('a snapshot that rotted behind the newest does not keep a start waiting, and is among its notices then', async () => {
+test('a corrupt spare snapshot does not delay the start and is reported later', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))

@@ -35,7 +35,7 @@ async function examined(): Promise<{ verdict: string; said: string }> {
   return { verdict, said: findings.map(({ message }) => message).join(' ') }
 }
 
-test('edits that waited and are there again: nothing is said to be lost, twice', async () => {
+test('pending edits that survive restarts are never reported as lost', async () => {
   expect(await examined()).toMatchObject({ verdict: 'sound' })
   for (let start = 0; start < 2; start++) {
     const a = await house.start('A', dir)
@@ -44,7 +44,7 @@ test('edits that waited and are there again: nothing is said to be lost, twice',
   }
 })
 
-test('a loss that was read is told to no window again', async () => {
+test('a dismissed loss notice is not shown again', async () => {
   rmSync(join(dir, 'outbox'), { recursive: true })
   const a = await house.start('A', dir)
   a.dismiss('caution')
@@ -54,7 +54,7 @@ test('a loss that was read is told to no window again', async () => {
   await house.stop(a)
 })
 
-test('an outbox that was removed is missed by the check and by the next start, and only by that one', async () => {
+test('a deleted outbox is reported by the check and by the next start only', async () => {
   rmSync(join(dir, 'outbox'), { recursive: true })
   const { verdict, said } = await examined()
   expect(verdict).toBe('damaged')
@@ -68,7 +68,7 @@ test('an outbox that was removed is missed by the check and by the next start, a
   await house.stop(again)
 })
 
-test('an outbox that was cut after a clean stop is not taken for one that a crash cut', async () => {
+test('an outbox truncated after a clean stop is not mistaken for a crash', async () => {
   const [name = ''] = readdirSync(join(dir, 'outbox'))
   const file = join(dir, 'outbox', name)
   writeFileSync(file, readFileSync(file).subarray(0, -3))
@@ -78,7 +78,7 @@ test('an outbox that was cut after a clean stop is not taken for one that a cras
   expect(said).not.toContain('never reported as saved')
 })
 
-test('an outbox of nonsense is kept under another name, and the loss is told', async () => {
+test('a corrupt outbox is kept under another name, and the loss is reported', async () => {
   const [name = ''] = readdirSync(join(dir, 'outbox'))
   writeFileSync(join(dir, 'outbox', name), 'nonsense')
   const a = await house.start('A', dir)

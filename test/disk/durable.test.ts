@@ -32,7 +32,7 @@ const operations: Readonly<Record<string, (disk: Disk) => Promise<void>>> = {
 }
 
 test.each(Object.entries(operations))(
-  'a failed fsync is final, whatever the disk calls it: %s',
+  'a failed fsync is final for any error code: %s',
   async (_name, operate) => {
     for (const failure of ['full', 'read-only', 'broken'] satisfies DiskFailure[]) {
       const disk = new LyingDisk()
@@ -68,7 +68,7 @@ test.each([
   expect(failures).toHaveLength(1)
 })
 
-test('a disk that takes a few bytes at a time gets all of them, and one that takes none is full', async () => {
+test('short writes are continued, and a write of zero bytes counts as a full disk', async () => {
   const disk = new LyingDisk()
   disk.fault = async ({ verb }) => (verb === 'write' ? { kind: 'short', bytes: 2 } : null)
   await writeAll(disk, 'file', 0, bytes('seven more'))
@@ -77,7 +77,7 @@ test('a disk that takes a few bytes at a time gets all of them, and one that tak
   await expect(writeAll(disk, 'file', 0, bytes('x'))).rejects.toMatchObject({ failure: 'full' })
 })
 
-test('a file that is replaced is the old one or the new one after a power cut at any verb', async () => {
+test('a replaced file is the old or the new one after a power cut at any disk call', async () => {
   for (let verbs = 1, isDone = false; !isDone; verbs++) {
     const disk = new LyingDisk()
     await replaceFile(disk, 'file', bytes('old and longer'))

@@ -3,7 +3,7 @@ import { exportFiles } from '../../src-main/export/export-files.ts'
 import type { ExportedNote } from '../../src-main/export/export-paths.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 
-test('a file takes the path of no folder and not that of the manifest, and lies below no file', () => {
+test('an exported file never collides with a folder or the manifest, and is never placed below a file', () => {
   const note = { body: '', origin: null } as ExportedNote
   const wanted = ['a', 'a/b.png', 'quire.json', 'work']
   const records = wanted.map((path) => ({ source: '', path, state: 'kept' }) as FileRecord)

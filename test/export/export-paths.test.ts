@@ -30,7 +30,7 @@ test('of two notes of one path the older gets it and the other a number', () => 
   ])
 })
 
-test('a number is not one that somebody has already', () => {
+test('numbering skips paths that are already taken', () => {
   const notes = [
     note(1, { title: 'Title' }),
     note(2, from('Title.md')),
@@ -40,7 +40,7 @@ test('a number is not one that somebody has already', () => {
   expect(pathsOf(notes)).toEqual(['Title (3).md', 'Title.md', 'title (2).md', 'title (4).md'])
 })
 
-test('of paths that differ only in case one gets a number: most machines take them for one', () => {
+test('of paths that differ only in case one gets a number', () => {
   const notes = [note(1, from('README.md')), note(2, from('Readme.md')), note(3, from('x/a.md'))]
   expect(pathsOf([...notes, note(4, from('X/A.md'))])).toEqual([
     'README.md',
@@ -57,7 +57,7 @@ test.each([
   ['con/Nul.x.md', 'con_/Nul_x_.md'],
   ['ends. /with./dots..md', 'ends._/with_/dots..md'],
   ['.hidden/ä ö.md', '.hidden/ä ö.md'],
-])('the path %j goes out as %j, which every system takes', (path, name) => {
+])('the path %j is exported as %j, which is valid on every system', (path, name) => {
   expect(pathsOf([note(1, from(path))])).toEqual([name])
 })
 
@@ -66,7 +66,7 @@ test('a file is never in the place of a folder', () => {
   expect(pathsOf(notes)).toEqual(['A (3).md', 'a (2).md', 'a.md/b.md'])
 })
 
-test('a path that would not be taken in is not given out', () => {
+test('a path that import would reject is not exported', () => {
   const evil = { ...from('../../evil.md'), title: 'Evil', notebook: null }
   const notes = [note(1, evil), note(2, { ...from('./x.md'), notebook: null })]
   expect(pathsOf(notes)).toEqual(['Evil.md', 'Note 2.md'])
@@ -102,13 +102,13 @@ test('a long title is cut between two letters', () => {
   expect(named(`x${'😀'.repeat(60)}`)).toBe(`x${'😀'.repeat(49)}`)
 })
 
-test('a thousand notes of one title take no million tries', () => {
+test('naming a thousand notes of one title does not take quadratic time', () => {
   const paths = pathsOf(Array.from({ length: 5_000 }, (_, n) => note(n, { title: 'Same' })))
   expect(new Set(paths).size).toBe(5_000)
   expect(paths).toContain('Same (5000).md')
 })
 
-test('whatever the notes are, every path is one of its own that could be taken in again', () => {
+test('every exported path is unique and valid for import', () => {
   const path = fc.oneof(
     fc.constantFrom('a.md', 'A.md', 'a (2).md', 'a/b.md', 'a.md/c.md', '../x.md', 'x'),
     fc.string({ unit: 'grapheme', maxLength: 8 }).map((name) => `${name}.md`),

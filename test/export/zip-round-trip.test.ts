@@ -63,7 +63,7 @@ test('hundreds of real files come back byte for byte, through a zip in and a zip
   expect(await shelf.take(folder)).toMatchObject(all)
 })
 
-test('a zip is made as it is read: one that nobody reads on costs nothing more', async () => {
+test('a zip is generated lazily, as it is read', async () => {
   let made = 0
   const notes = Array.from({ length: 200 }, (_, n) => {
     const body = `${n}`.repeat(50_000)
@@ -81,7 +81,7 @@ test('a zip is made as it is read: one that nobody reads on costs nothing more',
   await zip.return(undefined)
 })
 
-test('no notes make an empty zip, and a time before zips is no trouble', async () => {
+test('no notes give an empty zip, and dates too early for zip are handled', async () => {
   const shelf = await Shelf.open()
   expect(await shelf.takeZip(zipOfNotes([]))).toMatchObject({ imported: 0, refused: [] })
   const old = [note(1, { updatedAt: '1970-01-01T00:00:00.000Z' }), note(2, { updatedAt: 'never' })]

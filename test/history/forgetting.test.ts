@@ -22,7 +22,7 @@ async function written(device: Awaited<ReturnType<Household['start']>>, revs: nu
   return id
 }
 
-test('forgotten on one device is forgotten on all, on the disk as well, and over a restart', async () => {
+test('pruned versions are deleted on all devices and from disk, also after a restart', async () => {
   const dirs = [await household.newDir(), await household.newDir()] as const
   const laptop = await household.start('Laptop', dirs[0])
   const id = await written(laptop, 12)
@@ -58,7 +58,7 @@ test('forgotten on one device is forgotten on all, on the disk as well, and over
   expect(applied(await again.versions.revert(id, 9, wait)).rev).toBe(13)
 })
 
-test('a device that joins afterwards gets what is kept, and a device that was asleep forgets when it hears of it', async () => {
+test('a later joiner gets only the retained versions, and an offline device prunes on reconnecting', async () => {
   const dir = await household.newDir()
   const laptop = await household.start('Laptop')
   const id = await written(laptop, 12)
@@ -89,7 +89,7 @@ test('a device that joins afterwards gets what is kept, and a device that was as
   }
 })
 
-test('at the edges: what is not there is refused, as much once more changes nothing, and never less', async () => {
+test('pruning rejects an unknown version, is idempotent, and cannot be reversed', async () => {
   const device = await household.start('Laptop')
   const id = await written(device, 3)
   expect(refusal(await device.versions.forget(id, 0, wait)).kind).toBe('does-not-fit')

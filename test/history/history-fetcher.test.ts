@@ -55,7 +55,7 @@ async function settle(): Promise<void> {
   for (let n = 0; n < 5; n++) await turns()
 }
 
-test('a device that got a note in a snapshot soon has its past, from whoever has it', async () => {
+test('a note received in a snapshot gets its history from a peer that has it', async () => {
   const { author, holder } = withPast()
   const empty = openHistory(new LyingDisk(), [author.note])
   const newcomer = openHistory(new LyingDisk(), [author.note])
@@ -70,7 +70,7 @@ test('a device that got a note in a snapshot soon has its past, from whoever has
   expect(asked).toHaveLength(2)
 })
 
-test('a long past comes in pieces', async () => {
+test('a long history is fetched in chunks', async () => {
   const { author, holder } = withPast('x'.repeat(2 * pieceBytesMax))
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked } = members({ '2': holder, '3': newcomer })
@@ -78,7 +78,7 @@ test('a long past comes in pieces', async () => {
   expect(asked.length).toBeGreaterThanOrEqual(3)
 })
 
-test('while nobody is there nobody is asked, and later it is looked for again', async () => {
+test('nothing is requested while no peer is connected, and the fetch is retried later', async () => {
   const { author, holder } = withPast()
   const newcomer = openHistory(new LyingDisk(), [author.note])
   const { member, asked, offline } = members({ '2': holder, '3': newcomer })
@@ -94,7 +94,7 @@ test('while nobody is there nobody is asked, and later it is looked for again', 
   expect(await newcomer.history.lacking(1)).toEqual([])
 })
 
-test('what a member answers is checked, and an ask of the wrong shape is refused', async () => {
+test('a peer’s response is verified, and a malformed request is rejected', async () => {
   const { author, holder } = withPast()
   const { author: other, holder: forger } = withPast('another')
   const newcomer = openHistory(new LyingDisk(), [author.note])

@@ -15,7 +15,7 @@ afterEach(async () => {
 
 const page = { limit: 100, cursor: null }
 
-test('versions are listed, read and brought back; what never was is refused', async () => {
+test('versions are listed, read and restored, and an unknown version is rejected', async () => {
   const device = await household.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'one' }, wait))
   await device.notes.putText(id, { body: 'one two', baseRev: null }, wait)
@@ -38,7 +38,7 @@ test('versions are listed, read and brought back; what never was is refused', as
   expect(value(await device.versions.reviews(id))).toEqual([])
 })
 
-test('a note that nobody has agreed to yet has no versions, and is no unknown one', async () => {
+test('an uncommitted note has an empty history and is not reported as unknown', async () => {
   const laptop = await household.start('Laptop')
   const desktop = await household.start('Desktop')
   await household.pair(laptop, desktop)
@@ -51,7 +51,7 @@ test('a note that nobody has agreed to yet has no versions, and is no unknown on
   })
 })
 
-test('the past survives a restart, and goes when its note is deleted for ever', async () => {
+test('history survives a restart and is deleted when its note is purged', async () => {
   const dir = await household.newDir()
   const device = await household.start('Laptop', dir)
   const { id } = applied(await device.notes.create({ body: 'one' }, wait))
@@ -67,7 +67,7 @@ test('the past survives a restart, and goes when its note is deleted for ever', 
   await until('the file is gone', () => !existsSync(file))
 })
 
-test('a device that gets its notes in a snapshot has their past soon, with nobody asking', async () => {
+test('a device that receives a snapshot fetches the notes’ history automatically', async () => {
   const laptop = await household.start('Laptop')
   const { id } = applied(await laptop.notes.create({ body: 'one' }, wait))
   for (let n = 0; n < 70; n++)

@@ -49,7 +49,7 @@ async function chooseAndSettle(desk: Desk, id: string, as: ReviewChoice): Promis
 
 const text = '# Theirs\neggs\noat milk x2\nbread of rye\nsalt, coarse\nsalt (sea)\n'
 
-test('each place shows what both made of it, what stands there now, and the line around it', async () => {
+test('each conflict shows both sides, the current text and its surrounding line', async () => {
   const { log, mine, theirs } = merged()
   expect(log.note.body).toBe(text)
   for (const desk of [mine, theirs]) {
@@ -68,7 +68,7 @@ test('each place shows what both made of it, what stands there now, and the line
   }
 })
 
-test('a receipt is merged again only once, however often the note is edited and its review asked for', async () => {
+test('a conflict record is re-merged only once across edits and review requests', async () => {
   const { log, mine } = merged()
   let runs = 0
   const run: Offload['run'] = (work, ...args) => {
@@ -83,7 +83,7 @@ test('a receipt is merged again only once, however often the note is edited and 
   expect(runs).toBe(1)
 })
 
-test('mine and theirs take the place of what both made of it, and of nothing else', async () => {
+test('choosing mine or theirs replaces only the conflicting text', async () => {
   const first = merged()
   await chooseAndSettle(first.mine, '3', 'mine')
   expect(first.log.note.body).toBe('# Theirs\neggs\noat milk\nbread of rye\nsalt (sea)\n')
@@ -93,7 +93,7 @@ test('mine and theirs take the place of what both made of it, and of nothing els
   expect(second.log.note.receipts).toEqual([])
 })
 
-test('what was written since, elsewhere and here, moves the places and stays', async () => {
+test('later local and remote edits shift the conflicts and are preserved', async () => {
   const { log, mine, theirs } = merged()
   theirs.type('# Theirs', ', indeed').settle()
   mine.catchUp().type('of rye', ', sliced')
@@ -102,7 +102,7 @@ test('what was written since, elsewhere and here, moves the places and stays', a
   expect(log.note.body).toBe('# Theirs, indeed\neggs\noat milk\nbread of rye, sliced\nsalt (sea)\n')
 })
 
-test('each place has its own choice, and all of them are one change', async () => {
+test('each conflict has its own choice, and all are applied as one change', async () => {
   const { log, mine, theirs } = merged()
   const past = await pastAt(log.note)
   const chooseEach = (desk: Desk, places: readonly PlaceChoice[]) =>
@@ -117,7 +117,7 @@ test('each place has its own choice, and all of them are one change', async () =
   expect(theirs.catchUp().document.note?.receipts).toEqual([])
 })
 
-test('both and done leave the text as it is', async () => {
+test('choosing both or done leaves the text unchanged', async () => {
   for (const as of ['both', 'done'] as const) {
     const { log, theirs } = merged()
     await chooseAndSettle(theirs, '3', as)
@@ -126,7 +126,7 @@ test('both and done leave the text as it is', async () => {
   }
 })
 
-test('a review that is over, or never was, is refused in words', async () => {
+test('a finished or unknown review is rejected with a message', async () => {
   const { mine, theirs } = merged()
   await chooseAndSettle(theirs, '3', 'both')
   mine.catchUp()
@@ -139,7 +139,7 @@ test('a review that is over, or never was, is refused in words', async () => {
   }
 })
 
-test('what cannot be shown side by side can still be ended', async () => {
+test('a conflict that cannot be shown side by side can still be resolved', async () => {
   const log = new Log()
   Desk.create(log, '1009', body).settle()
   const [mine, theirs] = [Desk.open(log, one), Desk.open(log, two)]
@@ -176,14 +176,14 @@ test('a choice between two edits made apart: the edit behind it is told of, and 
   expect(log.note.receipts).toHaveLength(1)
 })
 
-test('a receipt that does not fit its text is shown without places', async () => {
+test('a conflict record that does not match its text is shown without conflicts', async () => {
   const { log, mine } = merged()
   const receipts = log.note.receipts.map((each) => ({ ...each, changes: [3, [0, 'x']] as const }))
   const past = await pastAt({ ...log.note, receipts } as Note)
   expect(reviewsOf(past, mine.document)).toMatchObject([{ kind: 'text', places: null }])
 })
 
-test('a title that gave way is shown with the one that took its place', async () => {
+test('a title conflict shows the losing and the winning title', async () => {
   const { log, mine, theirs } = merged()
   await chooseAndSettle(mine, '3', 'both')
   theirs.catchUp().wish({ kind: 'title', title: 'Theirs' })

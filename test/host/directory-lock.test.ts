@@ -91,7 +91,7 @@ test('another path to the same directory does not get around the lock', async ()
   if (locked.ok) await locked.value.release()
 })
 
-test('a note left by a process that is gone, or whose number another one has now, locks nobody out', async () => {
+test('a lock record of a dead process, or with a reused pid, does not block locking', async () => {
   const path = fresh()
   const first = await lockDirectory(path)
   if (first.ok) await first.value.release()
@@ -103,7 +103,7 @@ test('a note left by a process that is gone, or whose number another one has now
   }
 })
 
-testOnLinux('a process that another network namespace hides is known by its note', async () => {
+testOnLinux('a process in another network namespace is detected by its lock record', async () => {
   const path = fresh()
   const { processMark } = await import('../../src-main/host/process-mark.ts')
   const first = await lockDirectory(path)
@@ -115,7 +115,7 @@ testOnLinux('a process that another network namespace hides is known by its note
   })
 })
 
-test('who takes over from an owner that gives no sign has files of its own: a late write changes nothing', async () => {
+test('taking over from a silent owner renews the files, so its late writes change nothing', async () => {
   const path = fresh()
   mkdirSync(join(path, 'wal'), { recursive: true })
   const file = join(path, 'wal', '1')

@@ -8,7 +8,7 @@ import { linesWaitingMax, openFileLog } from '../../src-main/host/file-log.ts'
 
 const dropped = 5
 
-test('where the log’s folder cannot be made its lines are lost, and nothing else', async () => {
+test('failing to create the log folder only loses the log lines', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'quire-log-'))
   try {
     writeFileSync(join(dir, 'logs'), 'a file')
@@ -21,7 +21,7 @@ test('where the log’s folder cannot be made its lines are lost, and nothing el
   }
 })
 
-test('[scenario 40] (etcd#22214) a log that takes no line holds nobody up, and tells later how many it dropped', async () => {
+test('[scenario 40] (etcd#22214) a stalled log blocks nothing, and later reports how many lines it dropped', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'quire-log-'))
   try {
     const path = join(dir, 'quire.log')

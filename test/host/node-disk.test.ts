@@ -39,7 +39,7 @@ test.each(['../outside', '/etc/passwd', 'a/../../b', 'a//b', './a', 'a\0b', 'a\\
   },
 )
 
-test('a sync that takes long is told of, with its file and how long it took', async () => {
+test('a slow fsync is reported with its file and duration', async () => {
   const told: [string, number][] = []
   const write = async (slowMs?: number) => {
     const disk = new NodeDisk(root, (name, ms) => told.push([name, ms]), slowMs)

@@ -4,7 +4,7 @@ import { ownFirewall } from '../../src-main/host/own-firewall.ts'
 const on = (files: Readonly<Record<string, string>>) =>
   ownFirewall('linux', (path) => files[path] ?? null)
 
-test('the firewall of this machine is known by what a plain program may read', () => {
+test('the local firewall is detected without privileges', () => {
   expect(on({})).toBe(null)
   expect(on({ '/etc/ufw/ufw.conf': '# as it comes\nENABLED=no\n' })).toBe(null)
   expect(on({ '/etc/ufw/ufw.conf': '# it is on\nENABLED=yes\n' })).toBe('ufw')

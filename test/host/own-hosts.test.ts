@@ -26,12 +26,12 @@ const busy = {
   wlan0: [at('fe80::1'), at('2001:db8::7'), at('192.168.1.7')],
 } as unknown as Interfaces
 
-test('others are told the addresses that lead here from outside, IPv4 first', () => {
+test('externally reachable addresses are advertised, IPv4 first', () => {
   const hosts = ownHosts(machine(at('2001:db8::7'), at('127.0.0.1', true), at('192.168.1.7')))
   expect(hosts).toEqual(['192.168.1.7', '2001:db8::7'])
 })
 
-test('what a neighbour can use comes before what only a container or the other end of a VPN can', () => {
+test('LAN addresses come before container and VPN addresses', () => {
   expect(ownHosts(busy)).toEqual(['192.168.1.7', '2001:db8::7', '172.17.0.1', '10.8.0.2'])
 })
 
@@ -39,7 +39,7 @@ test('a link-local address is left out: it means nothing without the other sideâ
   expect(ownHosts(machine(at('fe80::1'), at('10.0.0.7')))).toEqual(['10.0.0.7'])
 })
 
-test('where there are only link-local addresses they are told with the interface, not a loopback', () => {
+test('with only link-local addresses, they are advertised with their interface instead of loopback', () => {
   expect(ownHosts(machine(at('fe80::1'), at('127.0.0.1', true)))).toEqual(['fe80::1%eth0'])
 })
 
@@ -47,25 +47,25 @@ test('a machine without a network is reached over its loopback', () => {
   expect(ownHosts(machine(at('127.0.0.1', true), at('::1', true)))).toEqual(['127.0.0.1'])
 })
 
-test('a machine with many addresses offers some of them', () => {
+test('the number of advertised addresses is limited', () => {
   const many = Array.from({ length: 20 }, (_, byte) => at(`10.0.0.${byte}`))
   expect(ownHosts(machine(...many))).toHaveLength(hostsMax)
 })
 
-test('others are looked for on every interface but tunnels, on each with its own addresses', () => {
+test('discovery uses every interface but tunnels, each with its own addresses', () => {
   expect(ownPlaces(busy)).toEqual([
     { name: 'wlan0', zone: 'wlan0', addresses: ['192.168.1.7', 'fe80::1', '2001:db8::7'] },
     { name: 'docker0', zone: 'docker0', addresses: ['172.17.0.1'] },
   ])
 })
 
-test('with nothing but a tunnel others are looked for on this machine', () => {
+test('with only a tunnel, discovery uses loopback', () => {
   const { tun0, lo } = busy
   const places = ownPlaces({ tun0, lo } as Interfaces)
   expect(places.map(({ addresses }) => addresses)).toEqual([['127.0.0.1']])
 })
 
-test('of very many interfaces some are used', () => {
+test('the number of discovery interfaces is limited', () => {
   const many = Array.from({ length: 20 }, (_, byte) => [`eth${byte}`, [at(`10.0.${byte}.1`)]])
   expect(ownPlaces(Object.fromEntries(many))).toHaveLength(placesMax)
 })

@@ -82,7 +82,7 @@ test('a record that somebody deletes under a running owner is written again', as
   expect([did, place.record()]).toEqual([[], record])
 })
 
-test('who has given the directory back neither claims it again nor ends', async () => {
+test('a process that released the directory neither reclaims it nor exits', async () => {
   const place = new Share().seenBy(new Machine(1), new HandClock())
   const lost: unknown[] = []
   let now = 0

@@ -18,7 +18,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 const modeOf = (path: string): number => statSync(path).mode & 0o777
 
-test('a new directory, and those that were missing above it, are the owner’s alone', async () => {
+test('a new directory and its created parents are private to the owner', async () => {
   const path = join(root, 'new/er/est')
   await privateDirectory(path)
   expect([modeOf(path), modeOf(join(root, 'new'))]).toEqual([0o700, 0o700])
@@ -46,7 +46,7 @@ test('a file in its place, or above it, is an error', async () => {
 })
 
 testIf(existsSync('/proc/self'), 'there is no /proc')(
-  'where the system lets nobody make a directory the answer comes at once',
+  'a directory that cannot be created fails at once',
   async () => {
     await expect(privateDirectory('/proc/nothing/here')).rejects.toThrow('ENOENT')
   },

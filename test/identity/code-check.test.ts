@@ -31,19 +31,19 @@ function meet(typed: string, shown: string, left = channel(), right = channel())
 const nobody = { newcomerBelieves: false, memberBelieves: false }
 const both = { newcomerBelieves: true, memberBelieves: true }
 
-test('the same code at both ends of one channel convinces both', () => {
+test('the same code on one channel verifies at both ends', () => {
   expect(meet('482913', '482913')).toEqual(both)
 })
 
-test('a wrong code convinces nobody, and the newcomer says nothing of its own', () => {
+test('a wrong code fails at both ends, and the joiner reveals nothing', () => {
   for (const wrong of ['482912', '382913', '000000']) expect(meet(wrong, '482913')).toEqual(nobody)
 })
 
-test('the right code over two channels (somebody sits between) convinces nobody', () => {
+test('the right code fails across two channels (man in the middle)', () => {
   expect(meet('482913', '482913', channel(1), channel(2))).toEqual(nobody)
 })
 
-test('the right code with another key at either end convinces nobody', () => {
+test('the right code fails with a different key at either end', () => {
   const other = 'c'.repeat(64)
   expect(meet('482913', '482913', channel(1, { shownPin: other }))).toEqual(nobody)
   expect(meet('482913', '482913', channel(), channel(1, { typedPin: other }))).toEqual(nobody)
@@ -58,7 +58,7 @@ test('nothing is proven before the shares were exchanged', () => {
   expect(check.shown('482913', channel()).answer(new Uint8Array(65))).toBe(null)
 })
 
-test('a proof is believed whole or not at all, and not our own said back', () => {
+test('a partial or reflected proof is rejected', () => {
   const check = codeCheck(seededRandom(3))
   const member = check.typed('482913', channel())
   const newcomer = check.shown('482913', channel())
@@ -72,7 +72,7 @@ test('a proof is believed whole or not at all, and not our own said back', () =>
   expect(newcomer.check(new Uint8Array(0))).toBe(null)
 })
 
-test('a channel that exports less than it was asked for is not paired over', () => {
+test('pairing fails on a channel that exports too little key material', () => {
   const check = codeCheck(seededRandom(4))
   const short = channel(1, { exported: () => new Uint8Array(31) })
   expect(() => check.typed('482913', short)).toThrow('as many bytes')

@@ -12,13 +12,13 @@ import { seededRandom } from '../support/seeded-random.ts'
 const credential = newCredential(seededRandom(1))
 const certificate = new X509Certificate(credential.certificatePem)
 
-test('the certificate is one to others too: its own signature holds and its key is ours', () => {
+test('the certificate has a valid self-signature and the device’s key', () => {
   expect(certificate.verify(certificate.publicKey)).toBe(true)
   expect(certificate.checkPrivateKey(createPrivateKey(credential.keyPem))).toBe(true)
   expect(certificate.publicKey.asymmetricKeyDetails?.namedCurve).toBe('prime256v1')
 })
 
-test('the certificate tells nothing but the key, and never runs out', () => {
+test('the certificate contains only the key and never expires', () => {
   expect(certificate.subject).toBe('CN=Quire')
   expect(certificate.issuer).toBe('CN=Quire')
   expect(certificate.validFrom).toBe('Jan  1 00:00:00 2020 GMT')
@@ -27,13 +27,13 @@ test('the certificate tells nothing but the key, and never runs out', () => {
   expect(certificate.ca).toBe(false)
 })
 
-test('the pin is the hash of the key as others write it', () => {
+test('the pin is the hash of the key in its standard encoding', () => {
   const info = createPublicKey(credential.keyPem).export({ type: 'spki', format: 'der' })
   expect(pinOf(info)).toBe(credential.pin)
   expect(credential.pin).toMatch(/^[0-9a-f]{64}$/)
 })
 
-test('everything follows from the secret; only the signature is another one each time', () => {
+test('the credential is derived from the secret, and only the signature varies', () => {
   const { certificatePem, ...again } = credentialOf(credential.secret)
   expect(credential).toMatchObject(again)
   expect(credential.secret).toHaveLength(secretBytes)
@@ -42,7 +42,7 @@ test('everything follows from the secret; only the signature is another one each
   expect(later.verify(certificate.publicKey)).toBe(true)
 })
 
-test('a secret gives the key that it always gave', () => {
+test('a fixed secret derives a fixed key', () => {
   // A device's pin stands in the tables of the others for years.
   const { pin, keyPem } = credentialOf(new Uint8Array(secretBytes).fill(7))
   expect(pin).toBe('ce97ec20d43661a19b215cb2e376a698d0b4aa2aa5b4c7854e916bd05082fcee')
@@ -61,7 +61,7 @@ test('serial numbers are positive, of one length, and differ', () => {
   expect(serials.size).toBe(50)
 })
 
-test('what is no scalar of the curve is no secret', () => {
+test('a secret that is not a valid curve scalar is rejected', () => {
   expect(isSecret(new Uint8Array(secretBytes))).toBe(false)
   expect(isSecret(new Uint8Array(secretBytes).fill(0xff))).toBe(false)
   expect(isSecret(credential.secret.subarray(1))).toBe(false)

@@ -26,7 +26,7 @@ test('1,200 tries of a long code fit into its time, however many come', async ()
   expect(served.length).toBe(1_200)
 })
 
-test('who asks without end waits for those who asked less, and who is gone takes no turn', async () => {
+test('frequent callers queue behind others, and disconnected callers are skipped', async () => {
   const { clock, served, comes } = scene()
   let leave: () => void = () => undefined
   const gone = new Promise<void>((resolve) => {

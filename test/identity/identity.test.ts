@@ -24,7 +24,7 @@ async function opened(disk: WatchedDisk) {
   return outcome.value
 }
 
-test('a directory without an identity says so and is not given one by the way', async () => {
+test('opening a directory without an identity reports that and creates none', async () => {
   const disk = new WatchedDisk()
   expect(await opened(disk)).toBe(null)
   expect(disk.fileNames()).toEqual([])
@@ -53,7 +53,7 @@ test('an identity is not written over', async () => {
   expect((await opened(disk))?.nodeId).toBe(fields.nodeId)
 })
 
-test('no start is counted twice: whatever a power cut leaves, the next count is above every one that was used', async () => {
+test('the start counter never repeats after a power cut', async () => {
   for (const keeps of [() => true, () => false, coin(5), coin(6), coin(7)]) {
     for (let diesAt = 1; diesAt < 12; diesAt++) {
       const disk = new WatchedDisk()
@@ -70,7 +70,7 @@ test('no start is counted twice: whatever a power cut leaves, the next count is 
   }
 })
 
-test('any flipped bit is found: this device never takes itself for another', async () => {
+test('any flipped bit in the identity file is detected', async () => {
   const disk = new WatchedDisk()
   await createIdentity(disk, fileVault, fields)
   const sound = disk.get(identityFile)
@@ -104,7 +104,7 @@ test('a file of a newer version is refused as newer', async () => {
   expect(await openIdentity(disk, fileVault)).toMatchObject({ ok: false, error: { kind: 'newer' } })
 })
 
-test('what an earlier crash left beside it does not get into it', async () => {
+test('leftovers of an earlier crash do not get into the identity file', async () => {
   const disk = new WatchedDisk()
   await createIdentity(disk, fileVault, fields)
   disk.put(`${identityFile}.tmp`, new Uint8Array(5_000).fill(0x7d))
@@ -112,7 +112,7 @@ test('what an earlier crash left beside it does not get into it', async () => {
   expect(await opened(disk)).toEqual({ ...lasting, bootCounter: 3 })
 })
 
-test('a disk that refuses to sync refuses the start', async () => {
+test('a failed fsync fails the start', async () => {
   const disk = new WatchedDisk()
   await createIdentity(disk, fileVault, fields)
   disk.fails = (verb) => (verb === 'sync' ? 'broken' : null)
@@ -127,7 +127,7 @@ function coin(seed: number): () => boolean {
 const turned = async (bytes: Uint8Array) => bytes.map((byte) => byte ^ 0x5a)
 const ring: Vault = { name: 'ring', seal: turned, open: turned }
 
-test('a key that lay open in the file is sealed by the first start with a vault, whatever a crash leaves', async () => {
+test('a plaintext key is sealed at the first start with a vault, even across crashes', async () => {
   const secret = Buffer.from(fields.credential.secret).toString('base64')
   const text = (disk: WatchedDisk) => new TextDecoder().decode(disk.get(identityFile))
   const disk = new WatchedDisk()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cleanName, nameUnitsMax } from '../../src-main/identity/name.ts'
 
-test('what others call themselves cannot move the cursor, hide or turn the writing direction', () => {
+test('device names cannot contain control, invisible or bidi characters', () => {
   expect(cleanName('  Anna’s\tThinkPad \n')).toBe('Anna’s ThinkPad')
   expect(cleanName('safe\u202Etxt.exe')).toBe('safe txt.exe')
   expect(cleanName('a\u0000\u001b[31mb\u200b\u2028c\ufeff')).toBe('a [31mb c')

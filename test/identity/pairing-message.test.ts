@@ -42,11 +42,11 @@ const examples: readonly PairingMessage[] = [
   { kind: 'refused', refused: 'wrong-code', message: 'no', triesLeft: 2 },
 ]
 
-test('every message comes back as it was sent', () => {
+test('every message round-trips through the codec', () => {
   for (const message of examples) expect(decodePairing(encodePairing(message))).toEqual(message)
 })
 
-test('no bytes make it throw', () => {
+test('decoding arbitrary bytes never throws', () => {
   fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void decodePairing(bytes)))
   fc.assert(
     fc.property(fc.json({ depthSize: 'small' }), (json) => {
@@ -55,7 +55,7 @@ test('no bytes make it throw', () => {
   )
 })
 
-test('a message with any field missing or of another kind is not one', () => {
+test('a message with a missing or mistyped field is rejected', () => {
   for (const message of examples) {
     const whole = JSON.parse(new TextDecoder().decode(encodePairing(message)))
     for (const field of Object.keys(whole).filter((name) => name !== 'triesLeft')) {
@@ -74,7 +74,7 @@ test('a message may have 64 KiB and not a byte more', () => {
   expect(decodePairing(padded(messageBytesMax + 1))).toBe(null)
 })
 
-test('a proof of more than 256 bytes is none', () => {
+test('a proof of more than 256 bytes is rejected', () => {
   const proof = (bytes: number) => encodePairing({ kind: 'proof', proof: new Uint8Array(bytes) })
   expect(decodePairing(proof(256))).not.toBe(null)
   expect(decodePairing(proof(257))).toBe(null)

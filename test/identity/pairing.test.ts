@@ -130,7 +130,7 @@ test('the right code, once confirmed and committed, makes a member', async () =>
   expect(states.map(({ kind }) => kind).at(-1)).toBe('joined')
 })
 
-test('the window says when it ends, in wall time', () => {
+test('the pairing window reports its expiry in wall-clock time', () => {
   const { window, clock } = scene()
   const expected = new Date(Date.parse(clock.wall()) + windowMs).toISOString()
   expect(window.state).toMatchObject({ kind: 'waiting', expiresAt: expected, triesLeft: triesMax })
@@ -145,7 +145,7 @@ test('a wrong code is refused and says how many tries are left', async () => {
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: 2 })
 })
 
-test('three wrong codes, each over a connection of its own, burn the code: then the right one is of no use', async () => {
+test('three wrong codes on separate connections invalidate the code', async () => {
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax; attempt++) {
     expect(await pair(wrong(code))).toMatchObject({ ok: false, error: { kind: 'wrong-code' } })
@@ -156,7 +156,7 @@ test('three wrong codes, each over a connection of its own, burn the code: then 
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'burnt' } })
 })
 
-test('codes are drawn anew: a thousand windows, hardly one code twice', () => {
+test('a thousand pairing windows draw almost no duplicate codes', () => {
   const codes = new Set(Array.from({ length: 1_000 }, (_, seed) => scene(seed + 1).code))
   expect(codes.size).toBeGreaterThan(980)
 })
@@ -174,7 +174,7 @@ test('a try counts when it arrives: hanging up before the answer costs a try', a
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'burnt' } })
 })
 
-test('whoever tries and says no more keeps nobody else waiting, and his try counts', async () => {
+test('a stalled attempt blocks no other and counts as a try', async () => {
   const { window, code, pair, clock } = scene()
   for (let silent = 0; silent < triesMax - 1; silent++) await tryAndHang(window)
   const met = await paired(pair(code))
@@ -184,7 +184,7 @@ test('whoever tries and says no more keeps nobody else waiting, and his try coun
   expect(await met.confirm(host)).toEqual(ok(null))
 })
 
-test('no more tries are judged side by side than a code bears', async () => {
+test('concurrent attempts are limited to the tries that a code has left', async () => {
   const { window, code, pair, clock } = scene()
   for (let silent = 0; silent < triesMax; silent++) await tryAndHang(window)
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'busy' } })
@@ -219,7 +219,7 @@ test('tries that are never finished do not keep a long code alive beyond its two
   expect(kindOf(window)).toBe('expired')
 })
 
-test('a device that lets another one in is not let in itself: it says so, and the code is good', async () => {
+test('a device that is adding another cannot join, reports that, and its code stays valid', async () => {
   const { window, code, pair, refuse } = scene()
   refuse('It is adding a device itself.')
   expect(await pair(code)).toMatchObject({
@@ -234,7 +234,7 @@ test('a device that lets another one in is not let in itself: it says so, and th
   expect(await met.confirm(host)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
 })
 
-test('a newcomer with notes is met and left: the code is unspent, however often', async () => {
+test('cancelling on a joiner with notes leaves the code valid, however often', async () => {
   const { window, code, pair } = scene()
   for (let attempt = 0; attempt < triesMax + 2; attempt++) {
     const met = await paired(pair(code))
@@ -271,7 +271,7 @@ test('the code is good for two minutes and not longer', async () => {
   expect(await late.pair(late.code)).toMatchObject({ ok: false, error: { kind: 'expired' } })
 })
 
-test('who has proven the code in time may confirm a moment later, but not for ever', async () => {
+test('a code proven in time can be confirmed for a short grace period only', async () => {
   const quick = scene()
   quick.clock.advance(windowMs - 1_000)
   const met = await paired(quick.pair(quick.code))
@@ -285,7 +285,7 @@ test('who has proven the code in time may confirm a moment later, but not for ev
   expect(kindOf(slow.window)).toBe('expired')
 })
 
-test('a closed window lets nobody in, not even who has proven the code', async () => {
+test('a closed pairing window rejects everybody, even after a valid proof', async () => {
   const { window, code, pair } = scene()
   const met = await paired(pair(code))
   window.close()
@@ -326,7 +326,7 @@ test('a newcomer that cannot join says why, on both sides', async () => {
   expect(window.state).toEqual({ kind: 'failed', reason: 'The disk is full.' })
 })
 
-test('something that is not a code is not even tried', async () => {
+test('a malformed code is rejected without an attempt', async () => {
   const { window, pair } = scene()
   for (const typed of ['', '12345', '1234567', '12a456', '١٢٣٤٥٦', '-12345']) {
     expect(await pair(typed)).toMatchObject({ ok: false, error: { kind: 'malformed' } })
@@ -334,7 +334,7 @@ test('something that is not a code is not even tried', async () => {
   expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: triesMax })
 })
 
-test('a newcomer that lets any code pass is no newcomer', async () => {
+test('a joiner that accepts any code is rejected', async () => {
   const { window, code, clock } = scene()
   const outcome = await pairWith({
     address: '127.0.0.1:4711',
@@ -413,7 +413,7 @@ test('a newcomer that says nothing is given up after five seconds', async () => 
   expect(await attempt).toMatchObject({ ok: false, error: { kind: 'timed-out' } })
 })
 
-test('a silent visitor is sent away, and leaves no alarm behind', async () => {
+test('a silent connection is closed and leaves no timer', async () => {
   const { window, clock } = scene()
   const [near, far] = linkPair()
   let closed = false
@@ -431,7 +431,7 @@ test('a silent visitor is sent away, and leaves no alarm behind', async () => {
   expect(clock.alarms).toBe(0)
 })
 
-test('codes by the thousand: three are looked at, and the newcomer answers no more of them', async () => {
+test('of a flood of codes the joiner checks only three', async () => {
   const { window, code, joins } = scene()
   const { share } = check.typed(wrong(code), { ...linkPair()[0], typedPin, shownPin })
   const heard = new Map<string, number>()
@@ -458,7 +458,7 @@ test('codes by the thousand: three are looked at, and the newcomer answers no mo
   expect(joins).toEqual([])
 })
 
-test('a long code answers one try in `longTryMs`, which is what bounds a guesser', async () => {
+test('a long code allows one attempt per `longTryMs`', async () => {
   const { code, pair, clock } = scene(1, true)
   const guess = code.replace(/^./, (digit) => String((Number(digit) + 1) % 10))
   let answered = 0

@@ -38,7 +38,7 @@ test.each(spake2Vectors)('RFC 9382, appendix B: A is “$a”, B is “$b”', (
   }
 })
 
-test('another word, another name or another channel: the two sides agree on nothing', () => {
+test('a different password, name or channel gives different keys', () => {
   const random = seededRandom(3)
   const word = wordScalar('123456', 'salt')
   const b = exchange('b', word, randomScalar(random), context('channel'))
@@ -57,7 +57,7 @@ test('another word, another name or another channel: the two sides agree on noth
   }
 })
 
-test('what is no point of the curve is no share', () => {
+test('a share that is not a curve point is rejected', () => {
   const random = seededRandom(4)
   const word = wordScalar('123456', 'salt')
   const b = exchange('b', word, randomScalar(random), context())
@@ -86,7 +86,7 @@ test('a share that would make the secret known is refused', () => {
   expect(b.finish(blindA.multiply(word).toBytes(false))).toBe(null)
 })
 
-test('an exchange says the two shares in the order of the sides, whoever finishes first', () => {
+test('both sides order the two shares alike, whichever finishes first', () => {
   const random = seededRandom(6)
   const word = wordScalar('000000', 'salt')
   const a = exchange('a', word, randomScalar(random), context())

@@ -112,7 +112,7 @@ test('the samples are there', (context) => {
 })
 
 test.for(samples)(
-  '$path gives what is expected, and nothing more the second time',
+  '$path imports as expected, and a second import adds nothing',
   async ({ path, format, expect: wanted }) => {
     const file = join(root, path)
     const isFolder = statSync(file).isDirectory()

@@ -42,7 +42,7 @@ async function told(entries: readonly RawEntry[]): Promise<[string, string][]> {
     })
 }
 
-test('files come out in the order of the zip, packed or not; folders are not told', async () => {
+test('files are read in zip order, compressed or not, and folders are skipped', async () => {
   const entries = [
     { name: 'folder.md/', mode: 0o040755 },
     { name: 'folder.md/ä.md', data: 'stored' },
@@ -56,7 +56,7 @@ test('files come out in the order of the zip, packed or not; folders are not tol
   ])
 })
 
-test('an empty zip is a zip', async () => {
+test('an empty zip is valid', async () => {
   expect(await members(rawZip([]))).toEqual([])
 })
 
@@ -75,7 +75,7 @@ test.each([
   'a/..\\..\\evil.md',
   'evil.md\0.png',
   '\x1b[2J.md',
-])('%j is refused by name and the next file taken', async (evil) => {
+])('the entry %j is rejected and the next file is read', async (evil) => {
   for (const system of [0, 3]) {
     const [refused, taken] = await told([
       { name: evil, data: 'evil', system },
@@ -133,13 +133,13 @@ test.each<[string, RawEntry, string]>([
     { name: 'n.md', data: '\xff\xff\xff', claims: { method: 8 } },
     'damaged',
   ],
-])('%s is refused by name, and the next file taken', async (_, entry, reason) => {
+])('an entry is rejected and the next file is read: %s', async (_, entry, reason) => {
   const [refused, taken] = await told([entry, { name: 'good.md', data: 'good' }])
   expect(refused).toEqual([entry.name, expect.stringContaining(reason)])
   expect(taken).toEqual(['good.md', 'good'])
 })
 
-test('a file may be as long as a note with its mark, and not a byte longer', async () => {
+test('a file may be as long as a note plus a byte order mark, and no longer', async () => {
   const data = Buffer.alloc(mergedBodyBytesMax + 3, 0x61)
   const [fits] = await members(rawZip([{ name: 'a.md', data, isPacked: true }]))
   expect(fits?.kind).toBe('file')
@@ -173,7 +173,7 @@ test('a zip with too many entries is refused as a whole, one with as many as may
   })
 })
 
-test('a bomb is refused by what it claims, before anything is unpacked', async () => {
+test('a zip bomb is rejected by its declared size before unpacking', async () => {
   const entry = { name: 'a.md', isPacked: true, claims: { size: mergedBodyBytesMax } }
   expect(
     await refusal(inPieces(rawZip([entry], archiveTextBytesMax / mergedBodyBytesMax))),
@@ -187,7 +187,7 @@ test('a bomb is refused by what it claims, before anything is unpacked', async (
   })
 })
 
-test('what unpacks to far more than its size is taken in only when that was confirmed', async () => {
+test('a highly compressed zip is imported only after confirmation', async () => {
   const zipOf = (size: number, stored = 0) =>
     rawZip([
       { name: 'a.md', isPacked: true, claims: { size: size / 2 } },
@@ -223,7 +223,7 @@ test('what is taken from a zip in a folder is what was counted', async () => {
   expect(await taken('.trash', [large])).toBe('to-confirm')
 })
 
-test('more bytes than a zip may have are not waited for', async () => {
+test('reading stops when a zip exceeds the size limit', async () => {
   const disk = new WatchedDisk()
   let written = 0
   disk.write = async (_, at, bytes) => {
@@ -245,7 +245,7 @@ test('more bytes than a zip may have are not waited for', async () => {
   expect(isStopped).toBe(true)
 })
 
-test('what is no zip, or half of one, is refused in words', async () => {
+test('a non-zip or truncated zip is rejected with a message', async () => {
   const whole = rawZip([{ name: 'a.md', data: 'text' }])
   for (const bytes of [
     new Uint8Array(0),
@@ -257,7 +257,7 @@ test('what is no zip, or half of one, is refused in words', async () => {
   }
 })
 
-test('no damage to a zip does worse than to refuse it or a file of it', async () => {
+test('any damage to a zip at worst rejects the zip or one entry', async () => {
   const zip = rawZip([
     { name: 'a.md', data: 'text '.repeat(30), isPacked: true },
     { name: 'b.md', data: 'more' },
@@ -278,7 +278,7 @@ test('no damage to a zip does worse than to refuse it or a file of it', async ()
   }
 })
 
-test('a disk that fails is not taken for a bad zip', async () => {
+test('a disk failure is not reported as a bad zip', async () => {
   const zip = rawZip([{ name: 'a.md', data: 'text' }])
   for (const verb of ['read', 'write'] as const) {
     const disk = new WatchedDisk()
@@ -304,7 +304,7 @@ test('a disk that fails while a file is read ends the import, and is not that fi
   await expect(using).rejects.toBeInstanceOf(DiskFailed)
 })
 
-test('leavings of an import that was killed do no harm', async () => {
+test('leftovers of a killed import do no harm', async () => {
   const disk = new WatchedDisk()
   disk.put(name, new Uint8Array(100_000))
   const zip = rawZip([{ name: 'a.md', data: 'text' }])

@@ -7,7 +7,7 @@ import { metadata } from './support/opening.ts'
 
 const records = (key: string) => [{ key, bytes: Buffer.from('x') }]
 
-test('a chain has so many files at most, however large the older ones are', async () => {
+test('the number of files in a snapshot chain is limited, whatever their sizes', async () => {
   const disk = new LyingDisk()
   await disk.makeDir('snap')
   let chain: readonly SnapshotFile[] = []

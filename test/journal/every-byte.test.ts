@@ -4,7 +4,7 @@ import { readReserve, reserveName } from '../../src-main/journal/reserve.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { makeSpecimen } from '../torture/specimen.ts'
 
-test('no changed byte in any file of wal/ and snap/ of a directory that was closed is called sound', async () => {
+test('any changed byte in wal/ or snap/ of a closed directory is detected', async () => {
   const shape = { entries: 9, snapshots: [3, 6], segmentBytesMax: 700 }
   const { disk } = await makeSpecimen(shape)
   expect((await examineJournal(disk)).verdict).toBe('sound')
@@ -28,7 +28,7 @@ test('no changed byte in any file of wal/ and snap/ of a directory that was clos
   expect(tried).toBeGreaterThan(10_000)
 })
 
-test('nor in the reserve: its head, and every 31st byte of its noise, which is compared as a whole', async () => {
+test('a changed byte in the reserve file is detected, in its header and in its filler', async () => {
   const { disk } = await makeSpecimen({ entries: 1, snapshots: [], segmentBytesMax: 700 })
   const reserve = disk.files().get(reserveName) ?? Buffer.alloc(0)
   const only = new LyingDisk()

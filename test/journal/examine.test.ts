@@ -54,7 +54,7 @@ test('damage is named with file, offset, entry index and advice, and so is furth
   expect(snapshot?.file).toBe('snap/0000000000000003-0000000000000001')
 })
 
-test('a file that is not ours is mentioned and nothing more', async () => {
+test('an unknown file is only mentioned', async () => {
   const disk = await closed()
   disk.tamper('wal/.DS_Store', new Uint8Array(3))
   const { verdict, findings } = await examineJournal(disk)
@@ -62,7 +62,7 @@ test('a file that is not ours is mentioned and nothing more', async () => {
   expect(findings).toMatchObject([{ severity: 'note', file: 'wal/.DS_Store' }])
 })
 
-test('a member that did not stop cleanly is sound, with a word about it', async () => {
+test('a directory that was not closed cleanly is intact, with a remark', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   for (let n = 1; n <= 3; n++) await journal.save(null, entries(n, n))

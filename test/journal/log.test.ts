@@ -16,7 +16,7 @@ import {
 
 const small = { segmentBytesMax: 1024 }
 
-test('an empty directory is a member that never wrote anything', async () => {
+test('an empty directory opens as an empty log', async () => {
   const { recovered, notices } = await opened(new LyingDisk())
   expect(recovered).toEqual({
     hardState: { term: 0, vote: 0n, commit: 0 },
@@ -52,7 +52,7 @@ test('entries of every type, with bytes, with none and with no field, come back 
   expect((await opened(disk)).recovered.entries).toEqual(saved)
 })
 
-test('a suffix of an older term gives way', async () => {
+test('a conflicting suffix of an older term is overwritten', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(hardState(1, 3), entries(1, 9))
@@ -78,7 +78,7 @@ test('entries that are saved again are not written again, and cut off nothing', 
   expect((await opened(disk.crash(() => false))).recovered.entries).toEqual(all)
 })
 
-test('the promise of a save is kept through a power cut that loses everything else', async () => {
+test('an acknowledged save survives a power cut that loses all unsynced data', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 0, 2n), entries(1, 3))
@@ -87,7 +87,7 @@ test('the promise of a save is kept through a power cut that loses everything el
   expect(recovered.hardState).toEqual(hardState(1, 0, 2n))
 })
 
-test('calls of one turn share one sync, and those that arrive while the disk works the next', async () => {
+test('saves in one turn share one fsync, and those arriving during it share the next', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   let syncs = 0
@@ -121,7 +121,7 @@ test('[J1] entries that leave a gap are a bug', async () => {
   await expect(journal.save(null, [entry(1), entry(3)])).rejects.toThrow('[J1]')
 })
 
-test('what a killed process left in the memory of the system is made durable before raft builds on it', async () => {
+test('unsynced data left by a killed process is synced before raft uses it', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   disk.fault = ({ verb }) => (verb === 'sync' ? new Promise(() => undefined) : null)
@@ -247,7 +247,7 @@ test('[scenario 33] a start works with no byte free, and with a disk that is rea
   }
 })
 
-test('a journal that is closed takes nothing more; closing twice is fine', async () => {
+test('a closed journal rejects saves, and closing twice is harmless', async () => {
   const { journal } = await opened(new LyingDisk())
   await journal.close()
   await journal.close()
@@ -328,7 +328,7 @@ test('[scenario 29] bytes behind the end that a later record calls durable are d
   })
 })
 
-test('[scenario 32] a huge length is refused without being believed', async () => {
+test('[scenario 32] a huge record length is rejected without being trusted', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 1))
@@ -340,7 +340,7 @@ test('[scenario 32] a huge length is refused without being believed', async () =
   expect(await refusal(disk)).toMatchObject({ kind: 'damaged', file: name, offset: 64 })
 })
 
-test('a newer format is refused by name and not called damage', async () => {
+test('a newer format is reported as newer, not as damage', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 2), entries(1, 2))
@@ -363,7 +363,7 @@ test('a newer format is refused by name and not called damage', async () => {
 test.each([
   ['the mark', 'wal/mark'],
   ['the only segment', 'wal/0000000001-0000000000000001'],
-])('%s may not be missing', async (_, name) => {
+])('the start fails when %s is missing', async (_, name) => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(null, entries(1, 1))

@@ -48,7 +48,7 @@ test('the mark names a batch a moment after it is durable, and costs no sync whi
   expect(await lastMarked(disk.crash(() => false))).toBe(0) // the ride alone promises nothing
 })
 
-test('batches that come one soon after the other do not put the mark off', async () => {
+test('closely spaced batches do not postpone the mark', async () => {
   const disk = new LyingDisk()
   const clock = new HandClock()
   const { journal } = await opened(disk, { clock })
@@ -60,7 +60,7 @@ test('batches that come one soon after the other do not put the mark off', async
   }
 })
 
-test('the mark says nothing that is not durable', async () => {
+test('the mark never covers entries that are not durable', async () => {
   const disk = new LyingDisk()
   const clock = new StillClock()
   const { journal } = await opened(disk, { clock })
@@ -76,7 +76,7 @@ test('the mark says nothing that is not durable', async () => {
   expect(await lastMarked(disk)).toBe(1)
 })
 
-test('when nothing more comes the mark is made durable, once', async () => {
+test('the mark is synced once when the journal goes idle', async () => {
   const disk = new LyingDisk()
   const clock = new StillClock()
   const { journal } = await opened(disk, { clock })
@@ -94,7 +94,7 @@ test('when nothing more comes the mark is made durable, once', async () => {
   expect(syncs()).toBe(2)
 })
 
-test('a member that is never quiet makes the mark durable after so many rides', async () => {
+test('under constant load the mark is synced after a fixed number of writes', async () => {
   const disk = new LyingDisk()
   const clock = new StillClock()
   const { journal } = await opened(disk, { clock })
@@ -190,7 +190,7 @@ test.each([0, 1])(
   },
 )
 
-test('nor does a batch that comes while both copies are being written put them at risk', async () => {
+test('a batch that arrives while both copies of the mark are written leaves one intact', async () => {
   for (let seed = 1; seed <= 80; seed++) {
     const disk = new LyingDisk(64)
     const clock = new StillClock()
@@ -214,7 +214,7 @@ test('nor does a batch that comes while both copies are being written put them a
   }
 })
 
-test('a start after a crash makes the mark durable for all that it found, for nothing may come for days', async () => {
+test('a start after a crash syncs the mark for the whole recovered log', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   for (let n = 1; n <= 3; n++) await first.journal.save(null, entries(n, n))
@@ -234,7 +234,7 @@ test('a start after a crash makes the mark durable for all that it found, for no
   expect(await refusal(again)).toMatchObject({ kind: 'behind-its-mark' })
 })
 
-test('a log that could never be put right is not called durable at the end', async () => {
+test('a log that could not be repaired is not marked durable on close', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(null, entries(1, 3))
@@ -250,7 +250,7 @@ test('a log that could never be put right is not called durable at the end', asy
   expect(await lastMarked(crashed.crash(() => false))).toBe(3)
 })
 
-test('every length to which the log of a member that was idle is cut is noticed', async () => {
+test('truncating an idle member’s log is detected at every length', async () => {
   const disk = new LyingDisk()
   const clock = new StillClock()
   const { journal } = await opened(disk, { clock })

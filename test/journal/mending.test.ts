@@ -53,7 +53,7 @@ test('[scenario 33] without any room for its copy a torn tail is cut all the sam
   expect((await opened(disk)).notices.map(({ kind }) => kind)).toEqual(['reserve-repaired'])
 })
 
-test('[scenario 29] pieces of a tail that a start cut off never lie among those of the next save', async () => {
+test('[scenario 29] remains of a truncated tail never mix with the next save', async () => {
   const found = await torn(tornPieceBytes)
   for (let seed = 0; seed < 64; seed++) {
     const disk = found.copy()
@@ -65,7 +65,7 @@ test('[scenario 29] pieces of a tail that a start cut off never lie among those 
   }
 })
 
-test('of the torn tails that were set aside the newest stay', async () => {
+test('only the newest quarantined tails are kept', async () => {
   let disk = new LyingDisk()
   const kept: string[] = []
   for (let n = 1; n <= setAsideFilesMax + 4; n++) {
@@ -82,7 +82,7 @@ test('of the torn tails that were set aside the newest stay', async () => {
   expect(disk.files().get(segment)?.length).toBeGreaterThan(1000) // their places have three digits, then four
 })
 
-test('seed 801361410: power that goes at any call of a start leaves no more of them', async () => {
+test('seed 801361410: a power cut during a start does not exceed the limit of quarantined tails', async () => {
   const found = await torn()
   for (let n = 1; n <= setAsideFilesMax; n++) {
     found.tamper(`set-aside/0000000001-0000000000000001-${n}`, new Uint8Array(9))

@@ -17,14 +17,14 @@ function gate(): { readonly held: Promise<void>; open(): void } {
   return { held, open }
 }
 
-test('a vote is kept though no entry goes with it', async () => {
+test('a vote is persisted without any entry', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(3, 0, 7n), [])
   expect((await opened(disk.crash(() => false))).recovered.hardState).toEqual(hardState(3, 0, 7n))
 })
 
-test('of the votes of one turn the last one counts, and who saves none takes none away', async () => {
+test('the last vote of a turn wins, and a save without a vote keeps it', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await Promise.all([
@@ -37,7 +37,7 @@ test('of the votes of one turn the last one counts, and who saves none takes non
   expect(recovered.entries).toEqual(entries(1, 2))
 })
 
-test('an entry of a later term without its hard state: the term is what the log proves, and its vote is free', async () => {
+test('an entry of a later term without hard state restores that term with no vote', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 2, 7n), entries(1, 2))
@@ -45,7 +45,7 @@ test('an entry of a later term without its hard state: the term is what the log 
   expect((await opened(disk.crash(() => false))).recovered.hardState).toEqual(hardState(3, 2))
 })
 
-test('[J1] what is saved again after a snapshot of the whole log cuts off nothing', async () => {
+test('[J1] saving entries again after a snapshot of the whole log truncates nothing', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -57,7 +57,7 @@ test('[J1] what is saved again after a snapshot of the whole log cuts off nothin
   expect(notices).toEqual([])
 })
 
-test('[J6] what was asked for behind a batch that found no room does not overtake it', async () => {
+test('[J6] later requests do not overtake a batch that hit a full disk', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   const { held, open } = gate()
@@ -78,7 +78,7 @@ test('[J6] what was asked for behind a batch that found no room does not overtak
 })
 
 test.each([1, 2, 3])(
-  '[J6] what a write without room left behind is cut before the next one, though that failed %d times',
+  '[J6] remains of a write on a full disk are truncated before the next, even after %d failed attempts',
   async (times) => {
     const disk = new LyingDisk()
     const { journal } = await opened(disk)
@@ -124,7 +124,7 @@ test('[J5] a save under way when the disk fails elsewhere is not acknowledged', 
   await expect(save).rejects.toThrow('sync fails')
 })
 
-test('[J7] wherever a process is killed, what the next one goes on with survives a power cut', async () => {
+test('[J7] the state recovered after a kill at any point survives a power cut', async () => {
   for (let k = 1; k <= 40; k++) {
     const disk = new LyingDisk()
     const killed = await opened(disk, { segmentBytesMax: 1 }) // each batch fills a segment

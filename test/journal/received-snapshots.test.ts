@@ -156,7 +156,7 @@ test('another snapshot than was announced is refused', async () => {
   }
 })
 
-test('a snapshot of which only the newest part arrived is refused, and so is one on the parts of another', async () => {
+test('a snapshot with only its newest part, or with the parts of another, is rejected', async () => {
   const donate = async (base: string): Promise<{ bytes: Buffer; baseAt: number }> => {
     const { journal } = await opened(new LyingDisk())
     await journal.save(hardState(1, 9), entries(1, 9))
@@ -237,7 +237,7 @@ test('[scenario 33] a snapshot that does not fit leaves everything as it was, an
   })
 })
 
-test('[scenario 33] a snapshot that the log had no room to name gives its space back before the next', async () => {
+test('[scenario 33] a snapshot that the full log could not record frees its space before the next', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -294,7 +294,7 @@ test('[scenario 33] a snapshot of our own between two attempts does not sweep aw
   expect(await contentIn(again)).toEqual({ a: 'theirs' })
 })
 
-test('[scenario 33] what was named but never installed goes when it is discarded', async () => {
+test('[scenario 33] a snapshot recorded but never installed is deleted when discarded', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   const receiver = await journal.receiveSnapshot(metadata(9))
@@ -310,7 +310,7 @@ test('[scenario 33] what was named but never installed goes when it is discarded
 })
 
 test.each(['installed', 'own'] as const)(
-  '[scenario 28] a snapshot (%s) that the full disk let into the log, but not what belongs behind it, keeps its file until the log is cut back',
+  '[scenario 28] a snapshot (%s) recorded only in part on a full disk keeps its file until the log is truncated',
   async (kind) => {
     const disk = new LyingDisk()
     const first = await opened(disk)
@@ -370,7 +370,7 @@ test('[scenario 34] a failed sync of a snapshot stops the journal for good', asy
   await expect(journal.save(null, entries(10, 10))).rejects.toThrow('sync fails')
 })
 
-test('[scenario 35] a parent that rots while the journal is in use is replaced by a whole snapshot, and told', async () => {
+test('[scenario 35] a parent snapshot corrupted at run time is replaced by a full snapshot and reported', async () => {
   const disk = new LyingDisk()
   const told: string[] = []
   const { openJournal } = await import('../../src-main/journal/open.ts')
@@ -392,7 +392,7 @@ test('[scenario 35] a parent that rots while the journal is in use is replaced b
   expect((await opened(disk)).notices).toEqual([]) // nothing counts on the rotten one any more
 })
 
-test('what a start finds is told like what is found later', async () => {
+test('damage found at startup is reported like damage found later', async () => {
   const disk = new LyingDisk()
   await (await opened(disk)).journal.close()
   disk.tamper('wal/reserve', null)

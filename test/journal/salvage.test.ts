@@ -19,7 +19,7 @@ async function saved(disk: LyingDisk) {
   return { index, content: await contentOf(records), entries }
 }
 
-test('what can be saved begins with the newest snapshot, and goes on with the entries behind it', async () => {
+test('salvage reads the newest snapshot and then the entries after it', async () => {
   const disk = await specimen()
   expect(await saved(disk)).toEqual({
     index: 6,
@@ -28,7 +28,7 @@ test('what can be saved begins with the newest snapshot, and goes on with the en
   })
 })
 
-test('where the newest snapshot does not read back it is the one before it, and more of the log', async () => {
+test('salvage falls back to the previous snapshot and more of the log', async () => {
   const disk = await specimen()
   const newest = (await disk.list('snap')).at(-1)?.name ?? ''
   disk.tamper(`snap/${newest}`, new Uint8Array(100))

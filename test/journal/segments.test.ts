@@ -21,7 +21,7 @@ async function inSegments(disk: LyingDisk, last: number, term = 1, seed = 1) {
   return journal
 }
 
-test('a segment says what those before it said: the hard state and both snapshots', async () => {
+test('a new segment repeats the hard state and both snapshot references', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(4, 9, 7n), entries(1, 9, 4))
@@ -38,7 +38,7 @@ test('a segment says what those before it said: the hard state and both snapshot
 })
 
 test.each([false, true])(
-  'the log goes up to the entry that it may, and not one further (after a start: %s)',
+  'the log is released up to the permitted entry and no further (after a start: %s)',
   async (isStartedAnew) => {
     const disk = new LyingDisk()
     let journal = await inSegments(disk, 12)
@@ -68,7 +68,7 @@ test('[J5] a file of the log that the disk fails to remove is a failure like any
   expect((await opened(disk.crash(() => false))).recovered.snapshot).toEqual(metadata(9))
 })
 
-test('entries of a new leader stand, though the segments with those that they replaced are gone', async () => {
+test('a new leader’s entries survive the removal of the segments they overwrote', async () => {
   const disk = new LyingDisk()
   const journal = await inSegments(disk, 6)
   await journal.save(hardState(2, 3), entries(4, 5, 2))
@@ -100,7 +100,7 @@ test('between a snapshot and the log not one entry may be missing', async () => 
   expect(await refusal(without(5, newest))).toMatchObject({ kind: 'damaged', file: newest })
 })
 
-test('a snapshot without any log is a loss, not a young directory', async () => {
+test('a snapshot without a log is reported as data loss, not as a new directory', async () => {
   const disk = new LyingDisk()
   const journal = await inSegments(disk, 2)
   await journal.saveSnapshot(metadata(2), state({ a: '2' }), 0)
@@ -123,7 +123,7 @@ test('a log that contradicts itself is refused: committed beyond its end, or of 
   expect(await refusal(other)).toMatchObject({ kind: 'damaged', entryIndex: 3 })
 })
 
-test('a segment of another directory is recognised, and one of a copy that went its own way', async () => {
+test('a segment from another directory or from a diverged copy is detected', async () => {
   const [own, foreign] = [new LyingDisk(), new LyingDisk()]
   await (await inSegments(own, 3)).close()
   await (await inSegments(foreign, 3, 1, 2)).close()
@@ -139,7 +139,7 @@ test('a segment of another directory is recognised, and one of a copy that went 
   expect(await refusal(one)).toMatchObject({ kind: 'damaged', file: segmentOf(2) })
 })
 
-test('a log put together from two that parted is refused at the seam', async () => {
+test('a log spliced from two diverged logs is rejected at the seam', async () => {
   const name = segmentOf(1)
   const begun = new LyingDisk()
   await (await opened(begun)).journal.close()

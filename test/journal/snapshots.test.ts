@@ -135,7 +135,7 @@ test('a snapshot costs what changed: bytes written stay in proportion, and chain
   expect(Object.keys((await contentIn(journal)) ?? {}).length).toBe(500)
 })
 
-test('what is gone stays gone, also when the parts are folded together', async () => {
+test('deleted keys stay deleted when snapshot parts are merged', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -150,7 +150,7 @@ test('what is gone stays gone, also when the parts are folded together', async (
   })
 })
 
-test('of a key that is gone nothing is left once no older file has it', async () => {
+test('a tombstone is dropped once no older file has its key', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -214,7 +214,7 @@ test('two snapshots are kept; what neither needs is removed', async () => {
   expect(names).toEqual([4, 6])
 })
 
-test('the state is restored in the pass that checks it: what is live in all files of the newest snapshot, once', async () => {
+test('the newest snapshot is verified and restored in one pass, each live record once', async () => {
   const disk = new LyingDisk()
   expect(await restored(disk)).toEqual({ index: 0, content: {}, begun: 0 })
   const { journal } = await opened(disk)
@@ -227,7 +227,7 @@ test('the state is restored in the pass that checks it: what is live in all file
   expect(await restored(disk)).toEqual({ index: 4, content: { a, b: 'new' }, begun: 1 })
 })
 
-test('what was restored of a snapshot that breaks off is void: it begins again with the one before', async () => {
+test('a restore from a truncated snapshot is discarded and restarts from the previous one', async () => {
   const disk = new LyingDisk()
   const { journal } = await opened(disk)
   await journal.save(hardState(1, 9), entries(1, 9))
@@ -239,7 +239,7 @@ test('what was restored of a snapshot that breaks off is void: it begins again w
   expect(await restored(disk)).toEqual({ index: 2, content, begun: 2 })
 })
 
-test('when the newest snapshot rots, the one before it and the log stand in, and the start says so', async () => {
+test('a corrupt newest snapshot falls back to the previous one and the log, and is reported', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk, small)
   for (let n = 1; n <= 60; n++) await first.journal.save(hardState(1, n), entries(n, n))
@@ -262,7 +262,7 @@ test('when the newest snapshot rots, the one before it and the log stand in, and
   expect(await contentIn(third.journal)).toEqual({ a: 'sixty again' })
 })
 
-test('what a snapshot alone said to be agreed stays so when that snapshot is given up', async () => {
+test('a commit index known only from a snapshot survives discarding that snapshot', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(hardState(1, 3), entries(1, 9))
@@ -308,7 +308,7 @@ test('when no snapshot is left and the log does not reach back, the start is ref
   expect(await refusal(disk, small)).toMatchObject({ kind: 'damaged', file: base })
 })
 
-test('[scenario 27] the index that a snapshot reflects and its data are one file: there is no moment between', async () => {
+test('[scenario 27] a snapshot’s index and data are written atomically in one file', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk)
   await first.journal.save(hardState(1, 4), entries(1, 4))

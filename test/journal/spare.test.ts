@@ -68,7 +68,7 @@ test('a start that restores the state does not wait for the spare snapshot; it i
   expect(await filesIn(disk)).toEqual([parent, spare, newest])
 })
 
-test('a spare snapshot that rotted is told of, set aside, and not looked for again', async () => {
+test('a corrupt spare snapshot is reported once and quarantined', async () => {
   for (const file of [spare, parent]) {
     const disk = await specimen()
     flipBit(disk, file, 8 * 100)
@@ -85,7 +85,7 @@ test('a spare snapshot that rotted is told of, set aside, and not looked for aga
   }
 })
 
-test('the same start without a state to restore says the same at once', async () => {
+test('a start without a state to restore reports a corrupt spare snapshot at once', async () => {
   const disk = await specimen()
   flipBit(disk, spare, 8 * 100)
   const { notices } = await opened(disk)
@@ -94,7 +94,7 @@ test('the same start without a state to restore says the same at once', async ()
   )
 })
 
-test('a spare snapshot that is missing is told of', async () => {
+test('a missing spare snapshot is reported', async () => {
   const disk = await specimen()
   disk.tamper(spare, null)
   const started = await start(disk)
@@ -102,7 +102,7 @@ test('a spare snapshot that is missing is told of', async () => {
   expect(started.told).toContain(`snapshot-set-aside ${spare}`)
 })
 
-test('nothing is written beside the spare snapshot before it was checked, and then it goes as ever', async () => {
+test('no snapshot is written before the spare is checked, and the spare is then removed as usual', async () => {
   const disk = await specimen()
   flipBit(disk, spare, 8 * 100)
   const started = await start(disk)
@@ -131,7 +131,7 @@ test('the log goes on naming the spare snapshot while it is unread, in a new seg
   expect(await contentOf(reader?.records() ?? fail())).toEqual({ a: big, b: 'four' })
 })
 
-test('what an interrupted step left in snap/ goes with the check, and the parents of the spare stay', async () => {
+test('the check removes leftovers in snap/ and keeps the parents of the spare', async () => {
   const disk = await specimen()
   const orphan = 'snap/0000000000000005-0000000000000001'
   disk.tamper(orphan, disk.files().get(spare) ?? null)

@@ -30,7 +30,7 @@ function recordStarts(log: Buffer, from: number): number[] {
   return starts
 }
 
-test('no bit of the last batch that changes is taken for a write that never finished', async () => {
+test('a flipped bit in the last batch is never mistaken for a torn write', async () => {
   const { disk, log, lastBatchAt } = await killed()
   for (let at = lastBatchAt; at < log.length; at++) {
     const patterns = [1 << (at % 8), 0xff, log[at] ?? 0].filter((pattern) => pattern !== 0)
@@ -115,7 +115,7 @@ test('[scenario 29] a last write that was cut at any length is torn', async () =
   }
 })
 
-test('[scenario 33] pieces of a write that failed never lie among those of the next', async () => {
+test('[scenario 33] remains of a failed write never mix with the next write', async () => {
   for (let seed = 0; seed < 64; seed++) {
     const disk = new LyingDisk(tornPieceBytes)
     const { journal } = await opened(disk)

@@ -35,7 +35,7 @@ test('a cache that is cut short, or is no cache, only costs time', () => {
   expect(loaded(main)).toEqual({ value: true, anew: [main, part] })
 })
 
-test('its files are strict, and all but the first are named by their content', () => {
+test('the bundle’s files are in strict mode, and all but the entry have content-hashed names', () => {
   const dir = join(root, 'dist/headless')
   const names = readdirSync(dir).filter((name) => name.endsWith('.cjs'))
   expect(names.filter((name) => !/-[\w-]{8}\.cjs$/.test(name))).toEqual(['main.cjs'])

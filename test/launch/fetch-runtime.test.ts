@@ -67,14 +67,14 @@ test('a silent network is given up, whether it never answers or stops in the mid
   expect(halting).toEqual(silent)
 })
 
-test('what is refused, or is not what was published, is not installed', async () => {
+test('a refused download or one with a wrong checksum is not installed', async () => {
   const missing = await fetched((_request, response) => response.writeHead(404).end(), 5_000)
   expect(missing).toMatchObject({ ok: false, error: expect.stringContaining('404') })
   const other = await fetched((_request, response) => response.end(archive), 5_000, '0'.repeat(64))
   expect(other.ok).toBe(false)
 })
 
-test('how far it is stands in one line', () => {
+test('download progress is shown on one line', () => {
   expect(progressLine({ transferred: 12_400_000, total: 124_000_000 })).toBe('10 % (12 of 124 MB)')
   expect(progressLine({ transferred: 12_400_000, total: null })).toBe('12 MB')
 })

@@ -58,7 +58,7 @@ test('a move of a whole notebook keeps relative links inside it, and moving back
   expect(await texts()).toEqual(before)
 })
 
-test('leaving a changed first line is a rename; until then no half-typed name takes a link', async () => {
+test('a changed first line renames the note only when the cursor leaves it', async () => {
   const device = await house.start('Laptop')
   const note = await create(device, { body: '# Plan\n\ntext' })
   const plane = await create(device, { title: 'Plane' })
@@ -134,7 +134,7 @@ test('the oldest former names and undos are dropped at their limits', async () =
   expect((await device.links.undo(undos.at(-undosMax))).ok).toBe(true)
 })
 
-test('renames made apart keep both names, and every link keeps its note', async () => {
+test('concurrent offline renames keep both names, and every link keeps its target', async () => {
   const dirs = [await house.newDir(), await house.newDir()]
   let [one, two] = [await house.start('One', dirs[0]), await house.start('Two', dirs[1])]
   await house.pair(one, two)

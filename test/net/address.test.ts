@@ -10,7 +10,7 @@ import {
 } from '../../src-main/net/address.ts'
 import { addressLengthMax } from '../../src-shared/members/member.ts'
 
-test('addresses are read and written the same', () => {
+test('addresses round-trip through parsing and formatting', () => {
   for (const text of [
     '127.0.0.1:4711',
     'localhost:1',
@@ -32,7 +32,7 @@ test('[47] a link-local address keeps the interface that makes it useful, and on
   expect(parseAddress('[2001:db8::7%eth0]:1').ok).toBe(false)
 })
 
-test('what is no address is refused in words', () => {
+test('an invalid address is rejected with a message', () => {
   for (const text of [
     '',
     '127.0.0.1',
@@ -60,7 +60,7 @@ test('what is no address is refused in words', () => {
   }
 })
 
-test('an address may be as long as a member record takes it', () => {
+test('an address may be as long as a member record allows', () => {
   const name = (length: number) => `${'x'.repeat(length - 2)}:1`
   expect(parseAddress(name(253)).ok).toBe(true)
   expect(parseAddress(name(addressLengthMax + 1)).ok).toBe(false)
@@ -100,7 +100,7 @@ test('a Host header must be a literal address: a name may be pointed at us', () 
   }
 })
 
-test('the log is told no full address', () => {
+test('addresses are masked in the log', () => {
   expect(masked('192.168.178.23:4711')).toBe('…23:4711')
   expect(masked('[fe80::1:2%eth0]:4711')).toBe('…2%eth0:4711')
   expect(masked('nonsense')).toBe('…')

@@ -29,7 +29,7 @@ test('versions are compared number by number', () => {
 })
 
 test.each(Object.entries(floors))(
-  'every copy of %s that is installed has its known holes closed',
+  'every installed copy of %s includes the known security fixes',
   (name, floor) => {
     const text = readFileSync(join(import.meta.dirname, '../../package-lock.json'), 'utf8')
     const { packages } = JSON.parse(text) as Lock

@@ -60,7 +60,7 @@ test('all addresses are tried side by side, at once', async () => {
   expect(dials.every(({ at }) => at === clock.now())).toBe(true)
 })
 
-test('waits double from a quarter second to five seconds, half of each thrown by dice', async () => {
+test('backoff doubles from a quarter second to five seconds, with half of it jitter', async () => {
   const { dialler, dials, clock } = scene(['127.0.0.1:1'])
   dialler.look()
   await pass(clock, 60_000)
@@ -74,7 +74,7 @@ test('waits double from a quarter second to five seconds, half of each thrown by
   expect(waits.length).toBeGreaterThan(60_000 / redialMsMax)
 })
 
-test('nobody is dialled while nobody is missing', async () => {
+test('nothing is dialled while all members are connected', async () => {
   const wanted: string[] = []
   const { dialler, dials, clock } = scene(wanted)
   dialler.hint('127.0.0.1:9')
@@ -105,7 +105,7 @@ test('after waking all failures are forgotten', async () => {
   expect(dials.length).toBe(before + 2)
 })
 
-test('where somebody lives who is not missing, nobody else is looked for', () => {
+test('the address of a connected member is not dialled for other members', () => {
   const { dialler, dials, taken } = scene(['127.0.0.1:1', '127.0.0.1:2'])
   taken.add('127.0.0.1:1')
   dialler.hint('127.0.0.1:1')
@@ -124,7 +124,7 @@ test('a member that lets us in and hangs up at once is not redialled at once', a
   expect(dials.length).toBe(2)
 })
 
-test('no more dials than the limit are on the way, and the rest has its turn', async () => {
+test('concurrent dials are limited, and the rest are queued', async () => {
   const wanted = Array.from({ length: 2 * dialsInFlightMax }, (_, at) => `127.0.0.1:${at + 1}`)
   const { dialler, dials, hold, letGo } = scene(wanted)
   hold()
@@ -148,14 +148,14 @@ test('hints are bounded: the oldest gives way', async () => {
   expect(tried.has('127.0.0.1:2')).toBe(true)
 })
 
-test('what is no address is not dialled', () => {
+test('an invalid address is not dialled', () => {
   const { dialler, dials } = scene(['not an address', '127.0.0.1:0'])
   dialler.hint('neither')
   dialler.look()
   expect(dials).toEqual([])
 })
 
-test('a closed dialler leaves no alarm', async () => {
+test('closing the dialler leaves no timer', async () => {
   const { dialler, clock } = scene(['127.0.0.1:1'])
   dialler.look()
   await turns()

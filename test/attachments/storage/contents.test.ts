@@ -30,7 +30,7 @@ async function all(contents: Contents, { hash, size }: Content): Promise<string 
   return text(await contents.read(hash, 0, size))
 }
 
-test('a content is read under its hash, whole and in part, also by the next run', async () => {
+test('content is read by hash, whole or by range, also after a restart', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const content = await added(contents, 'hello ', 'world')
@@ -49,7 +49,7 @@ test('an empty file is a file, and the same content twice is there once', async 
   expect((await contents.hashes()).size).toBe(2)
 })
 
-test('[P1] after a power cut at any verb a content is whole, or not there; [P2] and its name is told', async () => {
+test('[P1] content is whole or absent after a power cut at any disk call; [P2] its name is reported', async () => {
   for (let verbs = 1, isDone = false; !isDone; verbs++) {
     const disk = new LyingDisk()
     await added(open(disk).contents, 'before')
@@ -67,7 +67,7 @@ test('[P1] after a power cut at any verb a content is whole, or not there; [P2] 
   }
 })
 
-test('[P2] a process that is killed in the middle tells at its next start what it was adding', async () => {
+test('[P2] an addition interrupted by a kill is reported at the next start', async () => {
   const disk = new LyingDisk()
   async function* cut(): AsyncGenerator<Uint8Array> {
     yield* pieces('half')
@@ -81,7 +81,7 @@ test('[P2] a process that is killed in the middle tells at its next start what i
   expect((await contents.hashes()).size).toBe(0)
 })
 
-test('what is too large, breaks off or finds no space leaves nothing behind, and the next one is taken', async () => {
+test('an oversized, aborted or out-of-space addition leaves nothing behind, and the next one succeeds', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk, 8)
   expect(await contents.add('a', pieces('12345678'))).toMatchObject({ ok: true })
@@ -102,7 +102,7 @@ test('what is too large, breaks off or finds no space leaves nothing behind, and
   expect(await contents.add('c', pieces('123', '456'))).toMatchObject({ ok: true })
 })
 
-test('[P3] a content that rotted is never given out, and is set aside', async () => {
+test('[P3] corrupt content is never served and is quarantined', async () => {
   const disk = new LyingDisk()
   const content = await added(open(disk).contents, 'hello')
   disk.tamper(`files/${content.hash}`, new TextEncoder().encode('hallo'))
@@ -114,7 +114,7 @@ test('[P3] a content that rotted is never given out, and is set aside', async ()
   expect([...disk.files().keys()]).toEqual([`files/damaged/${content.hash}`])
 })
 
-test('[P4] after a sync that failed nothing more is taken in', async () => {
+test('[P4] no content is accepted after a failed fsync', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const before = await added(contents, 'before')
@@ -128,7 +128,7 @@ test('[P4] after a sync that failed nothing more is taken in', async () => {
   expect(await all(contents, before)).toBe('before')
 })
 
-test('[P4] neither after a sync in the middle of a large file', async () => {
+test('[P4] no content is accepted after a failed fsync in the middle of a large file', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const arriving = await contents.arriving(hashOf('a'), 2 * syncStepBytes)
@@ -140,7 +140,7 @@ test('[P4] neither after a sync in the middle of a large file', async () => {
   expect(await contents.arriving(hashOf('a'), 2 * syncStepBytes)).toBeNull()
 })
 
-test('what comes from another device goes on where it stopped, and is believed by its hash alone', async () => {
+test('a fetch from another device resumes where it stopped and is verified by hash', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
   const first = await open(disk).contents.arriving(hash, 11)
@@ -159,7 +159,7 @@ test('what comes from another device goes on where it stopped, and is believed b
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
 })
 
-test('a fetch that resumes writes its bytes again once in a run, and gives their room back on a full disk', async () => {
+test('a resumed fetch rewrites its bytes once per run, and frees their space on a full disk', async () => {
   const disk = new LyingDisk()
   const hash = hashOf('hello world')
   await (await open(disk).contents.arriving(hash, 11))?.take(pieces('hello ')[0] as Uint8Array)
@@ -177,7 +177,7 @@ test('a fetch that resumes writes its bytes again once in a run, and gives their
   expect(full.files().size).toBe(0)
 })
 
-test('a content is not removed while somebody is giving it a name', async () => {
+test('content is not removed while it is being named', async () => {
   const { contents } = open(new LyingDisk())
   const { hash } = await added(contents, 'hello')
   await contents.remove(hash)
@@ -187,7 +187,7 @@ test('a content is not removed while somebody is giving it a name', async () => 
   expect(await contents.has(hash)).toBe(false)
 })
 
-test('a content that is removed while somebody reads it is whole or gone, and no fault of the disk', async () => {
+test('reading content during its removal returns all or nothing, and is no disk failure', async () => {
   const found = new Set<string | null>()
   for (let verb = 1; verb <= 8; verb++) {
     const disk = new LyingDisk()
@@ -216,7 +216,7 @@ test('an addition that failed does not keep an equal content from being removed'
   expect(await contents.has(hash)).toBe(false)
 })
 
-test('a content that rots while the device runs is found at the next verification', async () => {
+test('content corrupted at run time is detected by the next verification', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const content = await added(contents, 'hello')
@@ -236,7 +236,7 @@ test('seed 803815742: a slow removal does not take the same content that was add
   expect(await all(contents, content)).toBe('again')
 })
 
-test('a sound copy is not set aside in place of the damaged one that it replaces', async () => {
+test('an intact copy is not quarantined instead of the damaged one that it replaces', async () => {
   const disk = new LyingDisk()
   const { contents } = open(disk)
   const content = await added(contents, 'sound')

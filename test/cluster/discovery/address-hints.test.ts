@@ -39,7 +39,7 @@ async function opened(disk = new LyingDisk()) {
   return { disk, clock, hints: await AddressHints.open({ disk, clock, log: quiet }) }
 }
 
-test('what a member says of itself comes first, what others say of it is kept, and both survive a restart', async () => {
+test('a member’s own addresses rank before those reported by others, and both survive a restart', async () => {
   const { disk, clock, hints } = await opened()
   hints.heard('2', ['10.0.0.2:1'])
   expect(hints.told([record('2', ['10.0.0.2:1', '10.0.0.9:1'])])).toBe(true)
@@ -52,7 +52,7 @@ test('what a member says of itself comes first, what others say of it is kept, a
   expect((await opened(disk)).hints.of('2')).toEqual(['10.0.0.2:1', '10.0.0.9:1'])
 })
 
-test('each member has so many places, so many members are remembered, and who is removed is forgotten', async () => {
+test('addresses and members are limited in number, and removed members are forgotten', async () => {
   const { hints } = await opened()
   for (let n = 0; n <= hintsPerMemberMax; n++) hints.heard('2', [`10.0.0.${n}:1`])
   expect(hints.of('2')).toHaveLength(hintsPerMemberMax)
@@ -65,7 +65,7 @@ test('each member has so many places, so many members are remembered, and who is
   await hints.close()
 })
 
-test('a file that cannot be read costs nothing but a search', async () => {
+test('an unreadable hints file only loses the hints', async () => {
   for (const text of ['', '{', '{"version":9}', '{"version":1,"addresses":{"2":[7]}}']) {
     const disk = new LyingDisk()
     await disk.makeDir('identity')
@@ -75,7 +75,7 @@ test('a file that cannot be read costs nothing but a search', async () => {
   }
 })
 
-test('a device that moved while another one slept is found by that one, though the log knows only the old place', async () => {
+test('a device that changed address while a peer slept is found, though the log has only the old address', async () => {
   const dirs = [await house.newDir(), await house.newDir()] as const
   const a = await house.start('A')
   const b = await house.start('B', dirs[0])

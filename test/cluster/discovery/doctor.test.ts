@@ -30,7 +30,7 @@ function way(result: Probed, address = '192.168.1.9:4711', facts: Partial<Doctor
   return found({ ...facts, members: [away] }, 'Connection to NAS')
 }
 
-test('where all is well every finding is good, and no word is one for engineers', () => {
+test('a healthy network gives only good findings, without jargon', () => {
   const report = doctorReport({ ...well, members: [nas] })
   expect(report.findings.filter(({ state }) => state !== 'good')).toEqual([])
   expect(report.findings.map(({ what }) => what)).toEqual([
@@ -46,7 +46,7 @@ test('where all is well every finding is good, and no word is one for engineers'
   )
 })
 
-test('without a network that is what is said, and not that a firewall is to blame', () => {
+test('a missing network is reported as such, not as a firewall', () => {
   expect(found({ networks: [] }, 'Addresses of this device')?.state).toBe('bad')
   const multicast = {
     isOn: true,
@@ -60,7 +60,7 @@ test('without a network that is what is said, and not that a firewall is to blam
   expect(finding?.detail).not.toContain('firewall')
 })
 
-test('the door is closed for a device alone, and should be open for one with members', () => {
+test('the peer port is expected closed on a lone device and open on one with members', () => {
   expect(found({ port: null }, 'Incoming connections')?.state).toBe('good')
   expect(found({ port: null, members: [nas] }, 'Incoming connections')?.state).toBe('bad')
 })
@@ -79,7 +79,7 @@ test('multicast: switched off, not even our own call, only our own, and others',
   })
 })
 
-test('a member that is heard and cannot be called has a firewall, and ours is named with what opens it', () => {
+test('a discovered but unreachable member is reported as firewalled, with the command for the local firewall', () => {
   const away = { ...nas, isOnline: false, isHeard: true }
   const facts = (result: Probed, firewall: DoctorFacts['firewall'] = null) => ({
     firewall,
@@ -104,21 +104,21 @@ test('a member that is heard and cannot be called has a firewall, and ours is na
   }
 })
 
-test('an interface on which no call gets out is named, also where others were heard on another one', () => {
+test('an interface that cannot send multicast is reported, even if peers were found on another', () => {
   const failures = [{ on: 'eth1', code: 'EPERM' }]
   const heard = found({ multicast: { ...well.multicast, failures } }, 'Device discovery')
   expect(heard).toMatchObject({ state: 'warn' })
   expect(heard?.detail).toBe('1 other device found. Couldn’t send on eth1 (EPERM).')
 })
 
-test('a program that keeps the port of multicast for itself is named before anything else', () => {
+test('another program holding the multicast port is reported first', () => {
   const failures = [{ on: 'eth0', code: 'EADDRINUSE' }]
   const multicast = { isOn: true, hearsItself: false, others: 0, failures }
   const finding = found({ multicast }, 'Device discovery')
   expect(finding?.detail).toMatch(/^Another program is using UDP port 5353/)
 })
 
-test('each answer of an address has its words', () => {
+test('each probe result has its own message', () => {
   expect(way('refused')?.detail).toContain('Quire isn’t running')
   expect(way('silent')?.detail).toContain('offline')
   expect(way('somebody-else')?.detail).toContain('Another device')
@@ -129,7 +129,7 @@ test('each answer of an address has its words', () => {
   expect(way('silent')?.state).toBe('bad')
 })
 
-test('an address in another network is said to be one, where nothing came back', () => {
+test('an unresponsive address in another subnet is reported as being in another network', () => {
   const hint = 'a different network'
   expect(way('silent')?.detail).not.toContain(hint)
   expect(way('silent', '192.168.2.9:4711')?.detail).toContain(hint)
@@ -148,14 +148,14 @@ test('an address in another network is said to be one, where nothing came back',
   expect(way('silent', '[fe80::2%eth0]:4711', six)?.detail).not.toContain(hint)
 })
 
-test('a member of whom no address is known is said to be opened first', () => {
+test('for a member without a known address the advice is to open it first', () => {
   const away = { ...nas, isOnline: false, tried: [] }
   expect(found({ members: [away] }, 'Connection to NAS')?.detail).toContain(
     'Open Quire on that device',
   )
 })
 
-test('on a Mac that hears nobody the permission is named, elsewhere and where somebody is heard it is not', () => {
+test('the macOS permission is mentioned only on a Mac that discovers no peer', () => {
   const what = 'Local network permission'
   const multicast = { ...well.multicast, others: 0 }
   const mac = { platform: 'darwin', multicast }
@@ -166,7 +166,7 @@ test('on a Mac that hears nobody the permission is named, elsewhere and where so
   expect(found({ multicast }, what)).toBe(undefined)
 })
 
-test('clocks are shown, and only above a minute apart with a word', () => {
+test('clock differences are shown, with a warning only above a minute', () => {
   const clock = (clockAheadMs: number | null) =>
     found({ members: [{ ...nas, clockAheadMs }] }, 'Clock on NAS')
   expect(clock(null)).toBe(undefined)
@@ -179,7 +179,7 @@ test('clocks are shown, and only above a minute apart with a word', () => {
   expect(clock(3 * 86_400_000)?.detail).toContain('3 days ahead')
 })
 
-test('a disk that takes nothing is bad, what was put right at the start a warning', () => {
+test('an unwritable disk is an error, and a repair at startup is a warning', () => {
   const what = 'Storage on this device'
   expect(found({ trouble: 'The disk is full.' }, what)).toMatchObject({
     state: 'bad',

@@ -36,7 +36,7 @@ async function moved(names: readonly string[]): Promise<readonly Device[]> {
   )
 }
 
-test('members that lost one another are told where two of them are, and tell the third', async () => {
+test('disconnected members given two addresses reconnect and pass them on to the third', async () => {
   const [a, b, c] = (await moved(['A', 'B', 'C'])) as [Device, Device, Device]
   expect((await a.status()).cluster.leaderId).toBe(null)
   for (const { id, peerAddress } of [b, c]) {
@@ -48,7 +48,7 @@ test('members that lost one another are told where two of them are, and tell the
   await until('the note is on B', async () => (await textOf(b, id)) === 'together')
 })
 
-test('what was typed is answered in words: another device, nobody, no address, no member', async () => {
+test('a typed address gives a distinct error for another device, no response, a bad address and an unknown member', async () => {
   const [a, b, c] = (await moved(['A', 'B', 'C'])) as [Device, Device, Device]
   expect(refusal(await a.group.reach(b.id, c.peerAddress))).toMatchObject({
     kind: 'unreachable',
@@ -66,7 +66,7 @@ test('what was typed is answered in words: another device, nobody, no address, n
   })
 })
 
-test('the code of a member that was lost links it again: it keeps its name and its vote', async () => {
+test('entering the code of a lost member reconnects it with its name and vote', async () => {
   const [a, b] = (await moved(['A', 'B'])) as [Device, Device]
   const before = b.id
   const { code, address } = value(await b.pairing.open())

@@ -36,7 +36,7 @@ test('[46] a cable that is pulled and put back is noticed both times', () => {
   expect(moves()).toBe(2)
 })
 
-test('a closed one leaves no alarm', () => {
+test('closing the watcher leaves no timer', () => {
   const { clock, at, surroundings, moves } = scene()
   surroundings.close()
   at.networks = ''

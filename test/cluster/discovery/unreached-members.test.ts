@@ -20,7 +20,7 @@ function scene() {
   return { clock, at, apart }
 }
 
-test('who is heard and not linked for some seconds is apart, and that is told once', () => {
+test('a member discovered but unconnected for some seconds is reported as unreachable, once', () => {
   const { clock, at, apart } = scene()
   clock.advance(apartMs)
   expect(apart.has('2')).toBe(false)
@@ -30,7 +30,7 @@ test('who is heard and not linked for some seconds is apart, and that is told on
   expect(at.changes).toBe(1)
 })
 
-test('a link, or silence, ends it; and a short moment without a link is none', () => {
+test('a connection or silence clears the unreachable state, and a brief disconnection does not set it', () => {
   const { clock, at, apart } = scene()
   clock.advance(apartMs + apartLookMs)
   at.unlinked = []
@@ -47,7 +47,7 @@ test('a link, or silence, ends it; and a short moment without a link is none', (
   expect(clock.alarms).toBe(0)
 })
 
-test('a device that is still reading its group is not asked who is in it', () => {
+test('the member list is not read while the device is still loading its group', () => {
   const clock = new HandClock()
   let asked = 0
   const unlinked = () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../src-main/cluster/replication/notes-by-index.ts'
 
-test('what lies beyond an index, and how many are held at it', () => {
+test('lists the notes beyond an index and counts those at or below it', () => {
   const notes = new NotesByIndex()
   notes.touch('a', 1)
   notes.touch('b', 2)
@@ -17,7 +17,7 @@ test('what lies beyond an index, and how many are held at it', () => {
   expect(notes.total).toBe(1)
 })
 
-test('answers as a plain table would, however often notes change', () => {
+test('matches a plain table under any sequence of changes', () => {
   const step = fc.record({
     id: fc.integer({ min: 0, max: 20 }),
     gone: fc.integer({ max: 9, min: 0 }),
@@ -48,7 +48,7 @@ test('answers as a plain table would, however often notes change', () => {
   )
 })
 
-test('takes in all notes at once in any order', () => {
+test('loads all notes at once in any order', () => {
   const notes = new NotesByIndex()
   notes.reset([
     { id: 'b', index: 9 },

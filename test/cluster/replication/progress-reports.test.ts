@@ -6,7 +6,7 @@ import type { StatusTable } from '../../../src-main/net/member-messages.ts'
 import { commitFlushTicks } from '../../../src-main/replica/log-writer.ts'
 import { ReplicaWorld } from '../../support/replica-world.ts'
 
-test('a new leader does not say that it holds what its own disk has yet to take', async () => {
+test('a new leader does not report entries that are not yet on its disk', async () => {
   const world = new ReplicaWorld(3)
   await world.elect(1)
   const { journal, replica } = world.member(2)

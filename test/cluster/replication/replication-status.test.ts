@@ -27,7 +27,7 @@ test('one device alone is never more than saved', () => {
   })
 })
 
-test('the rungs follow acknowledged indices', () => {
+test('the replication level follows acknowledged indices', () => {
   const holdings = new Holdings('1')
   holdings.hear(table(2, 10, 7, 5))
   expect(rung(holdings, 5)).toEqual({ state: 'all', holders: 3, members: 3 })
@@ -35,13 +35,13 @@ test('the rungs follow acknowledged indices', () => {
   expect(rung(holdings, 8)).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
 
-test('what is pending here is saved here and nowhere else', () => {
+test('a pending edit counts as saved on this device only', () => {
   const holdings = new Holdings('1')
   holdings.hear(table(2, 10, 10, 10))
   expect(rung(holdings, 5, { pending: 1 })).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
 
-test('a new leader that has not heard a sleeping member takes nothing from what it was known to hold', () => {
+test('a new leader keeps the known progress of an offline member', () => {
   const holdings = new Holdings('1')
   holdings.hear(table(2, 10, 7, 5))
   const asleep = { id: '2', match: 0, online: false, boot: 1 }
@@ -63,21 +63,21 @@ test('without a leader the count is unknown, and what was known to be safe stays
   expect(holdings.row('2')).toBeNull()
 })
 
-test('a leader that was deposed is not believed', () => {
+test('reports of a deposed leader are ignored', () => {
   const holdings = new Holdings('1')
   holdings.hear(table(5, 10, 7, 5))
   expect(holdings.hear(table(4, 99, 99, 99))).toBeNull()
   expect(rung(holdings, 50)).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
 
-test('it tells which indices got another holder', () => {
+test('reports which indices gained a holder', () => {
   const holdings = new Holdings('1')
   holdings.hear(table(2, 10, 7, 5))
   expect(holdings.hear(table(2, 10, 7, 5))).toBeNull()
   expect(holdings.hear(table(2, 12, 9, 5))).toEqual({ from: 7, to: 12 })
 })
 
-test('what is not committed yet proves nothing, for another leader may overwrite it', () => {
+test('uncommitted entries do not count as replicated', () => {
   const holdings = new Holdings('1')
   holdings.hear({ ...table(2, 10, 10, 5), commit: 9 })
   expect(rung(holdings, 9)).toEqual({ state: 'safe', holders: 2, members: 3 })

@@ -11,23 +11,23 @@ const facts: PaceFacts = { leaderId: '2', campaigns: 0, trips: trips(1, 1), vote
 const ticks = (more: Partial<PaceFacts>, pace = new ElectionPace(100)) =>
   pace.ticks({ ...facts, ...more })
 
-test('on a quiet network a leader is missed as soon as ever', () => {
+test('a fast network keeps the default election timeout', () => {
   expect(ticks({})).toBe(electionTicks)
   expect(ticks({ trips: trips(null, null) })).toBe(electionTicks)
   expect(ticks({ trips: trips(250, 250) })).toBe(electionTicks)
 })
 
-test('at a second of round trip it takes four of them, and never more than ten seconds', () => {
+test('a round trip of one second gives a timeout of four, capped at ten seconds', () => {
   expect(ticks({ trips: trips(1_000, 1_000) })).toBe(40)
   expect(ticks({ trips: trips(9_000, 9_000) })).toBe(electionTicksMax)
 })
 
-test('one slow voter holds nobody up, unless it leads', () => {
+test('a slow voter lengthens the timeout only if it is the leader', () => {
   expect(ticks({ leaderId: '3', trips: trips(3_000, 1) })).toBe(electionTicks)
   expect(ticks({ leaderId: '2', trips: trips(1_000, 1) })).toBe(40)
 })
 
-test('an election without a winner doubles the time until the next, and a leader makes it short again', () => {
+test('a failed election doubles the timeout, and a leader resets it', () => {
   const pace = new ElectionPace(100)
   const after = (campaigns: number, leaderId: string | null = null) =>
     ticks({ campaigns, leaderId }, pace)
@@ -37,7 +37,7 @@ test('an election without a winner doubles the time until the next, and a leader
   expect(after(30, '2')).toBe(electionTicks)
 })
 
-test('elections with too few voters there do not count: who comes back finds a member that is ready', () => {
+test('elections without a reachable majority do not lengthen the timeout', () => {
   const pace = new ElectionPace(100)
   expect(ticks({ leaderId: null, campaigns: 50, trips: [] }, pace)).toBe(electionTicks)
   expect(ticks({ leaderId: null, campaigns: 51 }, pace)).toBe(electionTicks)

@@ -3,7 +3,7 @@ import { raftLog } from '../../../src-main/cluster/timing/raft-settings.ts'
 import { Unstable } from '../../../src-main/raft/log/unstable.ts'
 import { entriesOf } from '../../support/entries.ts'
 
-test('a write that a later one overtook is not told of: the log files are for what matters', () => {
+test('a superseded write is not logged', () => {
   const lines: string[] = []
   const add = (line: string): void => void lines.push(line)
   const unstable = new Unstable(5, raftLog({ debug: add, info: add, warn: add, error: add }))

@@ -70,7 +70,7 @@ test('[H5] older versions are gone from the disk, and the kept ones are as they 
   expect(await disk.list('history')).toHaveLength(2) // with the mark
 })
 
-test('at the edges: nothing before the first, all but the newest, and once more further on', async () => {
+test('pruning works at the first version, at the newest, and a second time', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 5, history)
@@ -115,7 +115,7 @@ test('a power cut at any moment leaves the old file or the new one, and the next
   }
 })
 
-test('a start with a file that has everything still cuts it; one that is cut already is only looked at', async () => {
+test('a start prunes an unpruned file and does not rewrite a pruned one', async () => {
   const disk = new LyingDisk()
   const first = openHistory(disk)
   const author = writeUpTo(begun(first.history), 9, first.history)
@@ -133,7 +133,7 @@ test('a start with a file that has everything still cuts it; one that is cut alr
   expect(written).toEqual([])
 })
 
-test('what is forgotten while the file is being written waits for the changes that came with it', async () => {
+test('pruning during a write waits for the changes that came with it', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 3, history)
@@ -151,7 +151,7 @@ test('what is forgotten while the file is being written waits for the changes th
   expect(await bytesOf(disk, complete)).not.toContain('<6>')
 })
 
-test('[H5] a full disk is tried again, and until then nothing older is listed or given away', async () => {
+test('[H5] pruning is retried on a full disk, and pruned versions are not listed or served meanwhile', async () => {
   const disk = new LyingDisk()
   const { history, failures } = openHistory(disk)
   const author = writeUpTo(begun(history), 9, history)
@@ -186,7 +186,7 @@ async function holderOf(isCut: 'whole' | 'earlier' | 'cut') {
 }
 
 test.each(['whole', 'earlier', 'cut'] as const)(
-  'a device with a snapshot takes in what is kept and not a word of what is older, from a file that is %s',
+  'a device with a snapshot receives only the retained versions from a file that is %s',
   async (isCut) => {
     const { author, file } = await holderOf(isCut)
     const disk = new LyingDisk()
@@ -204,7 +204,7 @@ test.each(['whole', 'earlier', 'cut'] as const)(
   },
 )
 
-test('what is here since a gap is kept, and only what came before is taken in', async () => {
+test('versions after a gap are kept, and only earlier ones are fetched', async () => {
   const { author, file } = await holderOf('cut')
   const { history } = openHistory(new LyingDisk(), [author.note])
   const before = await file()
@@ -214,7 +214,7 @@ test('what is here since a gap is kept, and only what came before is taken in', 
   await expectKept(history, author, 90)
 })
 
-test('a beginning that is not the one that was kept is refused: another link, text, author, change, or less than we keep', async () => {
+test('a received history with another first link, text, author or change, or too few versions, is rejected', async () => {
   const { author, disk, file } = await holderOf('cut')
   const frames = await framesOf(disk)
   const [first, second, third, ...rest] = frames
@@ -250,7 +250,7 @@ test('a beginning that is not the one that was kept is refused: another link, te
   expect(await history.adopt(noteId, bytes)).toBe(true)
 })
 
-test('a kept text that is not the one that was agreed on is not shown as whole: the rest is, and another device has it', async () => {
+test('a retained text that differs from the committed one is not shown as intact, while the rest and a peer’s copy are', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 9, history)
@@ -266,7 +266,7 @@ test('a kept text that is not the one that was agreed on is not shown as whole: 
   expect(await again.history.lacking(10)).toEqual([noteId])
 })
 
-test('a file of which all was forgotten goes, and what the device lacks is fetched', async () => {
+test('a fully pruned file is deleted, and missing versions are fetched', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 5, history)
@@ -281,7 +281,7 @@ test('a file of which all was forgotten goes, and what the device lacks is fetch
   expect(author.note.rev).toBe(5)
 })
 
-test('a note that is deleted for ever after that leaves nothing behind', async () => {
+test('purging a note after pruning leaves no files', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 5, history).forget(4, history)

@@ -98,7 +98,7 @@ test('far more revisions than the note itself remembers, with texts in full here
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('nothing is written before its time, and a write that waits is soon on its way', async () => {
+test('writes are delayed until due, and flush soon when awaited', async () => {
   const disk = new LyingDisk()
   const { history, clock } = openHistory(disk)
   new Author().begin('one', history)
@@ -143,7 +143,7 @@ test.each([
   expect(ms).toBe(writtenMs)
 })
 
-test('the past of a note that is deleted for ever waits neither for a pause nor for a sync', async () => {
+test('the history of a purged note is deleted without waiting for a pause or a sync', async () => {
   const ms = await firstCall('remove', (_, history, at) => {
     if (at === 0) history.gone(noteId)
     createAll(history, ['more'], 2 + at)
@@ -151,7 +151,7 @@ test('the past of a note that is deleted for ever waits neither for a pause nor 
   expect(ms).toBe(flushMs)
 })
 
-test('nor do forgotten versions', async () => {
+test('pruned versions are deleted without waiting for a pause or a sync', async () => {
   const ms = await firstCall('rename', (author, history, at) => {
     if (at === 0) author.edit(0, 0, 'x', history).forget(2, history)
     createAll(history, ['more'], 10 + at)
@@ -189,7 +189,7 @@ test.each([
   },
 )
 
-test('a tail that is torn, or rotten, is cut off, and kept aside', async () => {
+test('a torn or corrupt tail is truncated and quarantined', async () => {
   const disk = new LyingDisk()
   const first = openHistory(disk)
   const author = new Author().begin('one', first.history).edit(3, 3, ' two', first.history)
@@ -204,7 +204,7 @@ test('a tail that is torn, or rotten, is cut off, and kept aside', async () => {
   expect(await disk.list('history/aside')).toMatchObject([{ size: 6 }])
 })
 
-test('what is missing is said to be missing, and what came since is known', async () => {
+test('missing versions are reported as missing, and later ones are available', async () => {
   const author = new Author().begin('one')
   for (let n = 0; n < recentChangesMax + 5; n++) author.edit(0, 0, 'x')
   const disk = new LyingDisk()
@@ -220,7 +220,7 @@ test('what is missing is said to be missing, and what came since is known', asyn
   expect(await history.piece(noteId, 0, 100)).toBeNull()
 })
 
-test('what came right after a gap is known when the note itself has long forgotten it', async () => {
+test('versions right after a gap stay available after the note drops them from memory', async () => {
   const author = new Author().begin('one').edit(0, 0, 'x')
   const { history } = openHistory(new LyingDisk(), [author.note])
   author.edit(0, 0, 'y', history)
@@ -233,7 +233,7 @@ test('what came right after a gap is known when the note itself has long forgott
   expect(versionsOf(past).at(-1)?.rev).toBe(rev)
 })
 
-test('a device with a snapshot takes in the past from a holder, and goes on with its own', async () => {
+test('a device with a snapshot receives history from a peer and appends its own', async () => {
   const holder = openHistory(new LyingDisk())
   const author = new Author().begin('one', holder.history)
   manyEdits(author, 100, holder.history)
@@ -249,7 +249,7 @@ test('a device with a snapshot takes in the past from a holder, and goes on with
   expect(await textsOf(reopened.history, author)).toEqual(author.texts)
 })
 
-test('a note without any file yet takes in the past as well', async () => {
+test('history is received for a note that has no history file yet', async () => {
   const holder = openHistory(new LyingDisk())
   const author = new Author().begin('one', holder.history)
   manyEdits(author, 100, holder.history)
@@ -260,7 +260,7 @@ test('a note without any file yet takes in the past as well', async () => {
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('a past that is not this note’s, by one letter or one place, is refused, and nothing is changed', async () => {
+test('received history that differs by one letter or log position is rejected and changes nothing', async () => {
   const holder = openHistory(new LyingDisk())
   const author = new Author().begin('one', holder.history).edit(0, 0, 'x', holder.history)
   const true_ = await fileOf(holder.history)
@@ -283,7 +283,7 @@ test('a past that is not this note’s, by one letter or one place, is refused, 
   expect(await history.adopt(noteId, true_)).toBe(true)
 })
 
-test('a note that is deleted for ever takes its past with it', async () => {
+test('purging a note deletes its history', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = new Author().begin('secret', history)
@@ -296,7 +296,7 @@ test('a note that is deleted for ever takes its past with it', async () => {
   expect(await disk.list('history')).toEqual([])
 })
 
-test('a full disk is tried again; a broken one ends the writing and says so', async () => {
+test('a full disk is retried, and a failed disk stops writing and is reported', async () => {
   const disk = new LyingDisk()
   const { history, failures } = openHistory(disk)
   const author = new Author().begin('one', history)
@@ -314,7 +314,7 @@ test('a full disk is tried again; a broken one ends the writing and says so', as
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('a start does not look at files that have everything already', async () => {
+test('a start skips history files that are complete', async () => {
   const disk = new LyingDisk()
   const first = openHistory(disk)
   const author = new Author().begin('one', first.history).edit(0, 0, 'x', first.history)
@@ -334,7 +334,7 @@ test('a start does not look at files that have everything already', async () => 
   expect(author.texts).toHaveLength(3)
 })
 
-test('a mark that says more than the files hold, or is rotten, does no harm', async () => {
+test('a mark that is corrupt or ahead of the files does no harm', async () => {
   for (const mark of ['{"version":1,"index":99}\n', '{"version":', '{"version":2,"index":1}\n']) {
     const disk = new LyingDisk()
     await disk.makeDir('history')
@@ -347,7 +347,7 @@ test('a mark that says more than the files hold, or is rotten, does no harm', as
   }
 })
 
-test('a note that went on while this device was away is behind, and is brought up from a holder', async () => {
+test('history of a note edited while this device was offline is caught up from a peer', async () => {
   const holder = openHistory(new LyingDisk())
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
@@ -363,7 +363,7 @@ test('a note that went on while this device was away is behind, and is brought u
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('one that was edited again before anybody was asked has a gap, and the holder fills it', async () => {
+test('a note edited again before catching up has a gap, which a peer fills', async () => {
   const holder = openHistory(new LyingDisk())
   const { history } = openHistory(new LyingDisk())
   const author = new Author().begin('one', holder.history, history)
@@ -377,7 +377,7 @@ test('one that was edited again before anybody was asked has a gap, and the hold
   expect(await history.adopt(noteId, new Uint8Array(0))).toBe(true) // nothing is missing
 })
 
-test('a note that was deleted for ever while this device was away leaves no past behind', async () => {
+test('a note purged while this device was offline leaves no history', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   new Author().begin('secret', history)
@@ -428,7 +428,7 @@ test('a backlog lasts until its last note is written', async () => {
   expect([[...seen], history.hasBacklog]).toEqual([[true], false])
 })
 
-test('what a broken disk did not take is not marked as written by a flush that was waiting', async () => {
+test('a waiting flush does not mark versions as written when the disk failed', async () => {
   const disk = new LyingDisk()
   const { history, clock } = openHistory(disk)
   const author = new Author().begin('one', history)
@@ -453,7 +453,7 @@ test('many unwritten notes are a backlog, unless the disk needs the space of the
   expect(history.hasBacklog).toBe(false)
 })
 
-test('what waited of a note that was deleted for ever takes no room from other versions', async () => {
+test('pending versions of a purged note do not count against the limit', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   await refuseOnce(disk, history)

@@ -49,7 +49,7 @@ const vault = {
   'unused.canvas': 'a drawing',
 }
 
-test('a vault comes in with its pictures and goes out the same, byte for byte; again it is unchanged', async () => {
+test('a vault with images round-trips byte for byte, and importing it again changes nothing', async () => {
   const shelf = await Shelf.open()
   const report = await shelf.take(vault, 'Vault')
   expect(report).toMatchObject({ imported: 2, refused: [] })
@@ -64,7 +64,7 @@ test('a vault comes in with its pictures and goes out the same, byte for byte; a
   expect(await unpacked(other.zip())).toEqual(hashed(vault))
 })
 
-test('two vaults may call two pictures alike; a changed one under the same name is refused by name', async () => {
+test('two vaults may use the same image name, and a changed image under the same name is rejected', async () => {
   const shelf = await Shelf.open()
   await shelf.take({ 'a.md': '![](image.png)', 'image.png': 'one' }, 'A')
   await shelf.take({ 'b.md': '![](image.png)', 'image.png': 'two' }, 'B')
@@ -78,7 +78,7 @@ test('two vaults may call two pictures alike; a changed one under the same name 
   expect(cases.refused.map(({ path }) => path)).toEqual(['X.png'])
 })
 
-test('a picture that was added to a note goes out beside it, wherever that lies', async () => {
+test('an added image is exported beside its note', async () => {
   const shelf = await Shelf.open()
   const note = { title: 'Soup', body: '![](photo.png)', tags: [], origin: null }
   await shelf.desk.writes.create({ ...note, fields: { notebook: 'Food' } }, { ms: 0 })
@@ -95,7 +95,7 @@ test('a picture that was added to a note goes out beside it, wherever that lies'
 const joplin = join(import.meta.dirname, '../../../../shared/import/joplin/md_frontmatter')
 
 testIf(existsSync(joplin), `there is no ${joplin}`)(
-  'an export of Joplin comes in with all that lies beside its notes, and goes out the same',
+  'a Joplin export is imported with its attachments and exported unchanged',
   async () => {
     const all = readdirSync(joplin, { recursive: true, withFileTypes: true }).filter((each) =>
       each.isFile(),
@@ -144,7 +144,7 @@ test('where two vaults use one path, each exported note shows its own picture', 
   })
 })
 
-test('a link that would lead out of the export is led to its picture', async () => {
+test('a link that would point outside the export is rewritten to its image', async () => {
   const shelf = await Shelf.open()
   await shelf.take({ 'Trips/Rome.md': '', 'img/a.png': 'a', 'Trips/b.png': 'b' }, 'A')
   const { origin } = shelf.note('Rome')
@@ -196,7 +196,7 @@ test('links as other editors write them go out byte for byte, with their files',
   expect(shown.map(({ path }) => path)).toEqual(Object.keys(files).slice(1, -1))
 })
 
-test('an address of a note goes out as a path, and comes back as an address', async () => {
+test('a note address is exported as a path and imported as an address again', async () => {
   const shelf = await Shelf.open()
   await shelf.take({ 'Work/My plan.md': 'Plan.', 'Journal/Monday.md': 'Monday.' }, 'Vault')
   const body = `See [the plan](quire-note:${shelf.note('My plan').id}).`

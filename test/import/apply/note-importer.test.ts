@@ -19,7 +19,7 @@ test('two folders with a file of the same name give two notes', async () => {
   expect(shelf.notes().map(({ body }) => body)).toHaveLength(2)
 })
 
-test('a folder that comes again leaves what was written since, and brings only what changed in its files', async () => {
+test('reimporting a folder keeps later edits and applies only what changed in its files', async () => {
   const shelf = await Shelf.open()
   const first = 'Shopping for Sunday\n\nmilk\n\nbread\n'
   await shelf.take({ 'list.md': first, 'other.md': 'stays as it is' }, 'vault')
@@ -43,7 +43,7 @@ test('a folder that comes again leaves what was written since, and brings only w
   expect(shelf.notes()).toHaveLength(2)
 })
 
-test('a file with a name that not every system takes is known again by the one that it goes out under', async () => {
+test('a file with a non-portable name is recognised under its exported name', async () => {
   const shelf = await Shelf.open()
   const text = 'Minutes of the meeting about the garden'
   await shelf.take({ 'Mon 12:30?.md': text }, 'vault')
@@ -65,7 +65,7 @@ test('another text under the same name is another note', async () => {
   expect(shelf.notes()).toHaveLength(2)
 })
 
-test('a vault is there once, whether it comes as a folder, as a zip of the folder or of what is in it', async () => {
+test('a vault is imported once, whether as a folder, a zip of the folder or a zip of its contents', async () => {
   const shelf = await Shelf.open()
   await shelf.take({ 'inbox.md': 'one two three', 'sub/b.md': 'four five six' }, 'vault')
   const inFolder = { 'vault/inbox.md': 'one two three', 'vault/sub/b.md': 'four five six' }
@@ -86,7 +86,7 @@ test('a vault is there once, whether it comes as a folder, as a zip of the folde
   expect(shelf.notes()).toHaveLength(4)
 })
 
-test('a file is the same one whether a system writes the accents in its name composed or apart', async () => {
+test('NFC and NFD spellings of a name identify the same file', async () => {
   const shelf = await Shelf.open()
   const [composed, apart] = ['caf\u00e9/th\u00e9.md', 'cafe\u0301/the\u0301.md']
   await shelf.take({ [composed]: 'green tea' }, 'vault')
@@ -130,7 +130,7 @@ test('folders are notebooks, and front matter says tags and dates, key by key', 
   expect(shelf.note('Buy milk')).toMatchObject({ notebook: null, tags: [] })
 })
 
-test('a note that says no dates is as old as its file; what its front matter says comes first', async () => {
+test('dates come from front matter, or else from the file', async () => {
   const shelf = await Shelf.open()
   const [old, older] = ['2019-03-01T08:30:15.000Z', '2015-01-01T00:00:00.000Z']
   const begun = '---\ncreated: 2018-01-01T00:00:00Z\n---\n'
@@ -157,7 +157,7 @@ test('a note that says no dates is as old as its file; what its front matter say
   expect(other.note('zipped')).toMatchObject({ createdAt: old, updatedAt: old })
 })
 
-test('a note that is moved or trashed goes out from where it lies, and comes again as it should', async () => {
+test('a moved or trashed note is exported from its current location and reimported correctly', async () => {
   const shelf = await Shelf.open()
   await shelf.take({ 'Garden/x.md': 'about the beds' }, 'vault')
   const { id } = shelf.note('x')
@@ -195,7 +195,7 @@ test('an export gives the same notes in an empty group, and nothing new where it
   expect(await other.take({ 'a/one.md': '\ufeffone\r\n' }, 'vault')).toMatchObject({ unchanged: 1 })
 })
 
-test('a field that another version gives another shape costs only itself', () => {
+test('a manifest field of an unexpected type is ignored without affecting the others', () => {
   const at = '2026-01-01T00:00:00.000Z'
   const facts = { title: 'T', tags: ['t'], createdAt: at, updatedAt: at, origin: null }
   const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 1, text: 'f'.repeat(64), ...facts }
@@ -204,7 +204,7 @@ test('a field that another version gives another shape costs only itself', () =>
   expect(read?.notes.get('a.md')).toMatchObject({ ...entry, notebook: 'N', pinned: false })
 })
 
-test('an export that was edited outside brings that, and keeps what was written here meanwhile', async () => {
+test('reimporting an edited export merges its changes with local edits', async () => {
   const shelf = await Shelf.open()
   const body = 'first line\n\nsecond line\n\nthird line\n'
   const own = { title: 'Plan', body, tags: [], fields: {}, origin: null }
@@ -222,7 +222,7 @@ test('an export that was edited outside brings that, and keeps what was written 
   expect(shelf.notes()).toHaveLength(1)
 })
 
-test('bins and settings of other programs are left out without a word; the rest is refused by name', async () => {
+test('other apps’ trash and settings are skipped silently, and other unsupported files are reported', async () => {
   const shelf = await Shelf.open()
   const report = await shelf.take({
     '.obsidian/app.json': '{}',
@@ -305,7 +305,7 @@ const anyFolder = fc.uniqueArray(
   { selector: ({ path }) => path, maxLength: 25 },
 )
 
-test('any folder that is taken in goes out the same, byte for byte, and is unchanged when it comes again', async () => {
+test('any imported folder is exported byte for byte, and reimporting it changes nothing', async () => {
   await fc.assert(
     fc.asyncProperty(anyFolder, async (parts) => {
       const shelf = await Shelf.open()
@@ -329,7 +329,7 @@ test('any folder that is taken in goes out the same, byte for byte, and is uncha
   )
 })
 
-test('a refused path is shown only as far as it can be', () => {
+test('a rejected path is shortened for display', () => {
   const { path } = refusal(`${'😀'.repeat(shownPathLengthMax)}\0`, 'It is too long.')
   expect(path.length).toBe(shownPathLengthMax + 1)
   expect(isWellFormed(path)).toBe(true)
