@@ -13,7 +13,7 @@ const name = 'system-key-ring'
 /** Prefix of data that Chromium on Linux encrypted with its hard-coded password. */
 const knownToAll = 'v10'
 
-const keyLiesOpen = message(
+export const keyLiesOpen = message(
   'key-ring.missing',
   'Quire can’t use the system’s keyring, so this device’s key is stored in a file that only your account can read. Quire moves it to the keyring once one is available.',
 )

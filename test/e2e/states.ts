@@ -235,7 +235,7 @@ export const states: readonly State[] = [
   ...settingsStates,
   {
     name: 'key-open',
-    group: { ...groups.allHere, caution: keyLiesOpen },
+    group: { ...groups.allHere, caution: keyLiesOpen.text, cautionI18n: keyLiesOpen },
     set: fill,
   },
   { name: 'details', set: fill, go: (page) => command(page, 'details') },
