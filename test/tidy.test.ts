@@ -507,7 +507,7 @@ test('files are named in kebab-case and for the one thing inside', () => {
   expect(odd).toEqual([])
 })
 
-test('nothing is left open, skipped or looked away from', () => {
+test('no file has to-do markers, skipped or focused tests, or suppressed type checks', () => {
   const broken: string[] = []
   // Written in halves, so that this file does not find itself.
   const words = [
@@ -526,7 +526,7 @@ test('nothing is left open, skipped or looked away from', () => {
   expect(broken).toEqual([])
 })
 
-test('whoever writes files does it by the durable operations', () => {
+test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
   const own = ['src-main/journal/journal-writer.ts', 'src-main/journal/mend.ts']
   const others = sources.filter(
@@ -535,7 +535,7 @@ test('whoever writes files does it by the durable operations', () => {
   expect(others.filter((file) => /[dD]isk\.(sync|syncDir|write)\(/.test(read(file)))).toEqual([])
 })
 
-test('time, dice and the disk are touched in the host folder, the shells and nowhere else below them', () => {
+test('clock, randomness and disk are accessed only in the host folder and the shells', () => {
   const pure = sources.filter((file) =>
     /^src-(shared|main\/(raft|replica|disk|journal|net|identity|store|outbox))\//.test(file),
   )

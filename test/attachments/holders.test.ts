@@ -56,14 +56,17 @@ test('a device that fell asleep before it reported on a file may be its only hol
   expect([holders.mayHave('2', picture), holders.mayHave('2', later)]).toEqual([false, true])
 })
 
-test.each(['tells of a loss', 'comes back'])('a device that %s is asked anew', async (why) => {
-  const lacks: string[] = []
-  const { holders, peers, poll } = await told(lacks)
-  lacks.push(hash)
-  await poll()
-  expect(holders.has('2', picture)).toBe(true)
-  if (why === 'comes back') holders.doubt()
-  else await peers.answer('2', 'files/lost', null)
-  await poll()
-  expect(holders.has('2', picture)).toBe(false)
-})
+test.each(['tells of a loss', 'comes back'])(
+  'a device that %s is queried for its files again',
+  async (why) => {
+    const lacks: string[] = []
+    const { holders, peers, poll } = await told(lacks)
+    lacks.push(hash)
+    await poll()
+    expect(holders.has('2', picture)).toBe(true)
+    if (why === 'comes back') holders.doubt()
+    else await peers.answer('2', 'files/lost', null)
+    await poll()
+    expect(holders.has('2', picture)).toBe(false)
+  },
+)

@@ -157,7 +157,7 @@ test('a conflict that cannot be shown side by side can still be resolved', async
   expect(log.note.receipts).toEqual([])
 })
 
-test('a choice between two edits made apart: the edit behind it is told of, and says where it was', async () => {
+test('after resolving the first of two offline edits, the second is still a conflict with its position', async () => {
   const { log, mine, theirs } = merged()
   mine.type('eggs', ' from Ann')
   await choose(mine, '3', 'mine')

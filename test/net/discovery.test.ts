@@ -88,7 +88,7 @@ function seen(fields: Partial<Seen> = {}): Seen {
 const addresses = (scene: { discovery: Discovery }) =>
   scene.discovery.list().map((each) => each.addresses)
 
-test('who answers is listed with name, state and address, and told once', () => {
+test('a responding device is listed with name, state and address, and reported once', () => {
   const { answer, discovery, found, changes } = scene()
   answer()
   answer()
@@ -105,7 +105,7 @@ test('who answers is listed with name, state and address, and told once', () => 
   expect(changes()).toBe(1)
 })
 
-test('[44] a device that crashed is forgotten after three questions without an answer', () => {
+test('[44] a crashed device is dropped after three unanswered queries', () => {
   const { answer, discovery, clock, changes } = scene()
   answer()
   for (let ms = 0; ms < 60_000; ms += questionMs) {
@@ -164,7 +164,7 @@ test('[47] a link-local IPv6 address heard over IPv6 is dialled on the interface
   expect(addresses(one)).toEqual([['[fe80::1%eth1]:4711', '10.77.0.2:4711']])
 })
 
-test('a device that is heard on several ways is listed once, the ways on which it was heard first', () => {
+test('a device discovered on several routes is listed once, with those routes first', () => {
   const one = scene()
   one.answer({ addresses: ['fe80::1', '10.77.0.2', '10.88.0.2'], source: 'fe80::1%eth1' })
   one.answer({ addresses: ['10.77.0.2', 'fe80::1'] })
@@ -175,7 +175,7 @@ test('a device that is heard on several ways is listed once, the ways on which i
   expect(addresses(one)[0]?.[0]).toBe('10.88.0.2:4711')
 })
 
-test('what the system says against it is known by interface until it is tried anew, and logged once', () => {
+test('socket errors are recorded per interface until the next attempt, and logged once', () => {
   const { fail, discovery } = scene()
   for (let times = 0; times < 3; times++) fail('eth0', 'ENETUNREACH')
   fail('eth0', 'EADDRNOTAVAIL')
@@ -189,7 +189,7 @@ test('what the system says against it is known by interface until it is tried an
   expect(discovery.failures).toEqual([])
 })
 
-test('a new session asks again after one and three seconds, for a network that was just joined loses the first packets', () => {
+test('a new session repeats its query after one and three seconds', () => {
   const { sessions, clock } = scene()
   const asked = [0, 1, 2, 3].map((second) => {
     if (second > 0) clock.advance(1_000)
@@ -198,7 +198,7 @@ test('a new session asks again after one and three seconds, for a network that w
   expect(asked).toEqual([1, 2, 2, 3])
 })
 
-test('[N8] a goodbye is not believed: whoever still answers stays, whoever does not is gone in seconds', () => {
+test('[N8] a goodbye only triggers a query: a responding device stays, a silent one is dropped in seconds', () => {
   const { answer, goodbye, discovery, clock, sessions } = scene()
   answer()
   answer({ instance: 'f'.repeat(16), source: '10.77.0.3', addresses: ['10.77.0.3'] })
@@ -213,7 +213,7 @@ test('[N8] a goodbye is not believed: whoever still answers stays, whoever does 
   expect(discovery.list().map(({ addresses }) => addresses)).toEqual([['10.77.0.2:4711']])
 })
 
-test('[N8] a storm of goodbyes makes us ask once a second, not once for each', () => {
+test('[N8] a flood of goodbyes triggers at most one query a second', () => {
   const { answer, goodbye, clock, sessions, discovery } = scene()
   answer()
   const asked = sessions[0]?.questions ?? 0
@@ -226,7 +226,7 @@ test('[N8] a storm of goodbyes makes us ask once a second, not once for each', (
   expect(discovery.list()).toHaveLength(1)
 })
 
-test('who may be added: a device of another group, and one that shows a code, though it still names ours', () => {
+test('devices of another group and devices showing a code are offered for adding', () => {
   const { answer, discovery } = scene()
   const txt = { v: '1', n: 'NAS' }
   answer({ instance: 'a'.repeat(16), txt: { ...txt, c: clusterA, s: 'other' } })
@@ -264,7 +264,7 @@ test('twenty thousand forged services leave 64 entries, 4 from one source', () =
   expect(discovery.list()).toHaveLength(foundMax)
 })
 
-test('a name is cleaned before anybody sees it, and one of nothing is no name', () => {
+test('device names are sanitised, and an empty one counts as missing', () => {
   const { answer, discovery } = scene()
   answer({ txt: { v: '1', c: clusterA, s: 'other', n: '\u202eevil\u0000 \u001b[2J' } })
   expect(discovery.list()[0]?.name).toBe('evil [2J')
@@ -272,7 +272,7 @@ test('a name is cleaned before anybody sees it, and one of nothing is no name', 
   expect(discovery.list()).toHaveLength(1)
 })
 
-test('what is not exactly ours is not listed', () => {
+test('a service that is not a valid Quire announcement is not listed', () => {
   const { answer, discovery } = scene()
   const txt = { v: '1', c: clusterA, s: 'waiting', n: 'x' }
   const odd: Partial<Seen>[] = [
@@ -296,7 +296,7 @@ test('what is not exactly ours is not listed', () => {
   expect(discovery.list()).toHaveLength(1)
 })
 
-test('a loopback address is told, and believed, on one machine only: where our own words come back from', () => {
+test('a loopback address is announced and accepted only on the same machine', () => {
   const { answer, discovery, sessions } = scene()
   discovery.announce({ clusterId: clusterA, state: 'other', name: 'x', host: '127.0.0.1', port: 5 })
   const own = sessions[0]?.advertised.at(-1)
@@ -312,7 +312,7 @@ test('a loopback address is told, and believed, on one machine only: where our o
   expect(discovery.list()[0]?.addresses).toEqual(['127.0.0.1:4711'])
 })
 
-test('what we announce says nothing that we were not asked to say, and fits its 256 bytes', () => {
+test('the announcement holds only the given fields and fits in 256 bytes', () => {
   const { discovery, sessions } = scene()
   discovery.announce({
     clusterId: clusterA,
@@ -333,14 +333,14 @@ test('what we announce says nothing that we were not asked to say, and fits its 
   expect(sessions[0]?.advertised.at(-1)).toBe(null)
 })
 
-test('we do not find ourselves', () => {
+test('a device does not discover itself', () => {
   const { discovery, sessions, answer } = scene()
   discovery.announce({ clusterId: clusterA, state: 'other', name: 'x', host: '10.0.0.1', port: 5 })
   answer({ instance: sessions[0]?.advertised.at(-1)?.instance ?? '' })
   expect(discovery.list()).toEqual([])
 })
 
-test('closing says goodbye and leaves no alarm', async () => {
+test('closing sends a goodbye and leaves no timer', async () => {
   const { discovery, sessions, clock } = scene()
   await discovery.close()
   expect(sessions[0]?.closed).toBe(true)

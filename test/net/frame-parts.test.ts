@@ -34,7 +34,7 @@ test('parts of a frame of 1 MiB are put together, one byte more ends the link, h
   })
 })
 
-test('a part of a part, and parts of nonsense, end the link', () => {
+test('nested or malformed frame parts close the link', () => {
   const part = encodeFrame({ kind: 'part', bytes: encodeFrame(ask), isLast: true })
   expect(added(new FrameParts(), part, true).ok).toBe(false)
   expect(added(new FrameParts(), Uint8Array.of(99, 1), true).ok).toBe(false)

@@ -45,13 +45,13 @@ const examples: readonly PeerFrame[] = [
   { kind: 'bye', bye: { reason: 'malformed', from: null, index: null, by: null } },
 ]
 
-test('every frame comes back as it was sent', () => {
+test('every frame round-trips through the codec', () => {
   for (const frame of examples) {
     expect(decodeFrame(encodeFrame(frame))).toEqual({ ok: true, value: frame })
   }
 })
 
-test('hours that cannot be are not believed, and the rest of the table is', () => {
+test('invalid uptime hours are dropped, and the rest of the table is kept', () => {
   const table = { term: 3, commit: 0, rows: [] }
   for (const hours of [
     { on: 4, of: 3 },
@@ -63,7 +63,7 @@ test('hours that cannot be are not believed, and the rest of the table is', () =
   }
 })
 
-test('no bytes make it throw, and none are taken for what they are not', () => {
+test('decoding arbitrary bytes never throws or yields a wrong frame', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 255 }),

@@ -31,18 +31,18 @@ function judge(
   return verdict.kind === 'welcome' ? 'welcome' : verdict.bye
 }
 
-test('a member of our cluster is welcome', () => {
+test('a member of the cluster is accepted', () => {
   expect(judge(hello('2'))).toBe('welcome')
 })
 
-test('[24] another cluster is refused, and is not told who we are', () => {
+test('[24] another cluster is rejected without learning our identity', () => {
   expect(judge(hello('2', { cluster: clusterB }))).toMatchObject({
     reason: 'foreign-cluster',
     from: null,
   })
 })
 
-test('a device that no entry of the log names is refused, and is not told who we are', () => {
+test('a device unknown to the log is rejected without learning our identity', () => {
   expect(judge(hello('3'))).toMatchObject({ reason: 'unknown-member', from: null })
 })
 
@@ -71,7 +71,7 @@ test('a removed device with a wrong key learns nothing, not even that it was rem
   expect(judge(hello('2'), { members })).toMatchObject({ reason: 'wrong-key', from: null })
 })
 
-test('the same run of a member may connect twice, a later run replaces it', () => {
+test('one incarnation of a member may connect twice, and a later one replaces it', () => {
   const lives = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 0 }]])
   expect(judge(hello('2', { boot: 5, session: 'a'.repeat(32) }), { lives })).toBe('welcome')
   expect(judge(hello('2', { boot: 6, session: 'b'.repeat(32) }), { lives })).toBe('welcome')
@@ -89,7 +89,7 @@ test('[N5] a clone, with an equal or lower boot counter, is refused', () => {
   })
 })
 
-test('a member whose log ends before what it acknowledged is refused; one that does not say is not', () => {
+test('a member whose log ends before its acknowledged index is rejected, unless it reports no index', () => {
   const lives = new Map([['2', { boot: 5, session: 'a'.repeat(32), acknowledged: 40 }]])
   const later = { boot: 6, session: 'b'.repeat(32) }
   expect(judge(hello('2', { ...later, lastIndex: 39 }), { lives })).toMatchObject({
@@ -100,13 +100,13 @@ test('a member whose log ends before what it acknowledged is refused; one that d
   expect(judge(hello('2', { ...later, lastIndex: null }), { lives })).toBe('welcome')
 })
 
-test('a hello that was long on its way is no forgetting: within one life it may say less than was acknowledged since', () => {
+test('a delayed hello of the same incarnation may report less than was acknowledged since', () => {
   const same = { boot: 5, session: 'a'.repeat(32) }
   const lives = new Map([['2', { ...same, acknowledged: 40 }]])
   expect(judge(hello('2', { ...same, lastIndex: 39 }), { lives })).toBe('welcome')
 })
 
-test('our own address leads to ourselves; our own id from another process is a clone', () => {
+test('dialling our own address is recognised, and our id from another process is a clone', () => {
   expect(judge(hello('1', { session: self.session }))).toMatchObject({ reason: 'self' })
   expect(judge(hello('1', { session: 'e'.repeat(32) }))).toMatchObject({ reason: 'clone' })
 })
@@ -130,7 +130,7 @@ const ownTerm = 7
 const judgeFrom2 = (message: Parameters<typeof judgeMessage>[0]) =>
   judgeMessage(message, { self: 1n, peer, term: ownTerm })
 
-test('[24] a message passes only from the member that sent it, to us', () => {
+test('[24] a message is accepted only from its sender and only if addressed to us', () => {
   expect(judgeFrom2(heartbeat('2', '1'))).toBe(null)
   expect(judgeFrom2(heartbeat('3', '1'))).not.toBe(null)
   expect(judgeFrom2(heartbeat('2', '3'))).not.toBe(null)
@@ -138,7 +138,7 @@ test('[24] a message passes only from the member that sent it, to us', () => {
   expect(judgeFrom2(newMessage('MsgApp', { to: 1n }))).not.toBe(null)
 })
 
-test('[N2] what a member says only to itself never comes from outside', () => {
+test('[N2] local message types are rejected from the network', () => {
   const outside = messageTypes.filter(
     (type) =>
       judgeFrom2(newMessage(type, { from: peer, to: 1n, snapshot: snapshotAt(9) })) === null,
@@ -162,7 +162,7 @@ test('[N2] what a member says only to itself never comes from outside', () => {
   ])
 })
 
-test('nobody speaks in the name of our storage threads', () => {
+test('messages claiming to come from the storage threads are rejected', () => {
   for (const from of [2n ** 64n - 1n, 2n ** 64n - 2n]) {
     expect(judgeFrom2(newMessage('MsgTransferLeader', { from, to: 1n }))).not.toBe(null)
   }
@@ -172,11 +172,11 @@ test('nobody speaks in the name of our storage threads', () => {
   )
 })
 
-test('a wish to hand over leadership may name the successor', () => {
+test('a leadership transfer request may name the successor as its sender', () => {
   expect(judgeFrom2(newMessage('MsgTransferLeader', { from: 3n, to: 1n }))).toBe(null)
 })
 
-test('who led until a moment ago passes on what others proposed and asked, under their names', () => {
+test('a former leader may forward proposals and reads under their senders’ ids', () => {
   for (const type of ['MsgProp', 'MsgReadIndex'] as const) {
     expect(judgeFrom2(newMessage(type, { from: 3n, to: 1n }))).toBe(null)
     expect(judgeFrom2(newMessage(type, { from: 2n ** 64n - 1n, to: 1n }))).not.toBe(null)
@@ -197,7 +197,7 @@ test('a term is believed up to 2^20 above ours, and no entry is of a later term 
   expect(append({ term: 4, logTerm: 4, entries: [entry] })).not.toBe(null)
 })
 
-test('numbers that no honest log reaches are refused', () => {
+test('implausibly large numbers are rejected', () => {
   for (const field of ['logTerm', 'index', 'commit', 'rejectHint'] as const) {
     const at = (value: number) =>
       judgeFrom2(newMessage('MsgAppResp', { from: peer, to: 1n, [field]: value }))
@@ -223,7 +223,7 @@ test('entries must stand right behind the index, without gaps, in terms that nev
   expect(append([entry(5, 2), entry(6, 1)])).not.toBe(null)
 })
 
-test('a snapshot says where it stands, at an index that a log can have', () => {
+test('a snapshot must carry a valid log position', () => {
   const offer = (snapshot: Snapshot | null) =>
     judgeFrom2(newMessage('MsgSnap', { from: peer, to: 1n, term: 2, snapshot }))
   expect(offer(snapshotAt(1))).toBe(null)

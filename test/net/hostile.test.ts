@@ -52,7 +52,7 @@ function said(peer: RawPeer): string | undefined {
   return bye?.bye.reason
 }
 
-test('a browser page is refused: by its Origin, its cookies, or a name that was pointed at us', async () => {
+test('a browser page is rejected by its Origin, its cookies or a rebound host name', async () => {
   const { a } = await scene()
   const port = a.address.split(':')[1]
   expect(await upgradeStatus(a.address, {})).toBe(101)
@@ -74,12 +74,12 @@ test('without a subprotocol of ours, or with more than one, there is no upgrade'
   }
 })
 
-test('who wants to pair while no code is shown is told that there is nothing here', async () => {
+test('a pairing request is rejected while no code is shown', async () => {
   const { a } = await scene()
   expect(await upgradeStatus(a.address, { 'Sec-WebSocket-Protocol': 'quire-pairing.1' })).toBe(503)
 })
 
-test('without a membership nobody is taken in', async () => {
+test('no peer is accepted without a membership', async () => {
   const { a } = await scene()
   await a.network.close()
   expect(await upgradeStatus(a.address, {})).toBe(503)
@@ -117,7 +117,7 @@ test('half a request is cut off after three seconds, and members get in again', 
   await greeted(a)
 })
 
-test('who holds on to connections and says nothing keeps nobody out', async () => {
+test('idle connections do not lock members out', async () => {
   const { a } = await scene()
   const silent: Socket[] = []
   for (let at = 0; at < 3 * strangersPerHostMax; at++) silent.push(await rawSocket(a.address))
@@ -127,7 +127,7 @@ test('who holds on to connections and says nothing keeps nobody out', async () =
   for (const socket of silent) socket.destroy()
 })
 
-test('a thousand half-open sockets hold four places and no more', async () => {
+test('a thousand half-open sockets hold only four connection slots', async () => {
   const { clock, a } = await scene()
   let open = 0
   for (let at = 0; at < 1_000; at++) {
@@ -144,7 +144,7 @@ test('a thousand half-open sockets hold four places and no more', async () => {
   await greeted(a)
 })
 
-test('who upgrades and then says nothing is gone after three more seconds', async () => {
+test('a connection that stays silent after the upgrade is closed in three seconds', async () => {
   const { clock, a } = await scene()
   const peers: RawPeer[] = []
   for (let at = 0; at < strangersPerHostMax; at++) peers.push(await rawPeer(a.address))
@@ -157,7 +157,7 @@ test('who upgrades and then says nothing is gone after three more seconds', asyn
   await greeted(a)
 })
 
-test('members do not count as strangers: more of them than strangers fit', async () => {
+test('members do not count against the limit of unauthenticated connections', async () => {
   const { a } = await scene()
   a.table = Array.from({ length: 12 }, (_, at) => member(String(at + 1)))
   for (let id = 2; id <= 12; id++) {
@@ -168,7 +168,7 @@ test('members do not count as strangers: more of them than strangers fit', async
   expect(a.table.filter(({ id }) => a.network.isOnline(id))).toHaveLength(11)
 })
 
-test('[N1] anything before the hello ends it, and nothing of it is read', async () => {
+test('[N1] any frame before the hello closes the connection unread', async () => {
   const { a } = await scene()
   const frames: PeerFrame[] = [
     { kind: 'raft', message: encodeMessage(heartbeat('2', '1')) },
@@ -186,7 +186,7 @@ test('[N1] anything before the hello ends it, and nothing of it is read', async 
   expect(a.heard.hellos).toEqual([])
 })
 
-test('[24] [N1] another cluster’s id and an unknown device are refused, and neither is told who we are', async () => {
+test('[24] [N1] another cluster and an unknown device are rejected without learning our identity', async () => {
   const { a } = await scene()
   const cases = [
     [hello('2', { cluster: clusterB }), 'foreign-cluster'],
@@ -203,7 +203,7 @@ test('[24] [N1] another cluster’s id and an unknown device are refused, and ne
   }
 })
 
-test('[24] [N2] a member that speaks for another, or to another, is cut off, with a line in the log', async () => {
+test('[24] [N2] a member that forges a sender or recipient is disconnected and logged', async () => {
   const { a } = await scene()
   const lies = [
     heartbeat('3', '1'),
@@ -292,7 +292,7 @@ test('[N4] of two links the side with the lower id keeps the newest, and says so
   expect(a.heard.presence).toEqual([{ id: '2', online: true }])
 })
 
-test('[N4] the side with the higher id waits for the other’s word, but holds no more than two', async () => {
+test('[N4] the side with the higher id lets the other choose a link, and holds at most two', async () => {
   const clock = new HandClock()
   const c = await device('3', { clock })
   c.table = [member('2'), member('3')]
@@ -313,7 +313,7 @@ test('[N4] the side with the higher id waits for the other’s word, but holds n
   expect(c.heard.presence).toEqual([{ id: '2', online: true }])
 })
 
-test('[51] a link on which nothing comes back is suspected, looked past, and after half a minute cut', async () => {
+test('[51] a silent link is suspected, alternatives are dialled, and it is closed after half a minute', async () => {
   const { clock, a } = await scene()
   const peer = await greeted(a, { autoPong: false })
   await pass(clock, 9_000)
@@ -329,7 +329,7 @@ test('[51] a link on which nothing comes back is suspected, looked past, and aft
   expect(a.log.lines).toContain('info net: lost 2: silent')
 })
 
-test('[45] in another network every link is asked at once: who answers stays, who does not is looked for elsewhere', async () => {
+test('[45] a network change pings every link: responsive ones stay, others are redialled', async () => {
   const { clock, a } = await scene()
   await greeted(a, { autoPong: false })
   const other = await rawPeer(a.address, {}, memberProtocol, '3')
@@ -357,7 +357,7 @@ test('[51] after a sleep every link is taken for dead', async () => {
   expect(a.network.isOnline('2')).toBe(false)
 })
 
-test('an answer to a question that was never asked is dropped', async () => {
+test('a response to an unknown request is dropped', async () => {
   const { a } = await scene()
   const peer = await greeted(a)
   peer.say({ kind: 'answer', id: 77, answer: { ok: true, value: 1 } })
@@ -366,7 +366,7 @@ test('an answer to a question that was never asked is dropped', async () => {
   expect(peer.closed).toBe(null)
 })
 
-test('a flood of questions is answered with busy, and the first ones are still being worked on', async () => {
+test('a flood of requests gets busy responses while the first ones are still handled', async () => {
   const { a } = await scene()
   let asked = 0
   a.onAsk = () => {
@@ -379,7 +379,7 @@ test('a flood of questions is answered with busy, and the first ones are still b
   expect(asked).toBe(64)
 })
 
-test('a member that floods us is not read for a while, and heard again after it', async () => {
+test('a flooding member is paused for a while and then read again', async () => {
   const { clock, a } = await scene()
   const peer = await greeted(a)
   const beat: PeerFrame = { kind: 'raft', message: encodeMessage(heartbeat('2', '1')) }
@@ -395,7 +395,7 @@ test('a member that floods us is not read for a while, and heard again after it'
   expect(peer.closed).toBe(null)
 })
 
-test('a port in use is refused by name', async () => {
+test('a port in use fails with an error that names it', async () => {
   const { a, clock } = await scene()
   await expect(device('5', { clock, port: Number(a.address.split(':')[1]) })).rejects.toThrow(
     /EADDRINUSE/,

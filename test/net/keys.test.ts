@@ -85,7 +85,7 @@ test('[N9] without a certificate an upgrade is answered with nothing', async () 
   expect(a.heard.hellos).toEqual([])
 })
 
-test('[N11] a member that says it is another one is refused, and is not told who we are', async () => {
+test('[N11] a member that claims another’s id is rejected without learning our identity', async () => {
   const { a } = await scene()
   const peer = await answerTo(a, '3', { kind: 'hello', hello: hello('2') })
   expect(byeOf(peer)).toMatchObject({ reason: 'wrong-key', from: null })
@@ -93,7 +93,7 @@ test('[N11] a member that says it is another one is refused, and is not told who
   expect(a.heard.hellos).toEqual([])
 })
 
-test('[N11] a good key with the id of nobody, or with our own, is refused', async () => {
+test('[N11] a valid key with an unknown id, or with our own, is rejected', async () => {
   const { a } = await scene()
   const nobody = await answerTo(a, '2', { kind: 'hello', hello: hello('9') })
   expect(byeOf(nobody)).toMatchObject({ reason: 'unknown-member', from: null })
@@ -102,7 +102,7 @@ test('[N11] a good key with the id of nobody, or with our own, is refused', asyn
   expect(a.heard.hellos).toEqual([])
 })
 
-test('[N11] a hello that was overheard is of no use to whoever has another key', async () => {
+test('[N11] a replayed hello is rejected under another key', async () => {
   const { a } = await scene()
   const words: PeerFrame = { kind: 'hello', hello: hello('2') }
   const honest = await rawPeer(a.address)
@@ -114,7 +114,7 @@ test('[N11] a hello that was overheard is of no use to whoever has another key',
   expect(a.heard.hellos).toHaveLength(1)
 })
 
-test('[N10] a key on a tombstone hears of its removal, and nothing else', async () => {
+test('[N10] a removed member’s key is told of its removal and nothing else', async () => {
   const { a } = await scene()
   a.table = [member('1'), member('2', { removedAt: 77, removedBy: '3' }), member('3')]
   const peer = await answerTo(a, '2', { kind: 'hello', hello: hello('2') })
@@ -122,13 +122,13 @@ test('[N10] a key on a tombstone hears of its removal, and nothing else', async 
   expect(byeOf(peer)).toEqual({ reason: 'removed', from: '1', index: 77, by: '3' })
 })
 
-test('a member whose record has no key is nobody', async () => {
+test('a member whose record has no key is rejected', async () => {
   const { a } = await scene()
   a.table = [member('1'), member('2', { pin: null })]
   expect(await upgradeStatus(a.address, {}, '2')).toBe(403)
 })
 
-test('[N10] who answers at a member’s old address with another key hears nothing from us', async () => {
+test('[N10] nothing is sent to a host with another key at a member’s old address', async () => {
   const { clock, a } = await scene()
   const stranger = await openListener('9', clock)
   const heard: string[] = []
@@ -165,7 +165,7 @@ test('a handshake that comes byte by byte is cut off like one that never comes',
   expect(await upgradeStatus(a.address, {})).toBe(101)
 })
 
-test('somebody between the two, with the right code at both, gets neither', async () => {
+test('a man in the middle pairs with neither side, even with the right code', async () => {
   const clock = new HandClock()
   const newcomer = await openListener('7', clock)
   const joins: unknown[] = []

@@ -25,7 +25,7 @@ function recordsOf(instance: string, of = service) {
 const many = <T>(length: number, make: (at: number) => T) =>
   Array.from({ length }, (_, at) => make(at))
 
-test('a device is described as before, whatever the case of its names, and a printer is not', () => {
+test('the filter passes a device’s records in any letter case and drops a printer’s', () => {
   const printer = recordsOf('printer', '_ipp._tcp.local').slice(0, 3)
   const packet = { answers: printer, additionals: recordsOf('Ab12', '_Quire._tcp.local') }
   expect(trimmed(packet, service).answers).toEqual(recordsOf('ab12'))
@@ -39,14 +39,14 @@ test('a packet gives `pointersMax` devices and `recordsMax` records at most', ()
   expect(kept(2 * pointersMax)).toHaveLength(recordsMax)
 })
 
-test('a question is asked once, and ours is among the `questionsMax` that stay', () => {
+test('questions are deduplicated and capped at `questionsMax`, keeping ours', () => {
   const ours = { type: 'PTR', name: service }
   const others = many(questionsMax, (at) => ({ type: 'PTR', name: `_s${at}._tcp.local` }))
   const { questions } = trimmed({ questions: [...others, ours, ours] }, service)
   expect(questions).toEqual([ours, ...others.slice(0, -1)])
 })
 
-test('a packet has `packetBytesMax`, and a second `bytesPerSecondMax`', () => {
+test('traffic is limited by `packetBytesMax` and `bytesPerSecondMax`', () => {
   const clock = new HandClock()
   const allows = packetBudget(clock)
   expect([allows(packetBytesMax + 1), allows(packetBytesMax)]).toEqual([false, true])

@@ -4,7 +4,7 @@ import { OpenAsks } from '../../src-main/net/open-asks.ts'
 import { requestNumbers } from '../../src-main/net/request-numbers.ts'
 import { HandClock } from './hand-clock.ts'
 
-test('an answer settles its own question and no other', async () => {
+test('a response resolves only its own request', async () => {
   const asks = new OpenAsks(new HandClock(), 1)
   const first = asks.open(1_000)
   const second = asks.open(1_000)
@@ -17,7 +17,7 @@ test('an answer settles its own question and no other', async () => {
   })
 })
 
-test('a question that nobody answers ends by time; the late answer is dropped', async () => {
+test('an unanswered request times out, and the late response is dropped', async () => {
   const clock = new HandClock()
   const asks = new OpenAsks(clock, 1)
   const { id, answer } = asks.open(1_000)
@@ -29,14 +29,14 @@ test('a question that nobody answers ends by time; the late answer is dropped', 
   expect(clock.alarms).toBe(0)
 })
 
-test('nobody waits longer than two minutes', async () => {
+test('timeouts are capped at two minutes', async () => {
   const clock = new HandClock()
   const { answer } = new OpenAsks(clock, 1).open(Number.MAX_SAFE_INTEGER)
   clock.advance(askMsMax)
   expect(await answer).toEqual({ ok: false, error: { kind: 'timed-out' } })
 })
 
-test('with 64 questions open there is no room for another', () => {
+test('at most 64 requests may be pending', () => {
   const asks = new OpenAsks(new HandClock(), 1)
   for (let at = 0; at < asksInFlightMax; at++) {
     expect(asks.isFull).toBe(false)
@@ -47,7 +47,7 @@ test('with 64 questions open there is no room for another', () => {
   expect(asks.isFull).toBe(false)
 })
 
-test('when the peer is lost every open question is told so', async () => {
+test('losing the peer fails every pending request', async () => {
   const clock = new HandClock()
   const asks = new OpenAsks(clock, 1)
   const open = [asks.open(9_000).answer, asks.open(9_000).answer]

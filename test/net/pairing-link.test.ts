@@ -76,7 +76,7 @@ test('two devices pair over the peer listener, from the code to the joining', as
   expect(window.state.kind).toBe('joined')
 })
 
-test('wrong codes over the wire: two refused, the third burns it, the right one comes too late', async () => {
+test('over the network, three wrong codes invalidate the code, and the right one then fails', async () => {
   const { listener, window, code, pair } = await newcomer()
   listener.admitPairing((link) => window.accept(link))
   const wrong = String((Number(code) + 1) % 1_000_000).padStart(6, '0')
@@ -92,7 +92,7 @@ test('a device that shows no code says so', async () => {
   expect(await pair(code)).toMatchObject({ ok: false, error: { kind: 'closed' } })
 })
 
-test('nobody at the address is said in words', async () => {
+test('an unreachable address gives an error message', async () => {
   const { listener, address, code, pair } = await newcomer()
   await listener.close()
   expect(await pair(code)).toMatchObject({
@@ -104,7 +104,7 @@ test('nobody at the address is said in words', async () => {
   })
 })
 
-test('what is no address is refused with the reason', async () => {
+test('an invalid address is rejected with a reason', async () => {
   const { code, pair } = await newcomer()
   for (const address of ['nonsense', '1.2.3:4', 'fe80::1:4711', '127.0.0.1:0']) {
     expect(await pair(code, address)).toMatchObject({ ok: false, error: { kind: 'not-allowed' } })
@@ -132,7 +132,7 @@ test('a listener can be closed and opened again on its port, with another key', 
   expect(await keyThere()).toBe(credentialFor('8').pin)
 })
 
-test('a listener on every address offers those of this machine, as they are when it is asked', () => {
+test('a wildcard listener offers the machine’s current addresses', () => {
   let hosts = ['192.168.1.7', '2001:db8::7']
   const listen = { host: null, port: 4711 }
   const clock = new HandClock()
@@ -142,7 +142,7 @@ test('a listener on every address offers those of this machine, as they are when
   expect(listener.addresses).toEqual(['10.0.0.3:4711'])
 })
 
-test('four visitors from one address stand at the window, and the next one takes the place of the oldest', async () => {
+test('a fifth pairing connection from one address replaces the oldest', async () => {
   const { listener, window, address, clock } = await newcomer()
   listener.admitPairing((link) => window.accept(link))
   const pairing = { 'Sec-WebSocket-Protocol': 'quire-pairing.1' }
@@ -157,7 +157,7 @@ test('four visitors from one address stand at the window, and the next one takes
   expect(await upgradeStatus(address, pairing)).toBe(101)
 })
 
-test('a message above 64 KiB ends the visit', async () => {
+test('a message above 64 KiB closes the pairing connection', async () => {
   const { listener, window, address } = await newcomer()
   listener.admitPairing((link) => window.accept(link))
   const visitor = await pairingSocket(address)

@@ -130,7 +130,7 @@ test('an address from discovery is enough', async () => {
   await until(() => a.network.isOnline('2') && b.network.isOnline('1'))
 })
 
-test('hints at members that are here already do not disturb them while another is missing', async () => {
+test('address hints for connected members do not disturb their links', async () => {
   const { clock, a, b } = await pair()
   await quiet()
   const absent = member('3', { addresses: ['127.0.0.1:9'] })
@@ -143,7 +143,7 @@ test('hints at members that are here already do not disturb them while another i
   expect(b.heard.presence).toEqual([{ id: '1', online: true }])
 })
 
-test('a newcomer in the table is looked for, without waiting', async () => {
+test('a member added to the table is dialled at once', async () => {
   const { clock, a, b } = await pair()
   const c = await device('3', { clock })
   c.network.start()
@@ -174,7 +174,7 @@ test('[N3] a removed member is told so with index and remover, and cut off in th
   expect(b.heard.refused.length).toBeGreaterThan(1)
 })
 
-test('[N5] whose log ends before what it acknowledged is refused, also by one that was started since', async () => {
+test('[N5] a member whose log ends before its acknowledged index is rejected, also by a restarted peer', async () => {
   const clock = new HandClock()
   const lives = new Map([['2', { boot: 1, session: '5'.repeat(32), acknowledged: 40 }]])
   const a = await device('1', { clock, lives })
@@ -215,7 +215,7 @@ test('a second process with our own identity is refused, and we stay a member', 
   expect(a.heard.disowned).toEqual([])
 })
 
-test('a device of another cluster learns nothing but that', async () => {
+test('a device of another cluster learns only that it is in another cluster', async () => {
   const clock = new HandClock()
   const a = await device('1', { clock })
   const foreign = await device('2', { clock, cluster: 'b'.repeat(32) })
@@ -229,7 +229,7 @@ test('a device of another cluster learns nothing but that', async () => {
   expect(foreign.heard.hellos).toEqual([])
 })
 
-test('questions are answered, refused, timed out, and told when the peer is lost', async () => {
+test('requests are answered, rejected, timed out, and failed when the peer is lost', async () => {
   const { clock, a, b } = await pair()
   b.onAsk = async (from, name, body) => {
     if (name === 'echo') return ok({ from, body })
@@ -253,7 +253,7 @@ test('questions are answered, refused, timed out, and told when the peer is lost
   expect(await a.network.ask('9', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
 })
 
-test('seed 805402091: the answer to a device that has restarted since answers none of its new questions', async () => {
+test('seed 805402091: a response for an earlier incarnation resolves no request of the restarted device', async () => {
   const { clock, a, b } = await pair()
   const waiting: (() => void)[] = []
   b.onAsk = (_from, name) => new Promise((resolve) => waiting.push(() => resolve(ok(name))))
@@ -270,7 +270,7 @@ test('seed 805402091: the answer to a device that has restarted since answers no
   expect(await answer).toEqual(ok('remove'))
 })
 
-test('a question has its room: 64 at a time, 1 MiB each', async () => {
+test('requests are limited to 64 at a time and 1 MiB each', async () => {
   const { a, b } = await pair()
   b.onAsk = () => new Promise(() => undefined)
   const text = (bytes: number) => 'x'.repeat(bytes - '{"name":"n","body":""}'.length - 5)
@@ -291,7 +291,7 @@ test('an answer that is too large is refused, not dropped', async () => {
   })
 })
 
-test('a handler that breaks is no answer but a bug, and is told', async () => {
+test('an exception in a handler is reported as a bug, not sent as a response', async () => {
   const { a, b } = await pair()
   b.onAsk = async () => {
     throw new Error('a bug')
@@ -300,7 +300,7 @@ test('a handler that breaks is no answer but a bug, and is told', async () => {
   await until(() => b.heard.broken.length === 1)
 })
 
-test('the leader’s table reaches everybody who is here', async () => {
+test('the leader’s table reaches every connected member', async () => {
   const { a, b } = await pair()
   const table = { term: 4, commit: 9, rows: [{ id: '1', match: 9, online: true, boot: null }] }
   a.network.broadcastStatus(table)
@@ -352,7 +352,7 @@ test('a snapshot for a member that is away fails at once, and its reader is clos
   expect(closed()).toBe(1)
 })
 
-test('heartbeats pass a snapshot that is on its way', async () => {
+test('heartbeats overtake a snapshot in transit', async () => {
   const { a, b } = await pair()
   const size = 30 * snapshotChunkBytes
   const { reader } = byteReader(pattern(size))
@@ -389,7 +389,7 @@ test('a message above the frame limit is reported and not sent', async () => {
   expect(a.network.isOnline('2')).toBe(true)
 })
 
-test('closing says goodbye, and leaves no alarm and no socket behind', async () => {
+test('closing sends a goodbye and leaves no timer or socket', async () => {
   const { clock, a, b } = await pair()
   await a.network.close()
   await until(() => !b.network.isOnline('1'))

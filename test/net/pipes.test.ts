@@ -18,7 +18,7 @@ async function pair(): Promise<{ a: Device; b: Device }> {
   return { a, b }
 }
 
-test('what is written into a pipe fills what waits at its other end, whoever of the two dialled the link', async () => {
+test('bytes written to a pipe reach its reader, whichever side dialled the link', async () => {
   const { a, b } = await pair()
   for (const [from, to] of [
     [a, b],
@@ -38,7 +38,7 @@ test('what is written into a pipe fills what waits at its other end, whoever of 
   }
 })
 
-test('bytes that nobody asked for end the pipe', async () => {
+test('unrequested bytes close the pipe', async () => {
   const { a, b } = await pair()
   const pipe = await a.network.pipeFrom('2')
   const filled = pipe?.fill(new Uint8Array(10))
@@ -47,7 +47,7 @@ test('bytes that nobody asked for end the pipe', async () => {
   expect(await pipe?.fill(new Uint8Array(1))).toBe(false)
 })
 
-test('[N15] who is removed gets not one byte more', async () => {
+test('[N15] removing a member stops its pipe at once', async () => {
   const { a, b } = await pair()
   const pipe = await b.network.pipeFrom('1')
   const filled = pipe?.fill(new Uint8Array(10))

@@ -26,7 +26,7 @@ async function members() {
   return a
 }
 
-test('a member that is there answers, and hears nothing but the knock', async () => {
+test('probing a running member succeeds and sends it nothing else', async () => {
   const a = await members()
   expect(await tried(a.address)).toBe('answers')
   await quiet()
@@ -34,19 +34,19 @@ test('a member that is there answers, and hears nothing but the knock', async ()
   expect(a.heard.refused).toEqual([])
 })
 
-test('another device at the address is told from the one that was looked for', async () => {
+test('a different device at the address is distinguished from the expected one', async () => {
   const b = await device('3', { clock: new HandClock() })
   b.table = [member('3'), member('2')]
   b.network.start()
   expect(await tried(b.address)).toBe('somebody-else')
 })
 
-test('who is not in the table is turned away', async () => {
+test('a probe from a non-member is rejected', async () => {
   const a = await members()
   expect(await tried(a.address, new HandClock(), '4')).toBe('turns-away')
 })
 
-test('a closed port, a host without an answer, and what is no address of anything', async () => {
+test('a closed port, a silent host and an invalid address each give their own result', async () => {
   const visitors: Socket[] = []
   const server = createServer((visitor) => visitors.push(visitor)).listen(0, '127.0.0.1')
   await new Promise((settle) => server.once('listening', settle))
@@ -62,7 +62,7 @@ test('a closed port, a host without an answer, and what is no address of anythin
   expect(await tried('nowhere')).toBe('no-way')
 })
 
-test('something that speaks no TLS is something else', async () => {
+test('a service without TLS is reported as another program', async () => {
   const server = createPlainServer((_request, response) => response.end('hello'))
   server.listen(0, '127.0.0.1')
   await new Promise((settle) => server.once('listening', settle))

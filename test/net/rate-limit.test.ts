@@ -12,7 +12,7 @@ test('a burst is taken at once, and one frame more has to wait', () => {
   expect(bucket.take()).toBe(1)
 })
 
-test('what was used comes back with time, and no more than a burst of it', () => {
+test('the allowance refills over time, up to one burst', () => {
   const clock = new HandClock()
   const bucket = new RateLimit(clock)
   take(bucket, framesAtOnceMax)
@@ -24,7 +24,7 @@ test('what was used comes back with time, and no more than a burst of it', () =>
   expect(bucket.take()).toBeGreaterThan(0)
 })
 
-test('who says ten times as much is heard as much later', () => {
+test('sending ten times as much is delayed in proportion', () => {
   const bucket = new RateLimit(new HandClock())
   expect(take(bucket, framesAtOnceMax + 10 * framesPerMs)).toBe(10)
 })

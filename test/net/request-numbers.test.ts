@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { numbersPerLife, requestNumbers } from '../../src-main/net/request-numbers.ts'
 
-test('a life gives out `numbersPerLife` numbers before it reaches the first of the next', () => {
+test('an incarnation issues `numbersPerLife` numbers before reaching those of the next', () => {
   const next = requestNumbers(7)
   const given = new Set(Array.from({ length: numbersPerLife }, next))
   const first = requestNumbers(8)()

@@ -15,18 +15,18 @@ function measured(...times: readonly number[]): number | null {
   return trip.ms
 }
 
-test('what was never measured is unknown, and a steady way is as long as it is', () => {
+test('the round-trip time is unknown until measured, and exact on a steady link', () => {
   expect(measured()).toBe(null)
   expect(measured(...Array(60).fill(100))).toBeCloseTo(100, 0)
 })
 
-test('a way that jumps about counts as longer than its mean', () => {
+test('jitter raises the estimate above the mean', () => {
   const ms = measured(...Array.from({ length: 60 }, (_, at) => (at % 2 === 0 ? 800 : 1_200))) ?? 0
   expect(ms).toBeGreaterThan(1_200)
   expect(ms).toBeLessThan(2_400)
 })
 
-test('it is asked now and then, and an answer to nothing is not believed', () => {
+test('pings are sent periodically, and an unsolicited reply is ignored', () => {
   const clock = new HandClock()
   const trip = new RoundTrip(clock)
   const mark = trip.due()

@@ -43,7 +43,7 @@ test('each class has its maximum, and a full one does not keep the others out', 
   expect(queue.push('urgent', byte(1))).toBe(true)
 })
 
-test('all together wait at most 16 MiB', () => {
+test('all classes together queue at most 16 MiB', () => {
   const queue = new SendQueue()
   const mib = new Uint8Array(1024 * 1024)
   for (let at = 0; at < queueBytesMax / mib.length; at++) {
@@ -71,13 +71,13 @@ test('a long frame leaves in parts, between which a heartbeat passes and no othe
   expect(queue.shift(2)).toBe(null)
 })
 
-test('a frame of exactly what may leave is no part', () => {
+test('a frame of exactly the window size is not split', () => {
   const queue = new SendQueue()
   queue.push('chunk', Uint8Array.of(1, 2))
   expect(queue.shift(2)).toEqual(Uint8Array.of(1, 2))
 })
 
-test('over another link a frame that was begun begins anew, and counts until its last part has left', () => {
+test('a partly sent frame restarts on a new link, and counts until its last part is sent', () => {
   const queue = new SendQueue()
   queue.push('append', Uint8Array.of(1, 2, 3))
   queue.push('append', new Uint8Array(queueBytesMax - 3))

@@ -34,13 +34,13 @@ function windows(pace: SendWindow, clock: HandClock, count: number, ms: number):
   return last
 }
 
-test('at first 32 KiB leave before the way has answered, and it was asked before they were all gone', () => {
+test('the initial window is 32 KiB, and a ping is sent before it is used up', () => {
   const { bytes, marks } = fill(new SendWindow(new HandClock()))
   expect(bytes).toBe(paceBytesStart)
   expect(marks.length).toBe(2)
 })
 
-test('a quick way carries up to 2 MiB ahead of its answers, a slow one 8 KiB', () => {
+test('the window grows to 2 MiB on a fast link and shrinks to 8 KiB on a slow one', () => {
   const clock = new HandClock()
   const pace = new SendWindow(clock)
   expect(windows(pace, clock, 10, 1)).toBe(paceBytesMax)
@@ -49,14 +49,14 @@ test('a quick way carries up to 2 MiB ahead of its answers, a slow one 8 KiB', (
   expect(pace.partBytes).toBe(paceBytesMin)
 })
 
-test('between the two the window stays as it is', () => {
+test('a moderate delay leaves the window unchanged', () => {
   const clock = new HandClock()
   const pace = new SendWindow(clock)
   expect(windows(pace, clock, 5, paceMs / 2)).toBe(paceBytesStart)
   expect(windows(pace, clock, 5, paceMs)).toBe(paceBytesStart)
 })
 
-test('a way that does not answer carries nothing more, and what was never asked is no answer', () => {
+test('sending stops without acknowledgements, and unsolicited ones are ignored', () => {
   const pace = new SendWindow(new HandClock())
   const { marks } = fill(pace)
   for (const mark of [0, 1, 2 ** 40, Number.NaN]) pace.arrived(mark)
@@ -67,7 +67,7 @@ test('a way that does not answer carries nothing more, and what was never asked 
   expect(pace.hasRoom).toBe(true)
 })
 
-test('a way that was not used for a second counts as new, a slow one as slow', () => {
+test('the window resets after an idle second, except on a slow link', () => {
   const clock = new HandClock()
   const quick = new SendWindow(clock)
   windows(quick, clock, 10, 1)

@@ -134,7 +134,7 @@ test('[N7] a snapshot arrives whole, in chunks of 256 KiB, and both ends are tol
   expect(clock.alarms).toBe(0)
 })
 
-test('sizes at the border of a chunk, and none at all', async () => {
+test('snapshots of chunk-boundary sizes and of zero bytes arrive', async () => {
   for (const size of [0, 1, snapshotChunkBytes - 1, snapshotChunkBytes, snapshotChunkBytes + 1]) {
     const { sender, receivers, bytes, settled } = scene(size)
     sender.offer()
@@ -144,7 +144,7 @@ test('sizes at the border of a chunk, and none at all', async () => {
   }
 })
 
-test('at first one chunk is on the way; while answers are quick, four and no more', async () => {
+test('one chunk is in flight at first, and up to four while acknowledgements are fast', async () => {
   const slow = scene(20 * snapshotChunkBytes)
   slow.onWire((bytes, frame) => (frame.kind === 'chunk' ? null : bytes))
   slow.sender.offer()
@@ -158,7 +158,7 @@ test('at first one chunk is on the way; while answers are quick, four and no mor
   expect(quick.chunks()).toHaveLength(8 + snapshotWindowMax / snapshotChunkBytes)
 })
 
-test('on a slow way chunks get small, so that a heartbeat waits for little; on a quick one they grow back', async () => {
+test('chunks shrink on a slow link and grow back on a fast one', async () => {
   const { sender, onWire, clock, sent, settled, receivers, bytes } = scene(8 * snapshotChunkBytes)
   const sizes = () => sent.flatMap((frame) => (frame.kind === 'chunk' ? [frame.bytes.length] : []))
   let lateMs = 3 * snapshotChunkMs
@@ -177,7 +177,7 @@ test('on a slow way chunks get small, so that a heartbeat waits for little; on a
   expect(isSame(receivers[0], bytes)).toBe(true)
 })
 
-test('after a broken link it goes on where it stood', async () => {
+test('a transfer resumes after a broken link', async () => {
   const { sender, onWire, cut, heal, receivers, bytes, settled, reads } = scene(
     9 * snapshotChunkBytes,
   )
@@ -275,7 +275,7 @@ test('a transfer without progress is given up by both ends', async () => {
   expect(clock.alarms).toBe(0)
 })
 
-test('a snapshot that nobody wants is refused before a byte of it is sent', async () => {
+test('an unwanted snapshot is rejected before any byte is sent', async () => {
   const { sender, unwanted, settled, chunks } = scene(6 * snapshotChunkBytes)
   unwanted()
   sender.offer()
@@ -284,7 +284,7 @@ test('a snapshot that nobody wants is refused before a byte of it is sent', asyn
   expect(chunks()).toEqual([])
 })
 
-test('a disk that fails while it is written refuses it', async () => {
+test('a disk failure while receiving rejects the snapshot', async () => {
   const { sender, prepared, settled, receivers, arrived } = scene(6 * snapshotChunkBytes)
   const failing = new ByteReceiver()
   failing.failsAt = 3
@@ -296,7 +296,7 @@ test('a disk that fails while it is written refuses it', async () => {
   expect(arrived).toEqual([])
 })
 
-test('a whole that does not match its checksum is refused', async () => {
+test('a snapshot with a wrong checksum is rejected', async () => {
   const { sender, prepared, settled, receivers, arrived } = scene(2 * snapshotChunkBytes)
   const doubting = new ByteReceiver()
   doubting.rejectsFinish = true
@@ -308,7 +308,7 @@ test('a whole that does not match its checksum is refused', async () => {
   expect(arrived).toEqual([])
 })
 
-test('when only the last word was lost, asking again brings it, not a second copy', async () => {
+test('a lost final acknowledgement is repeated without a second transfer', async () => {
   const { sender, onWire, heal, cut, settled, receivers, arrived } = scene(2 * snapshotChunkBytes)
   onWire((whole, frame) => {
     if (frame.kind === 'done') cut()

@@ -17,7 +17,7 @@ function scene() {
   }
 }
 
-test('one address has four places, and its next connection takes the place of its oldest', () => {
+test('one address has four slots, and a fifth connection replaces its oldest', () => {
   const { comes, gone } = scene()
   comes('10.0.0.9:1')
   for (let port = 1; port <= strangersPerHostMax; port++) comes(`10.0.0.1:${port}`)
@@ -26,7 +26,7 @@ test('one address has four places, and its next connection takes the place of it
   expect(gone()).toEqual(['10.0.0.1:1'])
 })
 
-test('there are 64 places in all, and then the oldest of everybody gives way', () => {
+test('there are 64 slots in all, and a further connection replaces the oldest', () => {
   const { comes, gone } = scene()
   for (let host = 0; host < strangersMax; host++) comes(`[fe80::${host}]:1`)
   expect(gone()).toEqual([])
@@ -34,7 +34,7 @@ test('there are 64 places in all, and then the oldest of everybody gives way', (
   expect(gone()).toEqual(['[fe80::0]:1'])
 })
 
-test('who has shown whom it belongs to gives way to nobody', () => {
+test('an authenticated connection is never evicted', () => {
   const { strangers, comes, gone } = scene()
   comes('10.0.0.1:1')
   strangers.delete('10.0.0.1:1')

@@ -92,7 +92,7 @@ test('a caller with a certificate is answered, and known by its key', async () =
   expect(accepted).toEqual([client.pin])
 })
 
-test('a caller without a certificate is not told one byte, whatever it asks', async () => {
+test('a caller without a certificate receives no application data', async () => {
   const { port, accepted, upgrades } = await serving()
   const asks = [
     get,
@@ -141,7 +141,7 @@ test('plain bytes get no plain bytes of ours back', async () => {
   expect(heard).not.toContain('secret')
 })
 
-test('nothing is resumed: what a caller was given to come back with is of no use', async () => {
+test('TLS sessions cannot be resumed', async () => {
   const { port, accepted } = await serving()
   const tickets: Buffer[] = []
   const first = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...ownKey })
@@ -171,7 +171,7 @@ test('a server that shows another key is known by that, and one without TLS 1.3 
   if (connected.ok) connected.value.socket.destroy()
 })
 
-test('whoever never finishes the handshake is given up, by our own clock', async () => {
+test('an unfinished handshake times out by the injected clock', async () => {
   const { createServer } = await import('node:net')
   const silent = createServer(() => undefined)
   silent.listen(0, '127.0.0.1')

@@ -24,7 +24,7 @@ async function settled({ outbox }: Desk): Promise<void> {
   await turns()
 }
 
-test('what the outbox let go of is known to be agreed, before the log itself knows it', async () => {
+test('a command dropped from the outbox is known to be committed before the log records that', async () => {
   const { desk, log, id } = await deskWithNote('one')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
@@ -41,7 +41,7 @@ test('what the outbox let go of is known to be agreed, before the log itself kno
   ])
 })
 
-test('the next edit of the note takes nothing of it away', async () => {
+test('the next edit of the note keeps the recorded commit position', async () => {
   const desk = await Desk.open('1')
   const log = new PaperLog()
   const made = { ...note('one'), title: 'Title', tags: ['tag'] }
@@ -57,7 +57,7 @@ test('the next edit of the note takes nothing of it away', async () => {
   })
 })
 
-test('what its author took back before it left does not come again', async () => {
+test('an edit undone before it was sent does not come back', async () => {
   const { desk, log, id } = await deskWithNote('one')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
@@ -90,7 +90,7 @@ test('a deletion for ever is not undone by a restart, and one of another device 
   expect([shown(again, id), again.outbox.sizes().notes]).toEqual([undefined, 0])
 })
 
-test('what a full disk does not let go of goes with the next write, and nothing is said', async () => {
+test('a drop that hits a full disk is written with the next write, without an error', async () => {
   const { desk, log, id } = await deskWithNote('one')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
@@ -105,7 +105,7 @@ test('what a full disk does not let go of goes with the next write, and nothing 
   expect([desk.blocked, desk.failures]).toEqual([[], []])
 })
 
-test('what waits under a number that a forgotten deletion has is let go of with the note', async () => {
+test('a pending command that shares its number with a forgotten purge is dropped with the note', async () => {
   const { desk, log, id } = await deskWithNote('one')
   const known = new PaperLog()
   known.entries.push(...log.entries)

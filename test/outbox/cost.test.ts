@@ -95,7 +95,7 @@ test('a created note of eight megabytes is written once: marking it sent is smal
   expect(await written(() => outbox.put({ ...whole, sentCount: 1 }))).toBeLessThan(300)
 })
 
-test('a long note is written whole after so many updates, and a short one each time', async () => {
+test('a long note is rewritten whole after a fixed number of updates, and a short one every time', async () => {
   const { outbox, written } = await counted()
   const sizes = async (length: number) => {
     const baseText = 'x'.repeat(length)
@@ -109,7 +109,7 @@ test('a long note is written whole after so many updates, and a short one each t
   expect((await sizes(wholeUnitsMax / 2)).length).toBe(updatesMax + 2)
 })
 
-test('garbage is bounded, and what gets rid of it costs less than what made it', async () => {
+test('garbage is bounded, and compaction writes less than the writes that made it', async () => {
   const disk = new WatchedDisk()
   const garbageBytesMax = 10_000
   const { outbox } = await opened(disk, garbageBytesMax)
@@ -141,7 +141,7 @@ test('when all is dropped the log shrinks', async () => {
   expect(outbox.sizes().fileBytes).toBeLessThan(20_000)
 })
 
-test('a batch takes about so much and leaves the rest to the next', async () => {
+test('a batch is limited in size and leaves the rest to the next', async () => {
   const { outbox, disk } = await counted()
   await outbox.put(pendingNote(noteId(99)))
   const before = disk.calls.length
@@ -155,7 +155,7 @@ test('a batch takes about so much and leaves the rest to the next', async () => 
   expect((await opened(disk)).pending).toHaveLength(4)
 })
 
-test('a new file is written frame by frame, each of about so much', async () => {
+test('a new file is written in frames of limited size', async () => {
   const { outbox, disk } = await counted()
   const text = 'x'.repeat(frameBytesTarget / 2 + 1)
   for (const n of [1, 2, 3]) await outbox.put(pendingNote(noteId(n), { baseText: `${n}${text}` }))
@@ -168,7 +168,7 @@ test('a new file is written frame by frame, each of about so much', async () => 
   expect((await opened(disk)).pending).toHaveLength(4)
 })
 
-test('of so many notes the text stays known when nothing of them is pending any more', async () => {
+test('base texts stay cached for a limited number of notes with nothing pending', async () => {
   const { outbox, written } = await counted()
   await outbox.put(pendingNote(noteId(999)))
   const text = 'x'.repeat(2_000)

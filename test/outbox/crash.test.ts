@@ -98,7 +98,7 @@ async function verbsOf(seed: number): Promise<number> {
 }
 
 for (const seed of [1, 2, 3]) {
-  test(`power is cut at every verb of a day's work: nothing acknowledged is lost, nothing half replaced (seed ${seed})`, async () => {
+  test(`a power cut at any disk call loses nothing acknowledged and replaces nothing by half (seed ${seed})`, async () => {
     const verbs = await verbsOf(seed)
     expect(verbs).toBeGreaterThan(30)
     for (let diesAt = 1; diesAt <= verbs; diesAt++) {
@@ -150,7 +150,7 @@ function unlessDead(cause: unknown): void {
   if (!String(cause).includes('the power is cut')) throw cause
 }
 
-test('a disk that is full at any verb loses nothing, and the outbox goes on when there is space', async () => {
+test('a full disk at any call loses nothing, and the outbox resumes when there is space', async () => {
   const kept = pendingNote(noteId(9), { baseText: 'kept '.repeat(900) })
   for (let free = 0; free < 30_000; free += 997) {
     const disk = new WatchedDisk()
@@ -208,7 +208,7 @@ test('a failing truncate or rename of a full disk leaves an outbox that can go o
   }
 })
 
-test('a switch in the middle of a run whose rename fails, having happened, is not added to the old file', async () => {
+test('after a file switch whose rename took effect but reported failure, nothing is appended to the old file', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk, 100)
   await outbox.put(pendingNote(noteId(1), { baseText: 'one' }))
@@ -242,7 +242,7 @@ test('a failed fsync of a new file is final although the old one could still be 
   await expect(outbox.put(pendingNote(noteId(3)))).rejects.toMatchObject({ failure: 'broken' })
 })
 
-test('a switch that a full disk refuses is put off, not tried with every put', async () => {
+test('a file switch that hits a full disk is postponed, not retried on every put', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk, 1_000)
   await outbox.put(pendingNote(noteId(1), { baseText: 'x'.repeat(5_000) }))
@@ -253,7 +253,7 @@ test('a switch that a full disk refuses is put off, not tried with every put', a
   expect(tries.length).toBeLessThan(100)
 })
 
-test('what is put again goes behind what was put in between, also where a batch ends', async () => {
+test('a note put again is ordered after those put in between, also across batches', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(noteId(9)))
@@ -265,7 +265,7 @@ test('what is put again goes behind what was put in between, also where a batch 
   expect(pending.map((each) => each.noteId)).toEqual([noteId(9), noteId(2)])
 })
 
-test('a rename that failed and happened all the same confuses nobody', async () => {
+test('a rename that reports failure but took effect leaves the outbox consistent', async () => {
   const disk = new WatchedDisk()
   const first = await opened(disk)
   await first.outbox.put(pendingNote(noteId(1), { baseText: 'one' }))

@@ -82,14 +82,14 @@ function frames(): { at: number; end: number }[] {
   return found
 }
 
-test('the sound log reads back without a word', async () => {
+test('an intact log is read without warnings', async () => {
   const { pending, notices } = await read(sound, 'sound')
   expect(notices).toEqual([])
   expect(sortedById(pending)).toEqual(sortedById(last()))
   expect(frames().length).toBe(14)
 })
 
-test('no flipped bit is silent, and none makes a state that never was', async () => {
+test('every flipped bit is reported, and none yields a state that never existed', async () => {
   const ends = frames()
   for (let at = 0; at < sound.length; at += at < 200 || at > sound.length - 200 ? 1 : 29) {
     for (const mask of [1 << (at % 8), 0xff]) {
@@ -105,7 +105,7 @@ test('no flipped bit is silent, and none makes a state that never was', async ()
   }
 })
 
-test('a log cut anywhere but between two frames says so; what came before the cut is there', async () => {
+test('a log truncated inside a frame is reported, and earlier frames are read', async () => {
   const ends = new Set([headerBytes, ...frames().map(({ end }) => end)])
   for (let size = 0; size < sound.length; size += 11) {
     const { notices } = await read(sound.slice(0, size), `cut at ${size}`)
@@ -191,7 +191,7 @@ async function smallDamagedLog(): Promise<Uint8Array> {
   return bytes
 }
 
-test('whatever the power does, a damaged log is never gone', async () => {
+test('a damaged log is preserved through any power cut', async () => {
   const bytes = await smallDamagedLog()
   const work = async (disk: WatchedDisk) => {
     const { outbox } = await opened(disk, 100)

@@ -98,7 +98,7 @@ test('lone surrogates, NUL and every line end come back', async () => {
   expect(pending[0]?.commands).toEqual([typed(a, 1, 1, [[0, '\ud83d', ''], 9])])
 })
 
-test('a log of a later version is refused and left as it is', async () => {
+test('a log of a newer version is rejected and left unchanged', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(a))
@@ -113,7 +113,7 @@ test('a log of a later version is refused and left as it is', async () => {
   expect(disk.get(name as string)).toEqual(bytes)
 })
 
-test('a disk that cannot be read refuses the opening by name', async () => {
+test('an unreadable disk fails the open with an error that names the cause', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(a))
@@ -125,25 +125,22 @@ test('a disk that cannot be read refuses the opening by name', async () => {
   })
 })
 
-test.each(['sync', 'syncDir'])(
-  'a failed %s is final, whatever the disk called it',
-  async (verb) => {
-    const disk = new WatchedDisk()
-    const { outbox } = await opened(disk)
-    await outbox.put(pendingNote(a))
-    const again = await reopened(outbox, disk)
-    disk.fails = (called) => (called === verb ? 'full' : null)
-    const put = again.outbox.put(pendingNote(b))
-    const together = again.outbox.put(pendingNote(c))
-    for (const each of await failures([put, together]))
-      expect(each).toMatchObject({ failure: 'broken' })
-    disk.fails = () => null
-    const calls = disk.calls.length
-    await expect(again.outbox.put(pendingNote(c))).rejects.toBeInstanceOf(DiskFailed)
-    expect(disk.calls.length).toBe(calls)
-    expect((await opened(disk.afterPowerCut(() => false))).pending).toEqual([pendingNote(a)])
-  },
-)
+test.each(['sync', 'syncDir'])('a failed %s is final for any error code', async (verb) => {
+  const disk = new WatchedDisk()
+  const { outbox } = await opened(disk)
+  await outbox.put(pendingNote(a))
+  const again = await reopened(outbox, disk)
+  disk.fails = (called) => (called === verb ? 'full' : null)
+  const put = again.outbox.put(pendingNote(b))
+  const together = again.outbox.put(pendingNote(c))
+  for (const each of await failures([put, together]))
+    expect(each).toMatchObject({ failure: 'broken' })
+  disk.fails = () => null
+  const calls = disk.calls.length
+  await expect(again.outbox.put(pendingNote(c))).rejects.toBeInstanceOf(DiskFailed)
+  expect(disk.calls.length).toBe(calls)
+  expect((await opened(disk.afterPowerCut(() => false))).pending).toEqual([pendingNote(a)])
+})
 
 test('an EIO while writing is final', async () => {
   const disk = new WatchedDisk()

@@ -43,7 +43,7 @@ function stored(
   return JSON.parse(JSON.stringify(update)) as OutboxChange
 }
 
-test('whatever is put one after the other, reading the updates back gives each', () => {
+test('any sequence of puts is reproduced by reading the updates back', () => {
   fc.assert(
     fc.property(pendings, (states) => {
       let [before, read] = [noneOf(id), noneOf(id)]
@@ -57,7 +57,7 @@ test('whatever is put one after the other, reading the updates back gives each',
   )
 })
 
-test('what stays is not written again, and of a text only the agreed change', () => {
+test('unchanged fields are not rewritten, and of a text only the committed change is written', () => {
   const [first, second, third] = commands as [NoteCommand, NoteCommand, NoteCommand]
   const before = pendingNote(id, { baseText: long, commands: [first, second] })
   const after = { ...before, baseText: `!${long}?`, commands: [second, third], sentCount: 1 }

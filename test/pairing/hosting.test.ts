@@ -27,7 +27,7 @@ async function asked(a: Device, n: Device, bring = false) {
 
 const isAsked = (a: Device) => async () => (await a.pairing.state()).state === 'asking'
 
-test('a newcomer that cannot be reached types the code of a member, and is let in by a person there', async () => {
+test('an unreachable joiner types a member’s code and is admitted by the user there', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   const { id } = applied(await n.notes.create({ body: 'of N' }, wait))
@@ -48,7 +48,7 @@ test('a newcomer that cannot be reached types the code of a member, and is let i
   })
 })
 
-test('who is turned away stays as it was, and the code is spent', async () => {
+test('a rejected joiner stays unchanged, and the code is used up', async () => {
   const [a] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   const before = n.id
@@ -80,7 +80,7 @@ async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
   await house.settled([a, n, ...others])
 }
 
-test('a device that is alone lets one in too, and listens only while it shows the code', async () => {
+test('a lone device can admit a joiner, and listens only while it shows the code', async () => {
   const [a, n] = [await house.start('A'), await house.start('N')]
   await hosted(a)
   expect(a.pairing.port).not.toBe(null)
@@ -89,7 +89,7 @@ test('a device that is alone lets one in too, and listens only while it shows th
   await letIn(a, n)
 })
 
-test('nor does it listen for ever after a stranger has used its code up', async () => {
+test('a lone device stops listening after a stranger has used up its code', async () => {
   const timers: (() => void)[] = []
   const after: Clock['after'] = (ms, call) => {
     if (ms === windowMs) timers.push(call)
@@ -136,7 +136,7 @@ async function pairWithBackup() {
   return { a, b: await house.start('B', dir), dir, backup }
 }
 
-test('so does one that was restored from a backup, after the other has recovered', async () => {
+test('a device restored from a backup rejoins by a member’s code after the other has recovered', async () => {
   const { a, b: original, dir, backup } = await pairWithBackup()
   const { id } = applied(await a.notes.create({ body: 'after the backup' }, wait))
   await house.settled([a, original])
@@ -151,7 +151,7 @@ test('so does one that was restored from a backup, after the other has recovered
   expect(await textOf(b, id)).toBe('after the backup')
 })
 
-test('so does one that a Recover left behind, and its notes are asked about', async () => {
+test('a device left behind by Recover rejoins by a member’s code and is asked about its notes', async () => {
   const dir = await house.newDir()
   const a = await house.start('A')
   let b = await house.start('B', dir)
@@ -168,7 +168,7 @@ test('so does one that a Recover left behind, and its notes are asked about', as
   await until('its note came along', async () => (await textOf(a, id)) === 'of B')
 })
 
-test('a copy that types the code of a member comes in as a new device, and its original stays', async () => {
+test('a clone that types a member’s code joins as a new device, and its original stays', async () => {
   const { a, b, backup } = await pairWithBackup()
   applied(await a.notes.create({ body: 'after the copy' }, wait))
   await house.settled([a, b])
@@ -179,7 +179,7 @@ test('a copy that types the code of a member comes in as a new device, and its o
   await until('it is on the copy', async () => (await textOf(copy, id)) === 'of the original')
 })
 
-test('a code of its own is void once a device has typed that of a member', async () => {
+test('typing a member’s code invalidates the device’s own code', async () => {
   const [a, n] = [await house.start('A'), await house.start('N')]
   const { code, address } = value(await n.pairing.open())
   const wrong = { ref: null, address, code: code === '000000' ? '000001' : '000000', bring: false }

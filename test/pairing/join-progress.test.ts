@@ -34,7 +34,7 @@ function scene() {
   }
 }
 
-test('a slow line may take as long as it needs, and every step is told once', async () => {
+test('a slow join never times out while it progresses, and each step is reported once', async () => {
   const { clock, told, comes, ended, join } = scene()
   for (let done = 1; done <= 5; done++) {
     comes(done)
@@ -47,7 +47,7 @@ test('a slow line may take as long as it needs, and every step is told once', as
   expect(clock.alarms).toBe(0)
 })
 
-test('it is given up when nothing has come in for a minute, at the beginning or in the middle', async () => {
+test('a join is abandoned after a minute without progress, at the start or midway', async () => {
   for (const before of [0, 3]) {
     const { clock, comes, ended } = scene()
     if (before > 0) comes(before)
@@ -60,7 +60,7 @@ test('it is given up when nothing has come in for a minute, at the beginning or 
   }
 })
 
-test('the figures are in words that a person reads', () => {
+test('join progress is formatted as readable text', () => {
   const words = (unit: JoiningProgress['unit'], done: number, all: number) =>
     joiningWords({ unit, done, total: all })
   expect(words('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')

@@ -100,7 +100,7 @@ test('one of a group whose key is lost keeps what it had not sent, and is let in
   expect(await back.notes.all()).toHaveLength(2)
 })
 
-test('a key is lost where the snapshot says "alone" and the log ends with what was never agreed', async () => {
+test('a lost key is handled when the snapshot has one member and the log ends with uncommitted entries', async () => {
   const dir = await house.newDir()
   await house.stop(await house.start('A', dir, { vault: ring() }))
   const a = await house.start('A', dir, { vault: ring(), isKeyLost: true })

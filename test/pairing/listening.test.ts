@@ -44,7 +44,7 @@ async function keyAt(port: number): Promise<string | null> {
   return met.value.proof.pin
 }
 
-test('the port opens when it is wanted, shows that key, and closes a little after it is not', async () => {
+test('the port opens on demand with the given key, and closes shortly after it is released', async () => {
   const at = scene()
   await at.listening.look()
   expect(at.listening.isOpen).toBe(false)
@@ -61,7 +61,7 @@ test('the port opens when it is wanted, shows that key, and closes a little afte
   expect(at.moves).toBe(2)
 })
 
-test('with a code a new key is shown at the same port, at once', async () => {
+test('showing a code switches the listener to a new key on the same port at once', async () => {
   const at = scene()
   at.wanted = old
   expect(await at.listening.hurry()).toBe(true)

@@ -57,7 +57,7 @@ class FillingDisk extends NodeDisk {
   }
 }
 
-test('a device that was taken back while it brought its notes has them, in whichever group it ends', async () => {
+test('a device whose join is revoked during migration keeps its notes, in whichever group it ends', async () => {
   const [a] = (await house.group('A', 'C')) as [Device]
   const dir = await house.newDir()
   const b = await house.start('B', dir, { disk: Object.assign(new FillingDisk(dir), { nth: 2 }) })
@@ -166,7 +166,7 @@ test.each([1, recentChangesMax + 1])(
   },
 )
 
-test('a backup from before the pairing brings no older version of a text, but what is new', async () => {
+test('a backup from before the pairing contributes its new edits and no older text', async () => {
   const [a, dir] = [await house.start('A'), await house.newDir()]
   let b = await house.start('B', dir)
   const { id } = applied(await b.notes.create({ body: 'draft' }, wait))
@@ -187,7 +187,7 @@ test('a backup from before the pairing brings no older version of a text, but wh
 })
 
 test.each(['goes on', 'is recovered'])(
-  'what a backup of the only device wrote comes along, long after, to a group that %s',
+  'edits made in a backup of a lone device are carried, much later, into a group that %s',
   async (fate) => {
     const dir = await house.newDir()
     let b = await house.start('B', dir)
@@ -242,7 +242,7 @@ test('a note whose creation was unsent in a backup does not come back to a recov
   expect(await textOf(b, id)).toBe('bread\n')
 })
 
-test('who returns to a recovered group brings its titles and tags, and no file that is deleted there', async () => {
+test('a device that returns to a recovered group brings its titles and tags, and no file deleted there', async () => {
   const { a, b, dirOfA, dirOfB } = await two()
   for (const name of ['bin.txt', 'gone.txt']) value(await a.files.put(name, [toUtf8(name)], wait))
   value(await a.files.mark('bin.txt', 'trashed'))
@@ -327,7 +327,7 @@ test('a note that merging gave more than `tagsMax` tags keeps no device from joi
   await until('Z has it', async () => (await textOf(host, id)) === 'one')
 })
 
-test('a title and a file that were given alone come along, though the group has deleted that file meanwhile', async () => {
+test('a title and a file added offline are carried over, though the group deleted that file meanwhile', async () => {
   const { a, b, dirOfB } = await two()
   value(await a.files.put('scan.txt', [toUtf8('scan')], wait))
   const { id } = applied(await a.notes.create({ body: 'one' }, wait))

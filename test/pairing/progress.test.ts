@@ -23,7 +23,7 @@ class SlowDisk extends NodeDisk {
   }
 }
 
-test('a device that is being added says how much of the notes is here, and then that it is in', async () => {
+test('a joining device reports its download progress, and then that it has joined', async () => {
   const dir = await house.newDir()
   await fillDirectory(dir, filling)
   const full = await house.start('Full', dir)

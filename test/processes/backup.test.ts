@@ -161,7 +161,7 @@ test('single notes come back as a new version, or under a new id with their file
   expect((await laptop.bytes('/v1/files/pond.png')).equals(picture)).toBe(true)
 })
 
-test('a device killed during a backup leaves none that is believed', async () => {
+test('a backup interrupted by a kill is never taken for complete', async () => {
   await putFile('film.bin', randomBytes(30_000_000))
   const before = (await send(laptop, 'GET', '/v1/backups')).backups
   const partials = () =>

@@ -38,7 +38,7 @@ test('a text from a terminal is a note at once where a device runs, and else at 
   await expect.poll(inbox, { timeout: 60_000 }).toEqual([])
 })
 
-test('a key that the desktop app sealed is refused with the way on, and that way keeps all notes', async () => {
+test('a key sealed by the desktop app gives an error with advice, and following it keeps all notes', async () => {
   const { dataDir } = device
   const ring = { name: 'ring', seal: async () => new Uint8Array(8), open: async () => null }
   const listen = { host: '127.0.0.1', port: 0 }

@@ -73,7 +73,7 @@ test('a large file arrives on all, though the leader is killed on the way, and o
   }
 })
 
-test('bytes are given in ranges, with a tag, and never as a page', async () => {
+test('files are served with ranges and an ETag, and never as a page', async () => {
   const [device] = group.devices as [HeadlessDevice]
   const page = '<!doctype html><script>alert(1)</script>'
   expect((await ask(device, 'PUT', '/v1/files/p.html', { body: page })).status).toBe(201)
@@ -95,7 +95,7 @@ test('bytes are given in ranges, with a tag, and never as a page', async () => {
   expect(await part('bytes=9-2')).toEqual([200, null, page])
 })
 
-test('another content gets the next name; a file goes to the trash, comes back, and goes for ever', async () => {
+test('different content gets the next free name, and a file is trashed, restored and purged', async () => {
   const [device] = group.devices as [HeadlessDevice]
   const other = await ask(device, 'PUT', '/v1/files/p.html', { body: 'other' })
   expect(await other.json()).toMatchObject({ path: 'p-2.html', size: 5 })
@@ -138,7 +138,7 @@ test('another content gets the next name; a file goes to the trash, comes back, 
   }
 })
 
-test('a page reads files by a key of its own, for as long as it is open', async () => {
+test('a page reads files with its own key, which is valid while it is open', async () => {
   const [device] = group.devices as [HeadlessDevice]
   const drawing = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
   expect((await ask(device, 'PUT', '/v1/files/drawing.svg', { body: drawing })).status).toBe(201)

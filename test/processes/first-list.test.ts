@@ -17,7 +17,7 @@ async function used(name: string): Promise<HeadlessDevice> {
   return device
 }
 
-test('told to end as soon as it is ready, a device ends in order', async () => {
+test('a device asked to stop right after it is ready shuts down cleanly', async () => {
   const device = await used('hurried')
   await device.start()
   expect(await device.end('SIGTERM')).toBe(0)
@@ -27,7 +27,7 @@ test('told to end as soon as it is ready, a device ends in order', async () => {
   expect(await device.end('SIGTERM')).toBe(0)
 })
 
-test('a device whose log is damaged says so and ends, though its list was there', async () => {
+test('a device with a damaged log reports it and exits, though its cached list was readable', async () => {
   const device = await used('damaged')
   for (const name of readdirSync(join(device.dataDir, 'wal'))) {
     truncateSync(join(device.dataDir, 'wal', name), 0)

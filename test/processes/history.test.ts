@@ -120,7 +120,7 @@ async function mergeApart(
   return { note, away }
 }
 
-test('the same line edited on both sides of a partition: both edits everywhere, a receipt on every device', async () => {
+test('editing one line on both sides of a partition keeps both edits and records a conflict on every device', async () => {
   const { note, away } = await mergeApart('milk\n')
   for (const device of group.devices) {
     const [receipt, ...others] = await receiptsOf(device, note.id)
@@ -134,7 +134,7 @@ test('the same line edited on both sides of a partition: both edits everywhere, 
   }
 })
 
-test('so it is where the device that was stopped led, or was stopped for a moment only', async () => {
+test('the conflict is also recorded when the stopped device was the leader, or stopped only briefly', async () => {
   for (const [who, ms] of [
     ['leader', goneMs],
     ['follower', 100],
@@ -147,7 +147,7 @@ test('so it is where the device that was stopped led, or was stopped for a momen
   }
 })
 
-test('a choice is made on one device and over on all; whoever comes later is told so', async () => {
+test('a conflict resolved on one device is resolved on all, and a later choice is rejected', async () => {
   const { note } = await mergeApart('milk\n')
   const [first, second, third] = group.devices as [HeadlessDevice, HeadlessDevice, HeadlessDevice]
   const path = `/v1/notes/${note.id}/receipts/3`
@@ -164,7 +164,7 @@ test('a choice is made on one device and over on all; whoever comes later is tol
   expect((await read(third, note.id)).body).toBe('oat milk\n')
 })
 
-test('typing side by side makes no receipt', async () => {
+test('live concurrent typing records no conflict', async () => {
   const [first, second] = group.devices as [HeadlessDevice, HeadlessDevice]
   const note = await create(first, 'side by side')
   const path = `/v1/notes/${note.id}`
@@ -246,7 +246,7 @@ test('every version says who made it and when, and comes back as a new one', asy
   expect(await first.call('GET', `${path}/history/x`)).toMatchObject({ status: 400 })
 })
 
-test('older versions are forgotten by command alone, on every device, and a kill brings none back', async () => {
+test('older versions are deleted only on request, on every device, and stay deleted after a kill', async () => {
   const [first, second] = group.devices as [HeadlessDevice, HeadlessDevice]
   const note = await create(first, '1')
   const path = `/v1/notes/${note.id}`
@@ -293,7 +293,7 @@ test('older versions are forgotten by command alone, on every device, and a kill
   expect(body.versions.map(({ rev }) => rev)).toEqual([6, 5, 4])
 })
 
-test('what a merge needs that nobody has reviewed stays, and goes when somebody has', async () => {
+test('versions needed by an unreviewed conflict are kept until it is reviewed', async () => {
   const { note } = await mergeApart('milk\n')
   const [first] = group.devices as readonly [HeadlessDevice]
   const path = `/v1/notes/${note.id}`

@@ -34,7 +34,7 @@ function wrong(code: string, at: number): string {
   return String((Number(code) + 1 + at) % 1_000_000).padStart(6, '0')
 }
 
-test('a wrong code is 403, the third one burns it, and then the right one is 410; a new code is taken', async () => {
+test('a wrong code is 403, the right one is 410 after three wrong tries, and a new code works', async () => {
   const { body } = await newcomer.call<Opened>('POST', '/v1/pairing')
   const add = async (code: string) => {
     const { status } = await member.call('POST', '/v1/devices', { address: body.address, code })
@@ -55,7 +55,7 @@ test('a wrong code is 403, the third one burns it, and then the right one is 410
   expect(ids[0]).toHaveLength(2)
 })
 
-test('whoever comes without a key of a member gets no byte of the application', async () => {
+test('a connection without a member’s key gets no application data', async () => {
   const { peer } = member.apiFile()
   const run = promisify(execFile)
   const args = ['s_client', '-connect', peer, '-tls1_3', '-quiet', '-ign_eof']
@@ -83,7 +83,7 @@ test('a thousand half-open connections stop neither the API nor replication', as
 })
 
 testOnLinux(
-  'silent connections to both members, renewed for ever, do not keep them from meeting again',
+  'a constant stream of idle connections does not keep two members from reconnecting',
   async () => {
     const held = new Set<Socket>()
     let [isOver, opened] = [false, 0]

@@ -121,7 +121,7 @@ test('an upgrade that is refused gets an answer, and its connection is closed wh
   await answers()
 })
 
-test('whoever holds all connections keeps neither the owner out nor the streams that the owner has open', async () => {
+test('exhausting all connections neither locks the owner out nor closes the owner’s streams', async () => {
   const api = portOf(device.ready.api)
   const { token } = device.apiFile()
   const headers = { authorization: `Bearer ${token}` }
@@ -182,7 +182,7 @@ test('a client that goes in the middle of a body, ours or its own, ends nothing 
   await answers()
 })
 
-test('nothing that comes over a window’s socket ends the process, from whoever has the token too', async () => {
+test('no message on the window’s socket crashes the process, even with a valid token', async () => {
   const api = portOf(device.ready.api)
   const protocols = `quire.window.v1, quire.token.${device.apiFile().token}`
   const key = 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA=='
@@ -257,7 +257,7 @@ test('no upgrade on the port for other devices ends the process', async () => {
 
 const { keyPem: key, certificatePem: cert } = credentialFor('9')
 
-test('who tries a code and breaks off in the same moment does not end the process', async () => {
+test('disconnecting in the middle of a pairing attempt does not crash the process', async () => {
   const { body } = await device.call<{ address: string }>('POST', '/v1/pairing')
   const { socket } = await rawPeer(body.address, {}, pairingProtocol, '9')
   const stream = (socket as unknown as { _socket: Socket })._socket
@@ -269,7 +269,7 @@ test('who tries a code and breaks off in the same moment does not end the proces
   await answers()
 })
 
-test('who is dialled, and sends a broken frame with its upgrade, does not end the process', async () => {
+test('a dialled peer that sends a broken frame with its upgrade does not crash the process', async () => {
   const server = createServer({ key, cert })
   const upgrader = new WebSocketServer({ noServer: true })
   server.on('upgrade', (request, stream, head) => {
@@ -286,7 +286,7 @@ test('who is dialled, and sends a broken frame with its upgrade, does not end th
   await answers()
 })
 
-testOnLinux('assets that are asked for and never read cost no memory each', async () => {
+testOnLinux('unread asset responses do not each hold memory', async () => {
   const api = portOf(device.ready.api)
   const [script] =
     /assets\/index-[^"]+\.js/.exec(await (await fetch(device.ready.api)).text()) ?? []
@@ -301,7 +301,7 @@ testOnLinux('assets that are asked for and never read cost no memory each', asyn
   expect(peakKib() - before).toBeLessThan(100 * 1024)
 })
 
-test('a stranger who asks on and on without reading loses the connection', async () => {
+test('an unauthenticated client that pipelines requests without reading is disconnected', async () => {
   const to = portOf(device.apiFile().api)
   const socket = await plain(to)
   let answered = 0

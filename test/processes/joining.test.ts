@@ -139,7 +139,7 @@ test('two devices that type each other’s code end in one group, or are both re
   await haveAll([one, other], ['of the NAS', 'of the laptop'])
 })
 
-test('silent connections keep no newcomer out, and after guesses the next code bears any number of them', async () => {
+test('idle connections do not block a joiner, and after guessing the next code tolerates any number of tries', async () => {
   const [member, newcomer] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
   const opened = await newcomer.call<{ code: string; address: string }>('POST', '/v1/pairing')
   const { address } = opened.body

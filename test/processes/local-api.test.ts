@@ -74,7 +74,7 @@ async function newNote(body: string): Promise<Written> {
   return written
 }
 
-test('some notes go out alone, out of the trash too; one that is not there is named', async () => {
+test('selected notes are exported, also from the trash, and a missing one is named', async () => {
   const [wanted, trashed] = [await newNote('Only this'), await newNote('And this')]
   const other = await newNote('Not this')
   await device.call('DELETE', `/v1/notes/${trashed.id}`)
@@ -135,7 +135,7 @@ test('a note is made, read, replaced, patched, tagged, trashed, restored and pur
   expect(await device.call('GET', path)).toMatchObject({ status: 404 })
 })
 
-test('a write that changes nothing answers the rev there is', async () => {
+test('a write that changes nothing returns the current rev', async () => {
   const { id } = await newNote('same')
   const before = await device.call<StatusBody>('GET', '/v1/status')
   expect(await device.call('PUT', `/v1/notes/${id}`, { body: 'same' })).toMatchObject({
@@ -158,7 +158,7 @@ test('a put sets fields beside the text, or neither', async () => {
   expect((await device.call('GET', path)).body).toMatchObject(put)
 })
 
-test('an icon is set and taken off; a word is none, and the answer says so', async () => {
+test('an icon is set and removed, and a word is rejected as an icon', async () => {
   const path = `/v1/notes/${(await newNote('one')).id}`
   expect(await device.call('PATCH', path, { icon: '🌱' })).toMatchObject({ status: 200 })
   expect(await device.call('PATCH', path, { icon: 'plant' })).toMatchObject({
@@ -368,7 +368,7 @@ test('another content type is 415', async () => {
   }
 })
 
-test('what is unknown is 404, and a method that a call does not take is 405 and names those it takes', async () => {
+test('an unknown path is 404, and an unsupported method is 405 with the allowed methods', async () => {
   for (const [method, path, body] of [
     ['GET', `/v1/notes/${unknownNote}`],
     ['GET', '/v1/notes/not-an-id'],
@@ -430,7 +430,7 @@ test('query parameters out of their range are 400', async () => {
   }
 })
 
-test('something that is no zip is refused whole', async () => {
+test('a body that is not a zip is rejected', async () => {
   const before = await device.call('GET', '/v1/notes')
   const answer = await raw({
     method: 'POST',
@@ -442,7 +442,7 @@ test('something that is no zip is refused whole', async () => {
   expect(await device.call('GET', '/v1/notes')).toEqual(before)
 })
 
-test('the page is public, strict about where things come from, and a fresh nonce each time', async () => {
+test('the page is public, with a strict content security policy and a fresh nonce each time', async () => {
   const pages = await Promise.all([1, 2].map(() => fetch(`${device.ready.api}/`)))
   const policies = pages.map((page) => page.headers.get('content-security-policy') ?? '')
   for (const policy of policies) {

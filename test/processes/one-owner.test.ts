@@ -65,7 +65,7 @@ testInContainers(
 )
 
 testInContainers(
-  'without locks a second start waits for a sign of the owner, and is refused',
+  'without file locks a second start waits for the owner’s heartbeat and is rejected',
   async () => {
     const first = await at('share', lockless).start()
     await expect(at('share', locklessContainer).start()).rejects.toThrow(/in use/)

@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => group?.close())
 
-test('a device that is ended with edits of its own says so, keeps them, and shares them when it is back', async () => {
+test('a device that quits with unsynced edits reports them, keeps them, and syncs them after a restart', async () => {
   const [laptop, desktop] = [group.device(0), group.device(1)]
   const { body: note } = await laptop.call<{ id: string }>('POST', '/v1/notes', { body: 'one' })
   await until('the other has it', async () => {
@@ -55,7 +55,7 @@ test('while the leader is stopped nobody is added: 409, and the same code is goo
   }
 })
 
-test('a device listens for its pages where it did before, however it ended, and elsewhere when that is taken', async () => {
+test('a device reuses its HTTP port after any exit, and picks another when it is taken', async () => {
   const box = await new HeadlessDevice('Box', join(group.device(0).dataDir, '../Box')).start()
   const { api } = box.ready
   const taken = createServer()

@@ -17,7 +17,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('a second start on the same data directory is refused by name, and the first goes on', async () => {
+test('a second start on the same data directory fails with a clear error, and the first keeps running', async () => {
   const second = new HeadlessDevice('Second', device.dataDir)
   await expect(second.start()).rejects.toThrow(/in use/i)
   expect(second.errors).toContain(device.dataDir)
@@ -42,7 +42,7 @@ test('with --quiet-token the printed address has none, and api.json has it', asy
   await quiet.end('SIGKILL')
 })
 
-test('api.json is the owner’s alone, and names what runs', () => {
+test('api.json is readable only by its owner and describes the running process', () => {
   const file = join(device.dataDir, 'api.json')
   expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(statSync(device.dataDir).mode & 0o777).toBe(0o700)

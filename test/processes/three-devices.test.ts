@@ -150,7 +150,7 @@ test('hundreds of real documents go in on one device and are the same on all thr
   await sameOn([0, 1, 2])
 })
 
-test('what goes out is byte for byte what came in, from every device', async () => {
+test('the export from every device equals the import byte for byte', async () => {
   for (const at of [0, 1, 2]) {
     const out = await unzipped(await group.device(at).bytes('/v1/export'))
     expect(out.get('own/bom.md')?.equals(bom)).toBe(true)
@@ -174,7 +174,7 @@ test('the same zip again changes nothing', async () => {
   expect(await hashOf(0)).toBe(before)
 })
 
-test('killing the leader is healed; it comes back and has everything', async () => {
+test('the group recovers from killing the leader, which catches up after a restart', async () => {
   const leader = await leaderOf(group.devices)
   const at = group.devices.indexOf(leader)
   const others = [0, 1, 2].filter((other) => other !== at)
@@ -205,7 +205,7 @@ test('every note that was in the zip is still byte for byte the same at the end'
   expect(broken.map(([path]) => path)).toEqual([])
 })
 
-test('a device that is asked to end ends cleanly, and takes its api.json away', async () => {
+test('a device asked to stop exits cleanly and removes its api.json', async () => {
   const device = group.device(2)
   expect(await device.end('SIGTERM')).toBe(0)
   expect(existsSync(join(device.dataDir, 'api.json'))).toBe(false)

@@ -32,7 +32,7 @@ const responses = [
   'MsgStorageApplyResp',
 ]
 
-test('[B6] which messages a member makes for itself, and which answer something', () => {
+test('[B6] classifies local messages and responses', () => {
   expect(messageTypes.filter(isLocal)).toEqual(local)
   expect(messageTypes.filter(isResponse)).toEqual(responses)
 })
@@ -50,10 +50,13 @@ test.each(messageTypes)(
   },
 )
 
-test.each([appendThread, applyThread])('[B6] thread %i may send what is local', (thread) => {
-  const member = new Member()
-  expect(member.step(message('MsgStorageApplyResp', thread))).toMatchObject({ ok: true })
-})
+test.each([appendThread, applyThread])(
+  '[B6] storage thread %i may send local messages',
+  (thread) => {
+    const member = new Member()
+    expect(member.step(message('MsgStorageApplyResp', thread))).toMatchObject({ ok: true })
+  },
+)
 
 test('[B6] the answer of a member that is not in the configuration is refused', () => {
   const member = leaderOf()
@@ -65,7 +68,7 @@ test('[B6] the answer of a member that is not in the configuration is refused', 
   expect(member.step(message('MsgAppResp', 2n, answer))).toMatchObject({ ok: true })
 })
 
-describe('what no member would send is refused with its claim and changes nothing', () => {
+describe('an invalid message is rejected with a reason and changes nothing', () => {
   const onlyLearners = { ...votersAlone(), learners: [1n] }
   const twice = { ...votersAlone(1n, 2n), learners: [2n] }
   const allLeaving = { ...votersAlone(), votersOutgoing: [1n] }

@@ -51,12 +51,12 @@ test.each<[RoleName, RoleName, boolean, number, bigint]>([
   if (to === 'pre-candidate') expect(raftStateOf(raft.role)).toBe('StatePreCandidate')
 })
 
-test('[T1] nobody goes back to an earlier term', () => {
+test('[T1] the term never decreases', () => {
   const raft = bareRaftAs('candidate')
   expect(() => becomeFollower(raft, 0, 0n)).toThrow('[T1]')
 })
 
-test('who only asks whether it would be elected keeps its term and its vote (thesis §9.6)', () => {
+test('a pre-candidate keeps its term and its vote (thesis §9.6)', () => {
   const raft = bareRaftAs('follower')
   raft.vote = 2n
   const { term } = raft

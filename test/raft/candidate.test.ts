@@ -27,7 +27,7 @@ test('[B14] a majority of votes makes a leader, in one round', () => {
   expect([member.role, member.term]).toEqual(['leader', 1])
 })
 
-test('[B14] the first vote of each counts: nobody votes twice or takes a vote back', () => {
+test('[B14] only the first vote of each member counts', () => {
   const member = candidate()
   for (let again = 0; again < 4; again++) member.hear(vote(2n))
   expect(member.role).toBe('candidate')
@@ -45,7 +45,7 @@ test('[B14] a majority of refusals makes a follower of the same term', () => {
   expect([member.role, member.term, member.vote]).toEqual(['follower', 1, 1n])
 })
 
-test('[B14] so it does of a pre-candidate, which had no term to lose', () => {
+test('[B14] a majority of rejections returns a pre-candidate to follower in its term', () => {
   const member = candidate({ preVote: true })
   const refusals = [2n, 3n, 4n].map((from) => ({ ...preVote(from, true), term: 0 }) as Message)
   for (const refusal of refusals) member.hear(refusal)
@@ -63,7 +63,7 @@ test('[B15] its own vote counts once it is durable, and not before', () => {
   expect(member.role).toBe('leader')
 })
 
-test('[B15] a late vote for itself is nothing to a member that has lost meanwhile', () => {
+test('[B15] a late self-vote is ignored after the election was lost', () => {
   const member = new Member({ config: { asyncStorageWrites: true } })
   member.node.campaign()
   const responses = member.node.ready().messages.flatMap(({ responses: own }) => own)
@@ -77,7 +77,7 @@ test('[B15] a late vote for itself is nothing to a member that has lost meanwhil
   expect(member.role).toBe('candidate')
 })
 
-test('[B15] a late pre-vote for itself is no vote', () => {
+test('[B15] a late pre-vote for itself does not count as a vote', () => {
   const member = new Member({ config: { asyncStorageWrites: true, preVote: true } })
   member.node.campaign()
   const own = member.node.ready().messages.flatMap(({ responses }) => responses)
@@ -89,14 +89,14 @@ test('[B15] a late pre-vote for itself is no vote', () => {
   expect(member.role).toBe('candidate') // one vote of three: its own has not been written yet
 })
 
-test('asking beforehand does not put off the next election', () => {
+test('a pre-vote round does not postpone the next election', () => {
   const member = new Member({ config: { preVote: true } })
   member.tick(electionTick - 1)
   member.campaign()
   expect(member.tick().map(({ type }) => type)).toEqual(['MsgPreVote', 'MsgPreVote'])
 })
 
-test('[B15] a late vote is no pre-vote', () => {
+test('[B15] a late vote does not count as a pre-vote', () => {
   const member = new Member({ hardState: { term: 1 }, config: { preVote: true } })
   member.campaign()
   member.hear(vote(2n)) // asked for in term 1, before it began to ask beforehand
@@ -134,7 +134,7 @@ test.each([false, true])(
 )
 
 test.each([false, true])(
-  '[B17] and has a whole election timeout from then on (pre-vote: %s)',
+  '[B17] a candidate that steps down gets a full election timeout (pre-vote: %s)',
   (preVoting) => {
     const member = new Member({ hardState: { term: 1 }, config: { preVote: preVoting } })
     member.campaign()
@@ -147,7 +147,7 @@ test.each([false, true])(
   },
 )
 
-test('[B17] and its log gives way to the leader’s', () => {
+test('[B17] a candidate that steps down adopts the leader’s log', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
   member.campaign()
   const entries = entriesOf(2, 2)
@@ -161,7 +161,7 @@ test('[B35] a candidate drops proposals', () => {
   expect(member.step(proposal)).toEqual({ ok: false, error: { kind: 'proposal-dropped' } })
 })
 
-test('[B82] a candidate passes over a request to take over, for it tries to anyhow', () => {
+test('[B82] a candidate ignores a request to take over leadership', () => {
   const member = candidate()
   member.hear(message('MsgTimeoutNow', 2n, { to: 1n, term: 1 }))
   expect([member.role, member.term]).toEqual(['candidate', 1])
@@ -170,7 +170,7 @@ test('[B82] a candidate passes over a request to take over, for it tries to anyh
   )
 })
 
-test('[B84] a candidate passes over requests to read', () => {
+test('[B84] a candidate ignores read requests', () => {
   const member = candidate()
   member.node.readIndex(Uint8Array.of(1))
   expect([member.work(), member.reads]).toEqual([[], []])

@@ -29,7 +29,7 @@ test('[B46] a Ready holds no more committed entries than fit, and the rest comes
   expect(pages).toEqual(['1/1 1/2', '1/3 1/4', '1/5 1/6'])
 })
 
-test('[B46] without a limit of its own, what is applied at once is limited like a message', () => {
+test('[B46] without its own limit, the apply batch is limited to the message size', () => {
   const config = { maxSizePerMsg: one, maxCommittedSizePerReady: 0 }
   const member = new Member({ entries, hardState: { term: 1, commit: 6 }, config })
   expect(namesOf(member.node.ready().committedEntries)).toBe('1/1')
@@ -120,7 +120,7 @@ test('[B48] before a campaign, what is not applied is searched for changes a pag
   expect(member.role).toBe('follower')
 })
 
-test('[B48] reads that were confirmed are kept no longer', () => {
+test('[B48] confirmed reads are released', () => {
   const leader = new Member({ confState: votersAlone(1n, 2n) })
   leader.campaign()
   leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))

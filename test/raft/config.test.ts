@@ -43,7 +43,7 @@ test.each<[keyof Config, Partial<Config>]>([
   expect(() => new RawNode(config)).toThrow(settings.error.claim)
 })
 
-test('[B25] the edges of what is taken', () => {
+test('[B25] accepts values at the limits', () => {
   const edges: Partial<Config>[] = [
     { electionTick: 2 },
     { maxInflightBytes: 100 },
@@ -55,7 +55,7 @@ test('[B25] the edges of what is taken', () => {
   for (const edge of edges) expect(settingsOf({ ...least, ...edge })).toMatchObject({ ok: true })
 })
 
-test('[B25] what is left out has no limit, or that of a message', () => {
+test('[B25] omitted limits default to none or to the message size', () => {
   const none = Number.POSITIVE_INFINITY
   const zero = { maxInflightBytes: 0, maxUncommittedEntriesSize: 0, maxCommittedSizePerReady: 0 }
   for (const config of [least, { ...least, ...zero }]) {

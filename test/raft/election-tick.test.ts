@@ -4,14 +4,14 @@ import { leaderOf, Member, message } from '../support/member.ts'
 const halfWay = { random: { below: () => 5 } }
 const both = { preVote: true, checkQuorum: true }
 
-test('an election begins as late as the driver says, and what was drawn keeps its place', () => {
+test('the election timeout follows the driver’s ticks and keeps its random offset', () => {
   const member = new Member({ config: halfWay })
   member.node.setElectionTick(40)
   expect(member.tick(59)).toEqual([])
   expect(member.tick(1).map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
 })
 
-test('ticks that change often wear nothing off: back at the usual ones it campaigns when it would have', () => {
+test('changing the election ticks back and forth does not shift the timeout', () => {
   const member = new Member({ config: halfWay })
   for (let ticks = 11; ticks < 100; ticks++) member.node.setElectionTick(ticks)
   member.node.setElectionTick(10)
@@ -27,7 +27,7 @@ test('a new role or term draws anew, and keeps the ticks of the driver', () => {
   expect(member.tick(1)).toHaveLength(2)
 })
 
-test('a leader has as long to be heard by a quorum before it steps down', () => {
+test('the leader’s quorum check uses the driver’s election ticks', () => {
   const leader = leaderOf({ config: { checkQuorum: true } })
   leader.node.setElectionTick(40)
   leader.tick(39)
@@ -36,7 +36,7 @@ test('a leader has as long to be heard by a quorum before it steps down', () => 
   expect(leader.role).toBe('follower')
 })
 
-test('a member stands by its leader as long, and counts the elections that it begins', () => {
+test('the leader lease uses the driver’s election ticks, and started elections are counted', () => {
   const member = new Member({ config: { ...both, ...halfWay } })
   member.node.setElectionTick(40)
   member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 3 }))

@@ -64,7 +64,7 @@ test('[B10] a known leader of the same term blocks a fresh vote, but not one giv
   expect(isGranted(follower(2n).hear(ask('MsgVote', 3, 9, 9)))).toBe(true)
 })
 
-test('[B10] a pre-vote of a future term is given whatever was voted and whoever leads', () => {
+test('[B10] a pre-vote for a future term is granted regardless of vote and leader', () => {
   const member = new Member({ hardState: { term: 3, vote: 3n } })
   member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: 3 }))
   expect(isGranted(member.hear(ask('MsgPreVote', 4, 9, 9)))).toBe(true)
@@ -122,7 +122,7 @@ test('[B13] a pre-vote is given in the term that was asked about, a refusal carr
   expect(member.hear(ask('MsgVote', 8, 2, 9))).toMatchObject([{ term: 8, reject: true }])
 })
 
-test('a member that never had a term refuses a shorter log by silence', () => {
+test('a member at term 0 rejects a shorter log without responding', () => {
   const member = new Member({ after: { term: 1, index: 5 } })
   expect([member.term, member.hear(ask('MsgPreVote', 1, 0, 0))]).toEqual([0, []])
 })
@@ -168,7 +168,7 @@ describe('[B19] with a committed change of the configuration that is not applied
   })
 
   test.each([0, 60, Number.POSITIVE_INFINITY])(
-    'wherever it stands in a page of %i bytes',
+    'a member does not campaign, wherever the change is in a page of %i bytes',
     (maxCommittedSizePerReady) => {
       const entries = [entryOf(1, 1), { ...newer, index: 2 }, entryOf(1, 3), entryOf(1, 4)]
       const config = { maxCommittedSizePerReady }
@@ -178,7 +178,7 @@ describe('[B19] with a committed change of the configuration that is not applied
     },
   )
 
-  test('nor while the change is being applied', () => {
+  test('a member does not campaign while the change is being applied', () => {
     const entries = [{ ...newer, index: 1 }]
     const config = { asyncStorageWrites: true }
     const member = new Member({ entries, hardState: { term: 1, commit: 1 }, config })
@@ -187,7 +187,7 @@ describe('[B19] with a committed change of the configuration that is not applied
     expect([committedEntries, member.role]).toEqual([entries, 'follower'])
   })
 
-  test('nor does it on the word of a leader that hands over', () => {
+  test('a member does not campaign on a leadership transfer', () => {
     const entries = [{ ...newer, index: 1 }]
     const member = new Member({ entries, hardState: { term: 1, commit: 1 } })
     member.node.step(message('MsgTimeoutNow', 2n, { to: 1n, term: 1 }))
@@ -206,18 +206,21 @@ describe('[B24] while the lease of a leader lasts', () => {
     return member
   }
 
-  test.each(['MsgVote', 'MsgPreVote'] as const)('a %s is not even answered', (type) => {
+  test.each(['MsgVote', 'MsgPreVote'] as const)('a %s is ignored', (type) => {
     const member = follower(electionTick - 1)
     expect(member.hear(ask(type, 9, 9, 9))).toEqual([])
     expect([member.term, member.lead]).toEqual([1, 3n])
     expect(member.logger.said('lease is not expired (remaining ticks: 1)')).toBe(true)
   })
 
-  test.each(['MsgVote', 'MsgPreVote'] as const)('and a tick later a %s is', (type) => {
-    expect(isGranted(follower(electionTick).hear(ask(type, 9, 9, 9)))).toBe(true)
-  })
+  test.each(['MsgVote', 'MsgPreVote'] as const)(
+    'a %s is answered one tick after the lease ends',
+    (type) => {
+      expect(isGranted(follower(electionTick).hear(ask(type, 9, 9, 9)))).toBe(true)
+    },
+  )
 
-  test('nor does a leader answer that hears a quorum', () => {
+  test('a leader with an active quorum ignores vote requests', () => {
     const leader = leaderOf({ config })
     leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     expect(leader.hear(ask('MsgVote', 9, 9, 9))).toEqual([])
@@ -236,13 +239,13 @@ describe('[B24] while the lease of a leader lasts', () => {
   })
 })
 
-test('[B10] who is told to take over needs as good a log as anybody', () => {
+test('[B10] a transfer target still needs an up-to-date log to get votes', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2), hardState: { term: 2 } })
   const told = { ...ask('MsgVote', 3, 1, 9), context: transferContext }
   expect(isGranted(member.hear(told as Message))).toBe(false)
 })
 
-test('the context of a transfer is what every member of the group understands', () => {
+test('the transfer context is the value that all members expect', () => {
   expect(new TextDecoder().decode(transferContext)).toBe('CampaignTransfer')
 })
 
@@ -303,7 +306,7 @@ test('[B21] a leader may overwrite entries of a later term that were never commi
   for (const member of group.members) expect(member.log).toBe('1/1 3/2')
 })
 
-test('[B19] a message that tells a leader to campaign is for a member alone', () => {
+test('[B19] a MsgHup from another member is rejected', () => {
   const member = new Member()
   expect(member.step(newMessage('MsgHup', { from: 2n }))).toMatchObject({ ok: false })
 })

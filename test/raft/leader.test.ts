@@ -67,13 +67,13 @@ describe('[B22] a leader that checks its quorum', () => {
     expect(leader.role).toBe('follower')
   })
 
-  test('does so every election tick, whatever the dice would say of an election', () => {
+  test('checks at every election tick, regardless of the randomised timeout', () => {
     const leader = leaderOf({ config: { ...checking, random: { below: (bound) => bound - 1 } } })
     leader.tick(electionTick)
     expect(leader.role).toBe('follower')
   })
 
-  test('takes nothing but answers for being heard', () => {
+  test('counts only responses as activity', () => {
     const leader = leaderOf({ config: checking })
     leader.hear(message('MsgReadIndex', 2n, { to: 1n, entries: [entryOf(0, 0, 'x')] }))
     leader.hear(message('MsgTransferLeader', 3n, { to: 1n, term: 1 }))
@@ -81,7 +81,7 @@ describe('[B22] a leader that checks its quorum', () => {
     expect(leader.role).toBe('follower')
   })
 
-  test('without the option it leads on, heard or not', () => {
+  test('stays leader without a quorum when the option is off', () => {
     const leader = leaderOf()
     leader.tick(electionTick * 5)
     expect(leader.role).toBe('leader')
@@ -106,7 +106,7 @@ test('[B23] a member that was just added does not depose the leader, but its sil
 })
 
 describe('[B34] the answer to a heartbeat', () => {
-  test('repeats to a peer that lacks something, as often as it answers', () => {
+  test('triggers an append to a lagging peer each time', () => {
     const leader = leaderOf()
     leader.propose('more')
     for (let again = 0; again < 3; again++) {
@@ -151,7 +151,7 @@ describe('[B35] proposals', () => {
     expect(follower.work()).toEqual([])
   })
 
-  test('have an entry: the core itself never steps an empty one', () => {
+  test('must contain an entry', () => {
     const raft = bareRaftAs('leader')
     expect(() => step(raft, newMessage('MsgProp', {}))).toThrow('a proposal has an entry')
   })

@@ -49,7 +49,7 @@ test('[B77] a learner gets a snapshot when the log is gone', () => {
   expect([group.member(3n).commit, group.member(3n).storage.firstIndex()]).toEqual([2, 3])
 })
 
-test('[B77] a learner counts in no quorum: not for entries, not for votes, not for being heard', () => {
+test('[B77] a learner counts in no quorum for commits, votes or activity', () => {
   const leader = leaderOf({ confState: withLearner, config: { checkQuorum: true } })
   leader.hear(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
   expect(leader.commit).toBe(0)

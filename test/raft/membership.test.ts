@@ -48,7 +48,7 @@ function lastEntry(member: Member): Entry | undefined {
 }
 
 describe('[B70] a proposed change', () => {
-  test('25 (etcd fdf77ae): is nothing where it would leave no voter', () => {
+  test('25 (etcd fdf77ae): becomes an empty entry if it would leave no voter', () => {
     const leader = alone()
     leader.node.proposeConfChange(v1('ConfChangeRemoveNode', 1n))
     leader.work()
@@ -56,7 +56,7 @@ describe('[B70] a proposed change', () => {
     expect(leader.logger.said('removed all voters')).toBe(true)
   })
 
-  test('waits for what the leader found in its log, whatever that is', () => {
+  test('waits until the entries that the leader inherited are applied', () => {
     const leader = leaderOf({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
     leader.node.proposeConfChange(v1('ConfChangeAddNode', 4n))
     leader.work()
@@ -82,7 +82,7 @@ describe('[B70] a proposed change', () => {
     )
   })
 
-  test('of one proposal counts each in its place', () => {
+  test('is tracked at its own index among several in one proposal', () => {
     const leader = alone()
     const data = encodeConfChangeV2(changeOf(auto, add(2n)))
     const change: Entry = { type: 'EntryConfChangeV2', term: 0, index: 0, data }
@@ -100,7 +100,7 @@ describe('[B70] a proposed change', () => {
     )
   })
 
-  test('waits for the way out of a joint configuration', () => {
+  test('waits until the joint configuration is left', () => {
     const leader = leaderOf({ confState: { ...votersAlone(1n), votersOutgoing: [1n] } })
     leader.work()
     leader.node.proposeConfChange(changeOf(explicit, add(4n)))
@@ -214,7 +214,7 @@ test.each<[string, ConfChangeV2, object]>([
   expect(new Member({ confState: votersAlone(1n) }).node.applyConfChange(change)).toEqual(expected)
 })
 
-test('[B72] a change of nothing leaves, whatever its context', () => {
+test('[B72] an empty change leaves the joint configuration, whatever its context', () => {
   const member = new Member({ confState: joint })
   const change = { ...changeOf(auto), context: Uint8Array.of(1) }
   expect(member.node.applyConfChange(change)).toEqual(votersAlone(1n, 2n, 3n))
@@ -278,7 +278,7 @@ describe('[B75] a change that is applied', () => {
     expect(sent.filter(({ type }) => type === 'MsgApp')).toEqual([])
   })
 
-  test('and to those who stay', () => {
+  test('announces the new commit index to the remaining members', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n, 4n) })
     for (const from of [2n, 3n])
       leader.hear(message('MsgAppResp', from, { to: 1n, term: 1, index: 1 }))
@@ -302,7 +302,7 @@ describe('[B75] a change that is applied', () => {
   })
 })
 
-describe('[B78] a leader that a change takes out', () => {
+describe('[B78] a leader that a change removes or demotes', () => {
   const gone: readonly [string, ConfChange][] = [
     ['removed', v1('ConfChangeRemoveNode', 1n)],
     ['made a learner', v1('ConfChangeAddLearnerNode', 1n)],
@@ -343,7 +343,7 @@ test('the first entry of all may be a change', () => {
   expect(member.node.applyConfChange(v1('ConfChangeAddNode', 2n), 1)).toEqual(votersAlone(1n, 2n))
 })
 
-test('a change that is applied late, behind a snapshot that holds it, is not made again, and answers what was true at its place', () => {
+test('a change applied after a snapshot that contains it is not repeated, and returns the configuration at its index', () => {
   const member = new Member({
     confState: votersAlone(1n, 2n, 4n),
     config: { asyncStorageWrites: true },

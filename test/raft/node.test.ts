@@ -97,12 +97,12 @@ test('[B61] a proposal that waits fails when it is cancelled, and when the node 
   expect(await node.propose(bytes, AbortSignal.abort())).toMatchObject({ ok: false })
 })
 
-test('a proposal at once is refused as dropped while there is no leader', () => {
+test('a non-waiting proposal is dropped while there is no leader', () => {
   const { node } = nodeOf([1n, 2n])
   expect(node.proposeNow(bytes)).toEqual({ ok: false, error: { kind: 'proposal-dropped' } })
 })
 
-test('as many proposals wait as memory has room for, and no more', async () => {
+test('the number of waiting proposals is bounded', async () => {
   const { node } = nodeOf([1n, 2n])
   const cancel = new AbortController()
   const given = node.propose(bytes, cancel.signal)
@@ -150,7 +150,7 @@ test('[B61] ticks that came in one turn all count', async () => {
   expect(node.basicStatus()?.softState.raftState).toBe('StateCandidate')
 })
 
-test('[B61] messages that a member makes for itself are not taken from others; answers of strangers are passed over', () => {
+test('[B61] local messages from others and responses from non-members are ignored', () => {
   const { node } = nodeOf([1n, 2n])
   expect(node.step(newMessage('MsgHup', { from: 2n }))).toEqual({ ok: true, value: undefined })
   expect(node.basicStatus()?.softState.raftState).toBe('StateFollower')
@@ -181,7 +181,7 @@ test('[B61] a node that a configuration left out proposes no more', async () => 
   })
 })
 
-test('[B61] nor does it wait for a leader that it could propose to', async () => {
+test('[B61] a removed node does not wait for a leader to propose to', async () => {
   const { node } = nodeOf([1n, 2n])
   node.applyConfChange({
     kind: 'v2',
@@ -205,7 +205,7 @@ test('everything that came in one turn comes out as one Ready', async () => {
   expect(first?.entries).toHaveLength(50)
 })
 
-test('who leads is told in the log', async () => {
+test('the leader is logged', async () => {
   const alone = nodeOf([1n])
   drive(alone)
   alone.node.campaign()

@@ -29,7 +29,7 @@ function raftInTerm(term: number): Raft {
 const talkOfVotes = ['MsgVote', 'MsgVoteResp', 'MsgPreVote', 'MsgPreVoteResp']
 const withoutTerm = ['MsgProp', 'MsgReadIndex']
 
-test.each(messageTypes)('[B7] what term a %s is sent with', (type) => {
+test.each(messageTypes)('[B7] a %s is sent with the right term', (type) => {
   const raft = raftInTerm(7)
   if (talkOfVotes.includes(type)) {
     expect(() => send(raft, type, { to: 2n })).toThrow('[M1]')
@@ -44,7 +44,7 @@ test.each(messageTypes)('[B7] what term a %s is sent with', (type) => {
 })
 
 test.each(['MsgProp', 'MsgReadIndex'] as const)(
-  '[B7] a %s goes from follower to follower to leader without a term, in the name of who asked',
+  '[B7] a %s is forwarded to the leader without a term and keeps its sender',
   (type) => {
     const group = new Group()
     group.elect(1n)
@@ -63,11 +63,11 @@ test.each(['MsgProp', 'MsgReadIndex'] as const)(
   },
 )
 
-test('[B7] only promises are addressed to ourselves', () => {
+test('[B7] sending an append to the member itself is a bug', () => {
   expect(() => send(raftInTerm(1), 'MsgApp', { to: 1n })).toThrow('[M2]')
 })
 
-test('the core keeps no bytes that others hold: a buffer that is used again changes nothing', () => {
+test('the core copies incoming bytes, so reusing a buffer changes nothing', () => {
   const member = new Member({ confState: { ...new Member().confState, voters: [1n] } })
   member.campaign()
   const data = new TextEncoder().encode('before')

@@ -20,7 +20,7 @@ describe('[B59] founding a group', () => {
     })
   })
 
-  test('is one committed change for each founder, with what the application said of it', () => {
+  test('writes one committed change for each founder, with its context', () => {
     const member = new Member({ confState: nobodyYet })
     const contexts = [Uint8Array.of(1), null, Uint8Array.of(3)]
     const peers = contexts.map((context, at) => ({ id: BigInt(at + 1), context }))
@@ -88,7 +88,7 @@ describe('[B59] founding a group', () => {
 })
 
 describe('[B60] the status', () => {
-  test('knows of the others only while it leads', () => {
+  test('includes peer progress only on the leader', () => {
     const leader = leaderOf()
     expect([...leader.node.status().progress.keys()]).toEqual([1n, 2n, 3n])
     leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
@@ -113,7 +113,7 @@ describe('[B60] the status', () => {
     expect(configuration.autoLeave).toBe(false)
   })
 
-  test('says who it is, what is durable, who leads and what is applied', () => {
+  test('reports id, hard state, leader and applied index', () => {
     const leader = leaderOf({ confState: votersAlone(1n) })
     expect(leader.node.basicStatus()).toEqual({
       id: 1n,

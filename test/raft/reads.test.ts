@@ -63,7 +63,7 @@ describe('[B83] a read at a leader', () => {
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
-  test('for another member is answered with a message and its own entries', () => {
+  test('for another member is answered with a message carrying the request’s entries', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'theirs')]
     const beats = leader.hear(message('MsgReadIndex', 3n, { to: 1n, entries }))
@@ -72,7 +72,7 @@ describe('[B83] a read at a leader', () => {
     expect(readsOf(leader)).toEqual([])
   })
 
-  test('waits at the one who asked for what is committed, however far the leader has applied it', () => {
+  test('returns the commit index to the requester, however far the leader has applied', () => {
     const leader = committedLeader()
     leader.propose('not applied here yet')
     leader.step(acknowledge(2n, 2))
@@ -83,7 +83,7 @@ describe('[B83] a read at a leader', () => {
     expect([leader.node.basicStatus().applied, answer?.index]).toEqual([1, 2])
   })
 
-  test('in its own name is answered here', () => {
+  test('requested by the leader itself is answered locally', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'mine')]
     const [beat] = leader.hear(message('MsgReadIndex', 1n, { to: 1n, entries }))
@@ -91,7 +91,7 @@ describe('[B83] a read at a leader', () => {
     expect(readsOf(leader)).toEqual([[1, 'mine']])
   })
 
-  test('that a follower asked for is its own in the end', () => {
+  test('requested by a follower is delivered on that follower', () => {
     const group = new Group({ confState: { ...votersAlone(1n, 2n, 3n), learners: [4n] } })
     group.elect(1n)
     for (const id of [2n, 4n]) {
@@ -130,7 +130,7 @@ describe('[B84] before the first commit of its term', () => {
     expect(later.map(({ type }) => type)).not.toContain('MsgHeartbeat')
   })
 
-  test('so does one with leases, and a single voter, which may have committed more than it knows', () => {
+  test('a leader with leases and a single voter postpone reads too', () => {
     const leased = leaderOf(lease)
     ask(leased, 'a')
     expect(readsOf(leased)).toEqual([])
@@ -154,7 +154,7 @@ describe('[B84] before the first commit of its term', () => {
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
-  test('a candidate passes them over, a follower passes them on or drops them', () => {
+  test('a candidate ignores reads, and a follower forwards or drops them', () => {
     const follower = new Member()
     expect(ask(follower, 'a')).toEqual([])
     expect(follower.logger.said('1 no leader at term 0; dropping index reading msg')).toBe(true)
@@ -174,7 +174,7 @@ function change(member: Member, type: ConfChangeType, nodeId: NodeId): void {
 }
 
 describe('[B85] confirmations', () => {
-  test('count for everything asked before, in its order', () => {
+  test('cover all earlier reads, in order', () => {
     const leader = committedLeader()
     const rounds = ['a', 'b', 'c'].map((text) => ask(leader, text))
     leader.hear(answerTo(rounds[1]?.[0]))
@@ -250,7 +250,7 @@ describe('[B85] confirmations', () => {
     expect([leader.role, readsOf(leader)]).toEqual(['leader', []])
   })
 
-  test('are the position of a request, as eight bytes, the lowest first', () => {
+  test('carry the request’s position as eight little-endian bytes', () => {
     const leader = committedLeader()
     const contexts = ['a', 'b'].map((text) => ask(leader, text)[0]?.context)
     const [one, two] = contexts.map((context) =>
@@ -261,7 +261,7 @@ describe('[B85] confirmations', () => {
   })
 
   test.each([bytes('short'), bytes('far too long'), new Uint8Array(8).fill(0xff)])(
-    'that name no position of ours are passed over: %s',
+    'with an unknown position are ignored: %s',
     (context) => {
       const leader = committedLeader()
       ask(leader, 'a')
@@ -325,7 +325,7 @@ describe('[B87] with leases', () => {
     expect(sent).toMatchObject([{ type: 'MsgReadIndexResp', to: 2n, index: 1, entries }])
   })
 
-  test('a follower may not forget its leader, whom it has promised to stay with', () => {
+  test('a follower may not forget its leader', () => {
     const follower = new Member(lease)
     follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.forgetLeader()
@@ -333,7 +333,7 @@ describe('[B87] with leases', () => {
     expect(follower.logger.said('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')).toBe(true)
   })
 
-  test('without, it may', () => {
+  test('a follower may forget its leader when leases are off', () => {
     const follower = new Member()
     follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.forgetLeader()
@@ -341,7 +341,7 @@ describe('[B87] with leases', () => {
   })
 })
 
-test('reads wait up to a number, and further ones are dropped with a warning', () => {
+test('waiting reads are limited, and further ones are dropped with a warning', () => {
   for (const leader of [leaderOf(), committedLeader()]) {
     for (let asked = 0; asked < pendingReadsMax; asked++) leader.node.readIndex(Uint8Array.of(1))
     expect(leader.logger.said('reads wait already')).toBe(false)
@@ -352,7 +352,7 @@ test('reads wait up to a number, and further ones are dropped with a warning', (
   }
 })
 
-test('a removed leader is not the only voter of those who are left', () => {
+test('a removed leader does not treat itself as the only voter', () => {
   const leader = committedLeader({ confState: votersAlone(1n, 2n) })
   change(leader, 'ConfChangeRemoveNode', 1n)
   ask(leader, 'a')

@@ -10,7 +10,7 @@ function typesOf(messages: readonly Message[]): readonly string[] {
 }
 
 describe('[B56] a Ready', () => {
-  test('that is only looked at takes nothing', () => {
+  test('that is only inspected consumes nothing', () => {
     const leader = leaderOf()
     leader.node.propose(Uint8Array.of(1))
     const before = leader.node.peek()
@@ -19,7 +19,7 @@ describe('[B56] a Ready', () => {
     expect(typesOf(leader.node.peek().messages)).toEqual([])
   })
 
-  test('that is taken takes what it shows; what comes before it is worked off stays', () => {
+  test('that is accepted consumes its contents, and later updates are kept for the next', () => {
     const leader = leaderOf()
     leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.propose(Uint8Array.of(1))
@@ -33,21 +33,21 @@ describe('[B56] a Ready', () => {
     expect(typesOf(second.messages)).toEqual(['MsgApp'])
   })
 
-  test('is worked off before the next one is taken', () => {
+  test('must be processed before the next one is taken', () => {
     const member = new Member({ confState: alone })
     member.node.campaign()
     member.node.ready()
     expect(() => member.node.ready()).toThrow('worked off before the next')
   })
 
-  test('is not worked off by advancing where the storage answers by itself', () => {
+  test('cannot be advanced with asynchronous storage writes', () => {
     const member = new Member({ config: { asyncStorageWrites: true } })
     expect(() => member.node.advance()).toThrow('asynchronous')
   })
 })
 
 describe('[B57] the hard state', () => {
-  test('is there when it is not what it was, and only then', () => {
+  test('is included only when it has changed', () => {
     const member = new Member()
     expect(member.node.peek().hardState).toBeNull()
     member.node.step(message('MsgVote', 2n, { to: 1n, term: 1 }))
@@ -56,7 +56,7 @@ describe('[B57] the hard state', () => {
     expect(member.node.peek().hardState).toBeNull()
   })
 
-  test('is there for a vote alone, and for a term alone', () => {
+  test('is included when only the vote or only the term changed', () => {
     const member = new Member({ hardState: { term: 1 } })
     member.node.step(message('MsgVote', 2n, { to: 1n, term: 1 }))
     expect(member.node.ready().hardState).toEqual({ term: 1, vote: 2n, commit: 0 })
@@ -87,7 +87,7 @@ describe('[B57] the hard state', () => {
   })
 })
 
-test('[B57] after a restart with nothing new there is only what was committed, to be applied', () => {
+test('[B57] after a restart a Ready holds only the committed entries to apply', () => {
   const entries = entriesOf(1, 1, 1, 1)
   const member = new Member({ entries, hardState: { term: 1, commit: 2 } })
   expect(member.node.ready()).toEqual({
@@ -104,7 +104,7 @@ test('[B57] after a restart with nothing new there is only what was committed, t
   expect(member.node.hasReady()).toBe(false)
 })
 
-test('[B57] after a restart from a snapshot, what comes behind it', () => {
+test('[B57] after a restart from a snapshot a Ready holds the entries after it', () => {
   const entries = entriesOf(3, 1, 1)
   const after = { term: 1, index: 2 }
   const member = new Member({ after, entries, hardState: { term: 1, commit: 3 } })
@@ -128,8 +128,8 @@ test.each([1, 6])(
   },
 )
 
-describe('[B58] what is told once', () => {
-  test('the soft state, when it is not what it was', () => {
+describe('[B58] reported only once', () => {
+  test('the soft state, when it has changed', () => {
     const member = new Member()
     member.node.step(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     expect(member.node.ready().softState).toEqual({ lead: 2n, raftState: 'StateFollower' })
@@ -183,7 +183,7 @@ describe('[B62] with asynchronous storage writes', () => {
     ])
   })
 
-  test('a promise that was made before waits too, and writes no hard state', () => {
+  test('a repeated acknowledgement also waits for the disk, and writes no hard state', () => {
     const member = new Member({ config })
     for (let again = 0; again < 2; again++) {
       member.step(message('MsgVote', 2n, { to: 1n, term: 1 }))
@@ -194,7 +194,7 @@ describe('[B62] with asynchronous storage writes', () => {
     }
   })
 
-  test('anything else leaves at once', () => {
+  test('other messages are sent at once', () => {
     const member = new Member({ config })
     member.step(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     const { messages } = member.node.ready()
@@ -202,7 +202,7 @@ describe('[B62] with asynchronous storage writes', () => {
     expect(messages[1]?.responses).toEqual([])
   })
 
-  test('the disk’s answer names the last entry, behind the promises', () => {
+  test('the storage response names the last entry and follows the acknowledgements', () => {
     const member = new Member({ config })
     member.step(message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1, 1) }))
     expect(responsesOf(member)).toMatchObject([
@@ -211,7 +211,7 @@ describe('[B62] with asynchronous storage writes', () => {
     ])
   })
 
-  test('also when only the hard state is written, while entries are on their way', () => {
+  test('the storage response is also sent for a hard state alone while entries are being written', () => {
     const member = new Member({ config })
     member.step(message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1) }))
     member.node.ready()
@@ -220,14 +220,14 @@ describe('[B62] with asynchronous storage writes', () => {
     expect(responses).toMatchObject([{ type: 'MsgStorageAppendResp', index: 1, logTerm: 1 }])
   })
 
-  test('and not when the log is all written', () => {
+  test('no storage response is requested when the whole log is written', () => {
     const member = new Member({ config, entries: entriesOf(1, 1), hardState: { term: 1 } })
     member.step(message('MsgHeartbeat', 2n, { to: 1n, term: 1, commit: 1 }))
     const append = member.node.ready().messages.find(({ type }) => type === 'MsgStorageAppend')
     expect(append).toMatchObject({ commit: 1, responses: [] })
   })
 
-  test('a leader counts itself behind its own disk', () => {
+  test('a leader counts its own entries only once they are on its disk', () => {
     const member = new Member({ config, confState: alone })
     member.node.campaign()
     for (const response of responsesOf(member)) member.step(response)
@@ -250,7 +250,7 @@ describe('[B62] with asynchronous storage writes', () => {
     expect(member.node.ready().committedEntries).toEqual(entries)
   })
 
-  test('a snapshot is answered with itself', () => {
+  test('the storage response to a snapshot carries that snapshot', () => {
     const member = new Member({ config })
     const snapshot = snapshotOf(1, 7)
     member.step(message('MsgSnap', 2n, { to: 1n, term: 1, snapshot }))

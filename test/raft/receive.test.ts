@@ -21,7 +21,7 @@ function answerTo(member: Member, heard: Message): Partial<Message> {
   return reject ? { index, reject, rejectHint, logTerm } : { index, reject }
 }
 
-test('[B29] an append from before the commit index is answered with that, and nothing of it is taken', () => {
+test('[B29] an append below the commit index is ignored and answered with the commit index', () => {
   const member = follower([1, 2, 3], 2)
   const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 4), commit: 3 })
   expect(answerTo(member, heard)).toEqual({ index: 2, reject: false })
@@ -96,7 +96,7 @@ test('[B31] where its log is compacted the follower says so with term 0', () => 
 })
 
 test.each(['follower', 'candidate', 'leader'])(
-  'a %s that is told what is agreed: only a leader knows better',
+  'a %s adopts a reported commit index, unless it is the leader',
   (role) => {
     const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
     if (role !== 'follower') member.campaign()
@@ -108,7 +108,7 @@ test.each(['follower', 'candidate', 'leader'])(
   },
 )
 
-test('who is told of a commit in a later term acknowledges nothing to the leader of an earlier one', () => {
+test('a member that learns of a commit in a later term stops acknowledging the earlier leader', () => {
   const member = follower([1, 2])
   expect(member.node.learnCommitted(2, 2, 6)).toBe(true)
   // The leader of term 5 was elected without entry 2, and has its own in that place.
@@ -116,7 +116,7 @@ test('who is told of a commit in a later term acknowledges nothing to the leader
   expect(member.hear(heard).filter(({ term, index }) => term === 5 || index > 0)).toEqual([])
 })
 
-test('[B69] an empty snapshot beside any other message is as good as none', () => {
+test('[B69] an empty snapshot on another message type is ignored', () => {
   const empty = snapshotOf(0, 0, votersAlone())
   const member = follower([1, 2])
   const heard = append({

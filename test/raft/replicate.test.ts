@@ -77,7 +77,7 @@ test('[B28] other copies make a quorum without the leader’s own', () => {
   expect(leader.commit).toBe(2)
 })
 
-test('[B28] what the disk says after leadership was lost counts for nothing', () => {
+test('[B28] a storage response after losing leadership commits nothing', () => {
   const leader = leaderOf({ config: { asyncStorageWrites: false } })
   leader.node.propose(Uint8Array.of(1))
   leader.perform(leader.node.ready())
@@ -134,7 +134,7 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
   expect(leader.commit).toBe(commit)
 })
 
-test('[B32] a refusal that was overtaken does not send a peer back', () => {
+test('[B32] a stale rejection does not move a peer back', () => {
   const leader = replicating()
   for (const text of ['a', 'b', 'c']) leader.propose(text)
   leader.hear(acked(4))
@@ -145,7 +145,7 @@ test('[B32] a refusal that was overtaken does not send a peer back', () => {
   expect(progressOf(leader, 2n).state).toBe('replicate')
 })
 
-test('[B32] while probing, only the refusal of the last question counts', () => {
+test('[B32] while probing, only the rejection of the latest probe counts', () => {
   const leader = probing({ entries: entriesOf(1, 1, 1, 1), hardState: { term: 1 } })
   const refusal = { to: 1n, term: 2, reject: true, rejectHint: 1, logTerm: 1 }
   leader.hear(message('MsgAppResp', 2n, { ...refusal, index: 2 }))
@@ -154,7 +154,7 @@ test('[B32] while probing, only the refusal of the last question counts', () => 
   expect(progressOf(leader, 2n).next).toBe(2)
 })
 
-test('[B31] a hint without a term is where the follower’s log begins: the leader asks there', () => {
+test('[B31] a hint without a term makes the leader probe at the start of the follower’s log', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1, 1, 1), hardState: { term: 1 } })
   const refusal = { index: 6, reject: true, rejectHint: 4, logTerm: 0 }
   const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, ...refusal }))
@@ -182,7 +182,7 @@ test('[B37] a probed peer is sent one append with entries, however much is propo
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', next: 1, appendsPaused: true })
 })
 
-test('[B37] a heartbeat that was sent lets nothing go, its answer lets exactly one append go', () => {
+test('[B37] sending a heartbeat releases no append, and its response releases exactly one', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n) })
   const beats = leader.tick(3)
   expect(beats.map(({ type }) => type)).toEqual(['MsgHeartbeat', 'MsgHeartbeat', 'MsgHeartbeat'])
@@ -301,7 +301,7 @@ test('[B42] a message holds entries up to its size on the wire, and always one',
   expect(first(Number.POSITIVE_INFINITY)).toBe('1/1 1/2 1/3 1/4 2/5')
 })
 
-test('[B42] what is in flight counts data alone: entries without any never fill the bytes', () => {
+test('[B42] only entry data counts toward the in-flight byte limit', () => {
   const config = { maxSizePerMsg: 0, maxInflightBytes: 10, maxInflightMsgs: 100 }
   const leader = replicating({ config })
   const sent = ['', '', '', '12345', '12345', '1'].flatMap((text) => leader.propose(text))
@@ -317,7 +317,7 @@ test('[B43] a peer that could not be reached is probed again from what it is kno
   expect(appendsTo(leader.propose('c'), 2n)).toEqual(['1/2 1/3 1/4'])
 })
 
-test('[B43] one that is probed already stays as it is', () => {
+test('[B43] an unreachable report does not change a peer that is already probed', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n) })
   leader.node.reportUnreachable(2n)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', next: 1, appendsPaused: true })

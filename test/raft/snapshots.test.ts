@@ -210,7 +210,7 @@ test('[B66] a log that begins after its beginning without a snapshot is a bug', 
   expect(() => leader.step(refusal(11))).toThrow('snapshot')
 })
 
-test('[B67] a snapshot that failed leads back to probing from what is known, after the next word', () => {
+test('[B67] after a failed snapshot, probing resumes from the known match on the next response', () => {
   const leader = compactedLeader()
   leader.hear(refusal(11))
   leader.node.reportSnapshot(2n, false)
@@ -225,7 +225,7 @@ test('[B67] a snapshot that failed leads back to probing from what is known, aft
   expect(leader.hear(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
 })
 
-test('[B67] a snapshot that arrived leads to probing from behind it, after the next word', () => {
+test('[B67] after a delivered snapshot, probing resumes from its index on the next response', () => {
   const leader = compactedLeader()
   leader.hear(refusal(11))
   leader.node.reportSnapshot(2n, true)
@@ -259,7 +259,7 @@ test('[B67] a report about a peer that waits for no snapshot changes nothing', (
   }
 })
 
-test('[B68] a peer that turns out to reach our log needs the snapshot no more, even short of it', () => {
+test('[B68] a pending snapshot is dropped when the peer turns out to match our log, even below the snapshot', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1, commit: 4 } })
   leader.compact(3)
   leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }))
@@ -277,7 +277,7 @@ test('[B68] a peer that turns out to reach our log needs the snapshot no more, e
   })
 })
 
-test('[B68] so it does when the snapshot that is under way is newer than what it has', () => {
+test('[B68] a pending snapshot is dropped also when it is newer than the peer’s log', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1, commit: 4 } })
   leader.storage.createSnapshot(4, null, null)
   leader.storage.compact(2)
@@ -292,7 +292,7 @@ test('[B68] so it does when the snapshot that is under way is newer than what it
   ])
 })
 
-test('with asynchronous storage writes, what was being applied when a snapshot came is no step back', () => {
+test('with asynchronous storage writes, entries applied during a snapshot do not move the applied index back', () => {
   const entries = entriesOf(1, 1, 1)
   const config = { asyncStorageWrites: true }
   const member = new Member({ entries, hardState: { term: 1, commit: 2 }, config })

@@ -80,14 +80,14 @@ describe.each(roles)('%s', (role) => {
     expect([member.role, member.term, member.vote, member.lead]).toEqual(before)
   })
 
-  test('[B3] nor does the consent to a pre-vote, of a later term by its nature', () => {
+  test('[B3] a granted pre-vote of a later term changes neither term nor role nor vote', () => {
     const member = memberAs(role)
     const before = member.term
     member.hear(heard('MsgPreVoteResp', 9))
     expect(member.term).toBe(role === 'pre-candidate' ? before + 1 : before)
   })
 
-  test('[B3] the refusal of a pre-vote carries the term that we lag behind', () => {
+  test('[B3] a rejected pre-vote updates the member to the later term', () => {
     const member = memberAs(role)
     member.hear(heard('MsgPreVoteResp', 9, { reject: true }))
     expect([member.role, member.term]).toEqual(['follower', 9])
@@ -107,7 +107,7 @@ describe.each([{ checkQuorum: true }, { preVote: true }])('with %o', (config) =>
 })
 
 test.each(['MsgVote', 'MsgSnap', 'MsgAppResp', 'MsgVoteResp'] as const)(
-  '[B4] a %s of an earlier term is passed over in silence with any options',
+  '[B4] a %s of an earlier term is ignored with any options',
   (type) => {
     const config = { checkQuorum: true, preVote: true }
     expect(new Member({ hardState: { term: 2 }, config }).hear(heard(type, 1))).toEqual([])
@@ -115,7 +115,7 @@ test.each(['MsgVote', 'MsgSnap', 'MsgAppResp', 'MsgVoteResp'] as const)(
 )
 
 test.each(['MsgApp', 'MsgHeartbeat'] as const)(
-  '[B4] without those options a %s of an earlier term is passed over in silence',
+  '[B4] without those options a %s of an earlier term is ignored',
   (type) => {
     expect(new Member({ hardState: { term: 2 } }).hear(heard(type, 1))).toEqual([])
   },

@@ -62,7 +62,7 @@ test('[B8] two members rarely draw the same', () => {
   expect(collisions / rounds).toBeLessThan(0.3)
 })
 
-test('[B9] it starts as a follower of nobody', () => {
+test('[B9] a member starts as a follower without a leader', () => {
   const member = new Member({ hardState: { term: 4, vote: 1n } })
   expect([member.role, member.lead, member.term]).toEqual(['follower', 0n, 4])
 })
@@ -119,14 +119,14 @@ test('[B33] a heartbeat carries the commit index as far as the peer is known to 
   ])
 })
 
-test('[B33] and never further than it is committed, however much the peer has', () => {
+test('[B33] a heartbeat never carries more than the leader’s commit index', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
   leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   const beats = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
   expect(beats.map(({ commit }) => commit)).toEqual([0, 0, 0, 0])
 })
 
-test('[B8] who asks whether it could win asks again after a whole timeout, not with every tick', () => {
+test('[B8] a pre-candidate retries after a full timeout, not on every tick', () => {
   const member = new Member({ config: { preVote: true } })
   const asked = Array.from({ length: 2 * electionTick }, () => member.tick().length > 0)
   expect(asked.flatMap((isAsking, at) => (isAsking ? [at + 1] : []))).toEqual([

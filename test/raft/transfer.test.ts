@@ -36,12 +36,12 @@ function applied(leader: Member, type: ConfChangeType, nodeId: NodeId): void {
 }
 
 describe('[B79] a transfer', () => {
-  test('to a member with all of the log goes at once', () => {
+  test('to an up-to-date member starts at once', () => {
     const leader = leaderWithOneBehind()
     expect(transfer(leader, 2n)).toMatchObject([{ type: 'MsgTimeoutNow', to: 2n, term: 1 }])
   })
 
-  test('to one that lacks something first sends that', () => {
+  test('to a lagging member first sends the missing entries', () => {
     const leader = leaderWithOneBehind()
     leader.hear(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1 })) // so that it may be sent to
     expect(transfer(leader, 3n).map(({ type }) => type)).not.toContain('MsgTimeoutNow')
@@ -97,14 +97,14 @@ describe('[B79] a transfer', () => {
   })
 })
 
-describe('[B80] nothing comes of a transfer', () => {
+describe('[B80] a transfer has no effect', () => {
   test.each([1n, 9n, 4n, 0n])('to %i', (to) => {
     const leader = leaderWithOneBehind()
     expect(transfer(leader, to)).toEqual([])
     expect([leader.role, targetOf(leader), mayPropose(leader)]).toEqual(['leader', 0n, true])
   })
 
-  test('to itself but the end of one under way', () => {
+  test('to the leader itself, except to abort one in progress', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
     expect([targetOf(leader), mayPropose(leader)]).toEqual([3n, false])
@@ -112,7 +112,7 @@ describe('[B80] nothing comes of a transfer', () => {
     expect([targetOf(leader), mayPropose(leader)]).toEqual([0n, true])
   })
 
-  test('that is asked again: neither a message nor more time', () => {
+  test('when repeated: no new message and no new timeout', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
     leader.tick(electionTick - 1)
@@ -122,7 +122,7 @@ describe('[B80] nothing comes of a transfer', () => {
     expect(targetOf(leader)).toBe(0n)
   })
 
-  test('to a member that is not told, when another target takes its place', () => {
+  test('when replaced by a transfer to another target', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
     leader.tick(electionTick - 1)
@@ -166,10 +166,10 @@ describe('[B81] a transfer under way', () => {
   )
 })
 
-describe('[B82] the word to take over', () => {
+describe('[B82] a request to take over leadership', () => {
   const word = message('MsgTimeoutNow', 2n, { to: 1n, term: 1 })
 
-  test('makes a follower a candidate at once, without asking first, and marked as such', () => {
+  test('starts an election at once, without a pre-vote, marked as a transfer', () => {
     const member = new Member({ hardState: { term: 1 }, config: { preVote: true } })
     const asked = member.hear(word)
     expect([member.role, member.term]).toEqual(['candidate', 2])
@@ -179,7 +179,7 @@ describe('[B82] the word to take over', () => {
     ])
   })
 
-  test('an election of any other kind bears no mark', () => {
+  test('is the only kind of election marked as a transfer', () => {
     const member = new Member()
     expect(member.campaign().map(({ context }) => context)).toEqual([null, null])
     const asking = new Member({ config: { preVote: true } })
@@ -191,7 +191,7 @@ describe('[B82] the word to take over', () => {
     ])
   })
 
-  test.each(['candidate', 'pre-candidate'])('is passed over by a %s', (role) => {
+  test.each(['candidate', 'pre-candidate'])('is ignored by a %s', (role) => {
     const member = new Member({ config: { preVote: role === 'pre-candidate' } })
     member.campaign()
     const { term } = member
@@ -203,7 +203,7 @@ describe('[B82] the word to take over', () => {
   test.each([
     ['a learner', { ...votersAlone(2n, 3n), learners: [1n] }],
     ['a member that was removed', votersAlone(2n, 3n)],
-  ])('is passed over by %s, whom stray votes make no leader either', (_, confState) => {
+  ])('is ignored by %s, which stray votes do not elect either', (_, confState) => {
     const member = new Member({ confState, hardState: { term: 1 }, entries: entriesOf(1, 1) })
     expect(member.hear(word)).toEqual([])
     expect([member.role, member.term]).toEqual(['follower', 1])

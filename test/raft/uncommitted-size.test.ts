@@ -58,14 +58,14 @@ test('[B45] the room comes back when entries are applied, not when they are comm
   expect(leader.node.propose(payload).ok).toBe(true)
 })
 
-test('[B45] an entry gives back what it took, and no more', () => {
+test('[B45] applying an entry frees exactly its own size', () => {
   const leader = leaderWith(3 * size)
   for (let count = 0; count < 3; count++) isTaken(leader)
   leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
   expect([isTaken(leader), isTaken(leader, new Uint8Array(1))]).toEqual([true, false])
 })
 
-test('[B44] a change of the configuration that found no room keeps none out later', () => {
+test('[B44] a configuration change dropped for size does not block a later one', () => {
   const leader = leaderWith(1)
   isTaken(leader)
   const change = {

@@ -92,7 +92,7 @@ async function opened(world = new World()) {
   return { world, bridge }
 }
 
-test('answers find their calls, in whatever order they come', async () => {
+test('responses are matched to their calls in any order', async () => {
   const { world, bridge } = await opened()
   const first = bridge.call('notes/close', { id: 'a' })
   const second = bridge.call('notes/list', null)
@@ -112,7 +112,7 @@ test('a problem rejects the call that it answers, with its kind', async () => {
   await expect(call).rejects.toBeInstanceOf(CallProblem)
 })
 
-test('events reach those who listen, and an unknown event nobody', async () => {
+test('events reach their subscribers, and unknown events are ignored', async () => {
   const { world, bridge } = await opened()
   const heard: unknown[] = []
   const stop = bridge.hear('notes', (event) => heard.push(event))
@@ -132,7 +132,7 @@ test('a call that was on its way when the connection was lost rejects, and so do
   expect(bridge.connection.get()).toEqual({ kind: 'lost', attempt: 1 })
 })
 
-test('the wait between tries doubles up to its bound, and begins anew after a visit', async () => {
+test('the reconnect delay doubles up to its limit and resets after a connection', async () => {
   const { world } = await opened()
   const waits: number[] = []
   for (let at = 0; at < 8; at += 1) waits.push(await world.fail())
@@ -142,7 +142,7 @@ test('the wait between tries doubles up to its bound, and begins anew after a vi
   expect(await world.fail()).toBe(firstRetryMs)
 })
 
-test('each visit has its own number, so that all know to ask again', async () => {
+test('each connection gets a new number, so that subscribers reload', async () => {
   const { world, bridge } = await opened()
   expect(bridge.connection.get()).toEqual({ kind: 'open', visit: 1 })
   await world.fail()
@@ -162,7 +162,7 @@ test('a token that is refused locks the page until another one is given', async 
   expect(bridge.connection.get().kind).toBe('open')
 })
 
-test('without a token there is no try at all', () => {
+test('no connection is attempted without a token', () => {
   const world = new World()
   const bridge = socketBridge(null, world)
   expect(bridge.connection.get()).toEqual({ kind: 'locked' })
@@ -202,7 +202,7 @@ test('a process that hangs keeps its socket open, and is noticed within three se
   expect(world.sockets).toHaveLength(1)
 })
 
-test('a page that slept itself gives the answers that wait behind its timers their time', async () => {
+test('a page that was suspended lets queued responses arrive before timing out', async () => {
   const { world, bridge } = await opened()
   world.pass()
   world.pass(3_600_000)
@@ -212,7 +212,7 @@ test('a page that slept itself gives the answers that wait behind its timers the
   expect(bridge.connection.get()).toEqual({ kind: 'open', visit: 1 })
 })
 
-test('another device at the same address is told nothing', async () => {
+test('nothing is sent to a different device at the same address', async () => {
   const { world, bridge } = await opened()
   await world.fail()
   await world.visit('desktop')
@@ -221,7 +221,7 @@ test('another device at the same address is told nothing', async () => {
   expect(world.last.sent).toEqual([])
 })
 
-test('nothing of another device at the same address is heard, also before it has said who it is', async () => {
+test('events from a different device at the same address are ignored, also before it identifies itself', async () => {
   const { world, bridge } = await opened()
   const heard: unknown[] = []
   bridge.hear('status', (status) => heard.push(status))

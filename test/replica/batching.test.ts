@@ -15,7 +15,7 @@ const append = (index: number, more: Partial<MessageFields> = {}) =>
 const answer = (index: number, reject = false) =>
   newMessage('MsgAppResp', { ...between, index, reject })
 
-test('appends that follow one another are one for each member, with the newest commit index', () => {
+test('consecutive appends to a member are merged, with the newest commit index', () => {
   const sent = [append(4, { logTerm: 1 }), append(4, { to: 3n }), append(5, { commit: 4 })]
   expect(batched(sent)).toEqual([
     append(4, { logTerm: 1, commit: 4, entries: [entry(5), entry(6)] }),

@@ -41,7 +41,7 @@ async function lastGasp(world: ReplicaWorld, id: number): Promise<Member> {
   return member
 }
 
-test('[R1] a change of the configuration is acted on only when no restart can forget that it was agreed', async () => {
+test('[R1] a configuration change is applied only once its commit is durable', async () => {
   const world = new ReplicaWorld(2)
   const leader = await world.elect(1)
   await world.run(1)
@@ -117,7 +117,7 @@ test.each([
   },
 )
 
-test('[R2] what is told is taken only where the log has that very entry, and by no leader', async () => {
+test('[R2] a reported commit is accepted only for a matching entry, and never by a leader', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   await world.run(1)
@@ -216,7 +216,7 @@ test('[R1] a snapshot that waits for such a change has its commit index written'
   expect([machine.restores, replica.applied, world.member(2).halted]).toEqual([1, last + 50, null])
 })
 
-test('[R2] what is told to be agreed bears the term of its entry, and that of who tells it', async () => {
+test('[R2] a commit report carries the terms of its entry and of its sender', async () => {
   const world = new ReplicaWorld(3)
   expect(world.member(1).replica.agreed()).toEqual({ index: 1, term: 1, reporterTerm: 1 })
   const leader = await world.elect(1)
@@ -232,7 +232,7 @@ test('[R2] what is told to be agreed bears the term of its entry, and that of wh
   expect(replica.agreed()).toEqual({ index, term, reporterTerm: term + 5 })
 })
 
-test('[R1] a change that waits for its commit takes back none that was written meanwhile', async () => {
+test('[R1] a change waiting for its commit index does not overwrite a later one', async () => {
   const world = new ReplicaWorld(3)
   const { last, entry, change, append } = await followerAlone(world)
   const { journal, machine } = world.member(2)

@@ -26,7 +26,7 @@ async function proposeMany(world: ReplicaWorld, member: Member, count: number): 
   await world.run(2)
 }
 
-test('who was away too long has state, place and configuration of those who were not', async () => {
+test('a member that was away too long gets the same state, index and configuration by snapshot', async () => {
   const world = new ReplicaWorld(3, limits)
   const leader = await world.elect(1)
   world.isolate(3)
@@ -44,7 +44,7 @@ test('who was away too long has state, place and configuration of those who were
   expect(hardState.commit).toBeGreaterThanOrEqual(snapshot?.metadata.index ?? 0)
 })
 
-test('who takes in no appends is given the whole state when it asks, and by the leader alone', async () => {
+test('a member that accepts no appends gets a full snapshot on request, from the leader only', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   await world.run(2)
@@ -90,7 +90,7 @@ test('a snapshot that is not needed is thrown away when the next one comes, or a
   expect(thrownAway).toEqual([1, 4])
 })
 
-test('39 (etcd#18055): one that waits for the disk is kept, however soon the next one comes', async () => {
+test('39 (etcd#18055): a snapshot waiting for the disk is kept when the next one arrives', async () => {
   const world = new ReplicaWorld(3)
   const { offer, thrownAway } = offering(world)
   const member = world.member(3)
@@ -108,7 +108,7 @@ test('39 (etcd#18055): one that waits for the disk is kept, however soon the nex
   expect([member.halted, thrownAway, member.replica.applied]).toEqual([null, [], 9])
 })
 
-test('33 (etcd#2819): one that a full disk interrupts is finished when there is space', async () => {
+test('33 (etcd#2819): an installation interrupted by a full disk finishes when there is space', async () => {
   const world = new ReplicaWorld(3)
   const { offer, thrownAway } = offering(world)
   const member = world.member(3)
@@ -122,7 +122,7 @@ test('33 (etcd#2819): one that a full disk interrupts is finished when there is 
   expect([member.replica.applied, member.machine.restores]).toEqual([5, 1])
 })
 
-test('[J4] one that comes again while a full disk interrupts it is not installed twice', async () => {
+test('[J4] a snapshot resent during a full disk is not installed twice', async () => {
   const world = new ReplicaWorld(3)
   const { offer, thrownAway } = offering(world)
   const member = world.member(3)
@@ -135,7 +135,7 @@ test('[J4] one that comes again while a full disk interrupts it is not installed
   expect([member.halted, thrownAway, member.replica.applied]).toEqual([null, [5], 5])
 })
 
-test('one counts when the disk has its hard state and the machine has all of it', async () => {
+test('a snapshot counts as installed once its hard state is on disk and the state machine has all of it', async () => {
   const world = new ReplicaWorld(3)
   const { machine, journal, replica } = world.member(3)
   const restore = machine.restore.bind(machine)
@@ -197,7 +197,7 @@ test('seed 700696: our own snapshot records the configuration of its index, thou
   expect(member.replica.confState).toEqual(later)
 })
 
-test('one that could not be sent is sent again', async () => {
+test('a snapshot that failed to send is sent again', async () => {
   const world = new ReplicaWorld(3, limits)
   const leader = await world.elect(1)
   world.isolate(3)
@@ -211,7 +211,7 @@ test('one that could not be sent is sent again', async () => {
   expect(world.member(3).machine.applied).toEqual(leader.machine.applied)
 })
 
-test('one that comes while our own is being written waits for it', async () => {
+test('a received snapshot waits for a local one that is being written', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'x')
@@ -235,7 +235,7 @@ test('one that comes while our own is being written waits for it', async () => {
   expect([machine.restores, replica.applied, journal.snapshot?.metadata.index]).toEqual([1, 50, 50])
 })
 
-test('a snapshot of our own waits until the machine is done: its state may be ahead of its place', async () => {
+test('a local snapshot waits until the state machine has finished applying', async () => {
   const world = new ReplicaWorld(1)
   const { machine, replica, journal } = await world.elect(1)
   const apply = machine.apply.bind(machine)

@@ -36,7 +36,7 @@ test('a confirmed index that is applied already answers at once', async () => {
   expect(asked, 'the next one waits for nobody').toHaveLength(2)
 })
 
-test('who asks while a round is out is not answered by it: it began too early for them', async () => {
+test('a read that arrives during a confirmation round waits for the next round', async () => {
   const { asked, reads, answer } = world(5)
   const first = reads.read(10)
   let late = false
@@ -72,14 +72,14 @@ test('a round without an answer is asked again under another context, and the ol
   expect((await read).ok).toBe(true)
 })
 
-test('every round has as long as the first', () => {
+test('every round has the same timeout', () => {
   const { asked, reads } = world()
   void reads.read(100)
   for (let n = 0; n < 3 * readRetryTicks; n++) reads.tick()
   expect(asked).toHaveLength(4)
 })
 
-test('a round whose readers have all given up is not asked again, and stands in nobody’s way', async () => {
+test('a round whose readers all gave up is not retried and blocks no other', async () => {
   const { asked, reads, answer } = world(5)
   const gone = reads.read(2)
   for (let n = 0; n < 3 * readRetryTicks; n++) reads.tick()
@@ -90,7 +90,7 @@ test('a round whose readers have all given up is not asked again, and stands in 
   expect(await next).toEqual({ ok: true, value: 5 })
 })
 
-test('two lives of one process never share a context', () => {
+test('two incarnations never share a read context', () => {
   const asked: Uint8Array[] = []
   for (const nonce of [1, 2]) {
     void new Reads(new Uint8Array([nonce]), 0, (context) => asked.push(context)).read(1)

@@ -66,7 +66,7 @@ test('a stop lets the disk finish what it has begun, and tells of no failure aft
   expect(world.member(1).halted).toBe(null)
 })
 
-test('whoever watches a member is told when its role, its leader or its place moves', async () => {
+test('observers are notified when role, leader or log position changes', async () => {
   const world = new ReplicaWorld(3)
   const [leader, follower] = [await world.elect(1), world.member(2)]
   await world.run(commitFlushTicks + 1)
@@ -215,7 +215,7 @@ test('a snapshot that became due while another was written is taken at the end',
   expect(member.journal.snapshot?.records).toHaveLength(2 * snapshotEntries + 500)
 })
 
-test('no snapshot is taken at the end of a state that is ahead of what is known to be applied, nor after a failure', async () => {
+test('no final snapshot is taken of a state ahead of the applied index, or after a failure', async () => {
   const world = new ReplicaWorld(1)
   const member = await world.elect(1)
   const release = holdSnapshots(member)

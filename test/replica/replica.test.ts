@@ -37,7 +37,7 @@ test('a vote does not leave before it is on disk (thesis §3.8; camunda#1068)', 
   expect(world.member(2).journal.hardState.vote).toBe(1n)
 })
 
-test('nor does one that a full disk refused: it is written once there is space, and leaves then', async () => {
+test('a vote blocked by a full disk is sent only once it is written', async () => {
   const world = new ReplicaWorld(3)
   world.isolate(3)
   const { journal } = world.member(2)
@@ -78,7 +78,7 @@ test('a vote is written although a commit index still waits to be', async () => 
   expect(journal.hardState).toEqual({ term: 9, vote: 3n, commit })
 })
 
-test('a commit index that waits to be written is not forgotten over a promise', async () => {
+test('a pending commit index is still written when an acknowledgement follows it', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'agreed')
@@ -92,7 +92,7 @@ test('a commit index that waits to be written is not forgotten over a promise', 
   expect(journal.hardState).toEqual({ term, vote: 1n, commit })
 })
 
-test('nor over entries that nobody else has yet', async () => {
+test('a pending commit index is still written when unreplicated entries follow it', async () => {
   const world = new ReplicaWorld(3)
   const leader = await world.elect(1)
   world.propose(leader, 'agreed')
@@ -105,7 +105,7 @@ test('nor over entries that nobody else has yet', async () => {
   expect(leader.journal.hardState.commit).toBe(commit)
 })
 
-test('a disk that is full for a commit index alone says so, and says when it is over', async () => {
+test('a full disk is reported and cleared even when only a commit index is pending', async () => {
   const world = new ReplicaWorld(1)
   const member = await world.elect(1)
   world.propose(member, 'x')
@@ -275,7 +275,7 @@ test('a clean stop leaves the commit index on disk, and ends when it is there', 
   expect(journal.hardState.commit).toBe(journal.entries.at(-1)?.index)
 })
 
-test('nor does it leave behind what was applied while the disk was still busy', async () => {
+test('a clean stop also saves a commit index that was applied while the disk was busy', async () => {
   const world = new ReplicaWorld(3)
   await world.elect(1)
   world.isolate(2)

@@ -53,7 +53,7 @@ function sender(confState: ConfState, fresh: () => Promise<void> = async () => u
   return { send, streams, reports, failures, taken: () => taken }
 }
 
-test('a stream whose place another has taken is not reported: raft would ask for one after the other', async () => {
+test('a superseded snapshot stream is not reported to raft', async () => {
   const { send, streams, reports } = sender({ ...emptyConfState, voters: [1n, 2n] })
   await send()
   await send()
@@ -111,20 +111,17 @@ function taker(limits: Partial<SnapshotLimits>, needsLog = () => false) {
 test.each<[string, Partial<SnapshotLimits>, readonly number[]]>([
   ['entries', { entries: 3 }, [0, 0, 0]],
   ['bytes', { bytes: 100 }, [90, 9, 1]],
-])(
-  'a snapshot is due after so many %s, not one earlier, and not again until then',
-  async (...row) => {
-    const [, limits, sizes] = row
-    const { snapshots, take } = taker(limits)
-    const due = sizes.map((size) => {
-      snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(size) }])
-      return snapshots.isDue
-    })
-    expect(due).toEqual([false, false, true])
-    await take(10)
-    expect(snapshots.isDue).toBe(false)
-  },
-)
+])('a snapshot is due exactly at the threshold of %s, and then counts anew', async (...row) => {
+  const [, limits, sizes] = row
+  const { snapshots, take } = taker(limits)
+  const due = sizes.map((size) => {
+    snapshots.applied([{ ...entryOf(1, 1), data: new Uint8Array(size) }])
+    return snapshots.isDue
+  })
+  expect(due).toEqual([false, false, true])
+  await take(10)
+  expect(snapshots.isDue).toBe(false)
+})
 
 test.each([
   ['all there is', {}, 1],
@@ -159,7 +156,7 @@ function holdSnapshots(journal: MemoryJournal) {
   return { saved, release: () => release() }
 }
 
-test('one snapshot is taken at a time, and none of what the last one holds', async () => {
+test('one snapshot is taken at a time, and none when nothing is new', async () => {
   const { snapshots, journal, entries, machine, take } = taker({ entries: 1 })
   const { saved, release } = holdSnapshots(journal)
   const state = () => snapshots.maybeTake(5, votersAlone(1n), machine)
@@ -190,7 +187,7 @@ test('two snapshots that are asked for in one turn are written one after the oth
 })
 
 test.each([10, 20])(
-  'one of our own that is done when another member’s has taken its place, at %i, changes nothing',
+  'a local snapshot that finishes after a received one at %i replaced it changes nothing',
   async (index) => {
     const { journal, storage, take } = taker({ trailingEntries: 0 })
     const { release } = holdSnapshots(journal)

@@ -41,7 +41,7 @@ const unit = fc.constantFrom(
 )
 const text = fc.string({ unit, maxLength: 30 })
 
-test('whatever changes, and however far the index is, it finds what reading every note finds', async () => {
+test('indexed search finds the same as a full scan, whatever changes and however far indexing is', async () => {
   const step = fc.record({
     id: fc.constantFrom('a', 'b', 'c'),
     body: fc.option(text),
@@ -67,7 +67,7 @@ test('whatever changes, and however far the index is, it finds what reading ever
   await fc.assert(property)
 })
 
-test('all letters that one letter finds are the same to a signature', () => {
+test('all letters that match each other have the same signature', () => {
   const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
   const all = letters.join('\n')
   const plain = (word: string) => word.split('').map(plainLetters).join('')
@@ -79,7 +79,7 @@ test('all letters that one letter finds are the same to a signature', () => {
   expect(missed).toEqual([])
 })
 
-test('a typed accent rules out no text that it finds, and those without it', () => {
+test('an accented query excludes unaccented texts and no matching text', () => {
   const letters = Array.from({ length: 0x2200 }, (_, code) => String.fromCharCode(code))
   const all = letters.flatMap((letter) => [letter, letter.normalize('NFD')]).join('\n')
   const signer = new Signer()

@@ -71,7 +71,7 @@ test('an accent is the same accent composed and decomposed', async () => {
   expect(ids(await search(notes, { query: 'CAF\u00c9', limit: 10 }, free))).toEqual(['a', 'b'])
 })
 
-test('a letter finds itself with any accent, and an accent that was typed is meant', async () => {
+test('an unaccented letter matches any accent, and a typed accent must match', async () => {
   const notes = [
     note('a', '', 'R\u00e9sum\u00e9'),
     note('b', '', 're\u0301sume\u0301'),
@@ -98,7 +98,7 @@ test('every term must be there, in any order', async () => {
   expect(ids(await search(notes, { query: 'two  one', limit: 10 }, free))).toEqual(['a'])
 })
 
-test('signs that mean something in patterns mean themselves', async () => {
+test('regular expression characters match literally', async () => {
   const notes = [note('a', '', 'f(x) = [a-z]* {1} ^$ | \\d'), note('b', '', 'fx')]
   for (const query of ['f(x)', '[a-z]*', '{1}', '^$', '|', '\\d', 'a-z']) {
     expect(ids(await search(notes, { query, limit: 10 }, free))).toEqual(['a'])
@@ -142,7 +142,7 @@ test('an excerpt never begins or ends with half a character', async () => {
   }
 })
 
-test('what the title shows already is not said again', async () => {
+test('the excerpt does not repeat the title', async () => {
   const notes = [note('a', 'Recipe', '# Recipe\nflour'), note('b', 'Recipe', 'recipe of flour')]
   expect(await search(notes, { query: 'recipe', limit: 2 }, free)).toEqual([
     { id: 'a', excerpt: '' },
@@ -160,7 +160,7 @@ test('a tag or a notebook by which a note is found is named, where nothing else 
   expect(await excerpts('router')).toEqual([''])
 })
 
-test('no more than the limit, and nothing for an empty query', async () => {
+test('results are limited, and an empty query finds nothing', async () => {
   const notes = Array.from({ length: 50 }, (_, n) => note(String(n), '', 'same'))
   expect(await search(notes, { query: 'same', limit: 7 }, free)).toHaveLength(7)
   expect(await search(notes, { query: '  ', limit: 7 }, free)).toEqual([])
@@ -172,7 +172,7 @@ test('every term counts, however many there are', async () => {
   expect(ids(await search(notes, { query: `${words} last`, limit: 9 }, free))).toEqual(['b'])
 })
 
-test('others get a turn between slices, and the budget ends it with what there is', async () => {
+test('a search yields between slices, and returns partial results when its budget ends', async () => {
   const { clock, turns } = clockThatCosts(searchSliceMs)
   const notes = Array.from({ length: 10_000 }, (_, n) => note(String(n), '', 'same'))
   const hits = await search(notes, { query: 'same', limit: 10_000 }, clock)
@@ -239,7 +239,7 @@ test.each([
   expect(ids(await search(notes, { query, limit: 9 }, free))).toEqual(found)
 })
 
-test('what lies elsewhere is counted, and so is what is beyond the limit', async () => {
+test('matches outside the scope and beyond the limit are counted', async () => {
   const notes = Array.from({ length: 30 }, (_, n) =>
     note(String(n), '', 'same', { pinned: n < 20 }),
   )

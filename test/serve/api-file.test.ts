@@ -17,7 +17,7 @@ const content = {
   pid: 9,
 }
 
-test('what was written is read, says its version, and is gone when it is removed', async () => {
+test('api.json is written with its version, read back and removed', async () => {
   expect(await readApiFile(dir)).toBe(null)
   await writeApiFile(dir, content)
   expect(JSON.parse(readFileSync(join(dir, 'api.json'), 'utf8'))).toEqual({
@@ -29,7 +29,7 @@ test('what was written is read, says its version, and is gone when it is removed
   expect(await readApiFile(dir)).toBe(null)
 })
 
-test('one of a newer version is refused by name', async () => {
+test('an api.json of a newer version is rejected with a clear error', async () => {
   writeFileSync(join(dir, 'api.json'), JSON.stringify({ version: 2, ...content }))
   await expect(readApiFile(dir)).rejects.toThrow(/api\.json was written by a newer version/)
 })

@@ -19,7 +19,7 @@ function connection() {
   return { connections, socket, responses, ask, askOften }
 }
 
-test('a stranger may leave `pipelinedMax` requests unanswered, and loses its connection at the next', () => {
+test('an unauthenticated client may pipeline `pipelinedMax` requests and is disconnected at the next', () => {
   const { socket, responses, ask, askOften } = connection()
   expect(askOften(pipelinedMax)).not.toContain(false)
   responses[0]?.emit('close')
@@ -27,7 +27,7 @@ test('a stranger may leave `pipelinedMax` requests unanswered, and loses its con
   expect([ask(), socket.destroyed]).toEqual([false, true])
 })
 
-test('who has shown the token may leave more', () => {
+test('an authenticated client may pipeline more requests', () => {
   const { connections, socket, askOften } = connection()
   connections.proven(socket)
   expect(askOften(2 * pipelinedMax)).not.toContain(false)

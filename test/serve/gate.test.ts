@@ -39,7 +39,7 @@ test('an Origin, where there is one, must be our own', () => {
   }
 })
 
-test('the token must be whole and ours', () => {
+test('only the complete, correct token is accepted', () => {
   expect(checkBearer(gate, `Bearer ${gate.token}`)).toBe('pass')
   expect(checkBearer(gate, `bearer ${gate.token}`)).toBe('pass')
   for (const given of [

@@ -67,7 +67,7 @@ test('every line is a comment or a sample, and each metric is explained once', (
   )
 })
 
-test('what is not known is left out, and who was removed is not counted', () => {
+test('unknown values are omitted, and removed devices are not counted', () => {
   const shown = text([
     member('1', { online: null, matchIndex: null }),
     member('2', { removed: true }),

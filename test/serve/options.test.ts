@@ -9,7 +9,7 @@ function parseServeOptions(args: readonly string[], from: string, env: Record<st
   return serveOptionsOf(parseArgs({ args: [...args], options: serveFlags }).values, from, env)
 }
 
-test('every option is read, relative folders from where the person stands', () => {
+test('every option is parsed, and relative folders resolve from the caller’s directory', () => {
   const args =
     '--data-dir d --name NAS --api-port 81 --peer-port 82 --peer-host 127.0.0.2 --no-discovery --quiet-token'
   expect(parseServeOptions(args.split(' '), '/home/ann', {})).toEqual({
@@ -34,7 +34,7 @@ test('without options: the platform’s folder, free ports, every address of the
   })
 })
 
-test('what cannot be meant is refused with the reason and exit code 2', async () => {
+test('invalid options are rejected with a reason and exit code 2', async () => {
   for (const [args, reason] of [
     [['--api-port', '65536'], '--api-port'],
     [['--api-port', 'x'], '--api-port'],

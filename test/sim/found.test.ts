@@ -35,7 +35,7 @@ function typeAt(world: World, member: Member, text: string, find = '') {
   return process.writes.changeText(note.id, { baseRev: note.rev, changes }, { ms: 30_000 })
 }
 
-test('seed 19: a number given twice, because the disk forgot the first, tells nobody that the second is applied', async () => {
+test('seed 19: a sequence number reused after data loss does not report the second command as applied', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const [member] = others(world, leader)
@@ -66,7 +66,7 @@ test('seed 19: a number given twice, because the disk forgot the first, tells no
   await endWell(world)
 })
 
-test('seed 696: what was taken away while a snapshot was on its way stays away, however long others made its line', async () => {
+test('seed 696: a deletion made during a snapshot transfer holds, however long others made its line', async () => {
   const world = await openStory({ snapshotEntries: 8, trailingEntries: 1 })
   const leader = await leaderOf(world)
   const [member] = others(world, leader)
@@ -122,7 +122,7 @@ test('seed 901114: an edit of a text that the disk cannot give back is refused, 
   expect([world.crashes, world.violations]).toEqual([1, []])
 })
 
-test('seed 1500008: whoever is removed while all is looked at owes no files', async () => {
+test('seed 1500008: a member removed during the final check is not required to hold files', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   await writeThrough(world, leader)
@@ -137,7 +137,7 @@ test('seed 1500008: whoever is removed while all is looked at owes no files', as
   expect([leaving.process, world.violations]).toEqual([null, []])
 })
 
-test('seed 700822: nobody is lost while the removal of another may still be decided', async () => {
+test('seed 700822: the simulator destroys no device while the removal of another is undecided', async () => {
   const world = await openStory({ churn: 'asked' })
   const leader = await leaderOf(world)
   const [lost, leaving] = others(world, leader)
@@ -147,7 +147,7 @@ test('seed 700822: nobody is lost while the removal of another may still be deci
   expect(mayLose(world, lost)).toBe(false)
 })
 
-test('seeds 803802826, 803813656, 803819779: who needs no snapshot tells the leader how far it is', async () => {
+test('seeds 803802826, 803813656, 803819779: a member that needs no snapshot reports its position to the leader', async () => {
   const world = await openStory({ snapshotEntries: 1_000, trailingEntries: 0 })
   const leader = await leaderOf(world)
   const [member] = others(world, leader)
@@ -173,28 +173,33 @@ test('seed 806400903: the end of the log is spared by a misdirected write also w
 test.each([
   ['whose process was killed before its fsync', null],
   ['whose fsync failed (seed 807000355)', { kind: 'fail', failure: 'broken' }],
-] as const)('an edit %s is durable before the next life calls it saved', async (_how, fault) => {
-  const world = await openStory({ brokenVerb: 1, killPercent: 100 })
-  const leader = await leaderOf(world)
-  await writeThrough(world, leader)
-  isolate(world, leader)
-  onSync(leader, fault)
-  void typeAt(world, leader, ' unsynced')
-  await world.run(100)
-  const pending = async () => {
-    world.start(leader)
-    await world.until(() => leader.process?.isOpen === true, 5_000)
-    return [...world.process(leader.id).courier.pending].map(({ document }) => document.text).join()
-  }
-  world.end(leader, true)
-  expect(await pending()).toContain('unsynced')
-  const cut = leader.disk.crash(() => false)
-  world.end(leader)
-  leader.disk = cut
-  expect(await pending()).toContain('unsynced')
-})
+] as const)(
+  'an edit %s is durable before the next incarnation reports it as saved',
+  async (_how, fault) => {
+    const world = await openStory({ brokenVerb: 1, killPercent: 100 })
+    const leader = await leaderOf(world)
+    await writeThrough(world, leader)
+    isolate(world, leader)
+    onSync(leader, fault)
+    void typeAt(world, leader, ' unsynced')
+    await world.run(100)
+    const pending = async () => {
+      world.start(leader)
+      await world.until(() => leader.process?.isOpen === true, 5_000)
+      return [...world.process(leader.id).courier.pending]
+        .map(({ document }) => document.text)
+        .join()
+    }
+    world.end(leader, true)
+    expect(await pending()).toContain('unsynced')
+    const cut = leader.disk.crash(() => false)
+    world.end(leader)
+    leader.disk = cut
+    expect(await pending()).toContain('unsynced')
+  },
+)
 
-test('seed 806500831: what a failed fsync left in the cache is written again before the next life builds on it', async () => {
+test('seed 806500831: data left in the cache by a failed fsync is rewritten before the next incarnation uses it', async () => {
   const world = await openStory({ brokenVerb: 1 })
   const leader = await leaderOf(world)
   const [member] = others(world, leader)

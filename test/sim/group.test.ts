@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { firstSeed } from './group.ts'
 
-test('each run begins with seeds that none had before, unless it is told where', () => {
+test('each run uses fresh seeds unless a first seed is given', () => {
   const now = Date.UTC(2026, 0, 1)
   const first = firstSeed(new Map(), now)
   expect(firstSeed(new Map(), now + 60_000) - first).toBe(600)

@@ -29,7 +29,7 @@ test('two devices come together by code, with the words of both', async () => {
   expect([world.violations, world.words.length]).toEqual([[], 2])
 })
 
-test('a word that is nowhere is missed, and a device without a way out is seen', async () => {
+test('the checker detects a lost word and a stuck device', async () => {
   const { world, machines } = await twoMachines()
   const [writer] = machines
   const status = await world.ask(writer.device?.status(), 1_000)
@@ -41,7 +41,7 @@ test('a word that is nowhere is missed, and a device without a way out is seen',
   expect(waysNamed({ ...status, trouble: 'Add it again with a new code.' })).toEqual(['code'])
 })
 
-test('a copy whose leader is gone for good says that nobody answers, and may recover', async () => {
+test('a learner whose leader is lost reports that nobody responds, and may recover', async () => {
   const { world, machines } = await twoMachines()
   const [host, copy] = machines
   void world.pair(host, copy)
@@ -70,7 +70,7 @@ test('a copy whose leader is gone for good says that nobody answers, and may rec
 })
 
 test.each([0, 3, 6, 9])(
-  'a device that dies %i changes after its memberships began to change places finishes that',
+  'a device that crashes %i changes into a membership switch completes it',
   async (changes) => {
     const { world, machines } = await twoMachines()
     const [host, newcomer] = machines
@@ -86,7 +86,7 @@ test.each([0, 3, 6, 9])(
   },
 )
 
-test('a directory was copied and both were written in, alone: added by code, the copy brings its words', async () => {
+test('a cloned directory edited on its own brings its edits when it is added by code', async () => {
   const { world, machines } = await twoMachines()
   const [original] = machines
   const copy = world.add(original.disk.copy())
@@ -111,7 +111,7 @@ test('a directory was copied and both were written in, alone: added by code, the
   expect(read?.ok === true && read.value.body).toContain('and the copy')
 })
 
-test('a member that is typed in again, because it seemed to be asleep, stays the one that it is', async () => {
+test('pairing again with a member that seemed offline keeps its identity', async () => {
   const told: string[] = []
   const { world, machines } = await twoMachines((line) => told.push(line))
   const [host, member] = machines
@@ -274,7 +274,7 @@ test('the copy of a newcomer makes no note safe before it has taken over (seed 8
   expect(await badges()).toEqual(new Set(['all']))
 })
 
-test('a device that is called by its own copy stays in its group (seed 801760000)', async () => {
+test('a device dialled by its own clone stays in its group (seed 801760000)', async () => {
   const { world, machines } = await twoMachines()
   const [original, other] = machines
   const copy = world.add(original.disk.copy())

@@ -12,7 +12,7 @@ const given: Profile = {
   cutEveryMs: 900,
 }
 
-test('of all the troubles those are left that the broken rule needs', async () => {
+test('minimising keeps only the faults needed for the violation', async () => {
   const breaks = async ({ lossPercent, crashEveryMs, troubleMs }: Profile) =>
     lossPercent > 0 && crashEveryMs > 0 && troubleMs >= 2_000 ? 'one vote a term' : null
   const profile = await minimised(given, breaks)
@@ -26,12 +26,12 @@ test('of all the troubles those are left that the broken rule needs', async () =
   expect(troublesOf(profile as Profile)).toMatchObject({ lossPercent: 20, crashEveryMs: 300 })
 })
 
-test('another rule that breaks on the way does not count', async () => {
+test('a different violation found while minimising does not count', async () => {
   const breaks = async ({ lossPercent }: Profile) => (lossPercent > 0 ? 'logs match' : 'another')
   expect((await minimised(given, breaks))?.lossPercent).toBe(20)
 })
 
-test('a seed that breaks nothing stays as it is, and the search has an end', async () => {
+test('a passing seed is left unchanged, and the search terminates', async () => {
   expect(await minimised(given, async () => null)).toBe(null)
   let runs = 0
   await minimised(given, async () => (++runs % 2 === 1 ? 'logs match' : null))

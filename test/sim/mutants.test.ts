@@ -22,7 +22,7 @@ function named(name: string): Mutant {
   return found
 }
 
-test('every planted bug still finds the text it takes the place of, once', () => {
+test('every mutant matches its source text exactly once', () => {
   for (const mutant of mutants) {
     for (const edit of editsOf(mutant)) {
       expect(() =>
@@ -33,14 +33,14 @@ test('every planted bug still finds the text it takes the place of, once', () =>
   expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length)
 })
 
-test('a text that is not there, or is there twice, is refused loudly', () => {
+test('a mutant whose text is missing or ambiguous fails with an error', () => {
   const edit = { file: 'a.ts', from: 'one', to: 'two' }
   expect(() => mutated('nothing', edit, 'm')).toThrow('0 times')
   expect(() => mutated('one one', edit, 'm')).toThrow('2 times')
   expect(mutated('one', { ...edit, to: '$&' }, 'm')).toBe('$&')
 })
 
-test('what is planted is taken out again', () => {
+test('the source is restored after a mutant is planted', () => {
   const mutant = named('votes without a look at the log')
   const file = join(copy.directory, mutant.file)
   const before = readFileSync(file, 'utf8')
@@ -55,7 +55,7 @@ for (const name of [
   'an entry is acknowledged before it is on disk',
   'a command that was applied is applied again',
 ]) {
-  test(`the seeds see it: ${name}`, async () => {
+  test(`the simulation detects the mutant: ${name}`, async () => {
     const takeOut = plant(copy.directory, named(name))
     const { killedBy } = await tryMutant(copy.directory, named(name), seedsMax)
     takeOut()

@@ -3,14 +3,14 @@ import { runSeed } from './run.ts'
 import { runSeeds } from './seeds.ts'
 
 // The other half is in more-seeds.test.ts, so that two can run at once.
-test('seeds 1 to 150: nobody breaks a rule, nothing acknowledged is lost', async () => {
+test('seeds 1 to 150 violate no invariant and lose nothing acknowledged', async () => {
   const totals = await runSeeds(1, 150)
   expect(totals.seeds).toBeGreaterThan(3)
   expect(totals.crashRestarts).toBeGreaterThan(10)
   expect(totals.acknowledged).toBeGreaterThan(50)
 })
 
-test('the same seed is the same run, another one is another', async () => {
+test('the same seed gives the same run, and another seed a different one', async () => {
   const hashes: number[] = []
   for (const seed of [7, 7, 8, 8]) hashes.push((await runSeed(seed)).hash)
   expect(hashes[0]).toBe(hashes[1])

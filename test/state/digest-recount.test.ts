@@ -21,7 +21,7 @@ function* steps(count: number, isRight: boolean): Generator<undefined, boolean> 
   return isRight
 }
 
-test('the state is counted again some time after the start, and then every few hours', () => {
+test('the digest is recomputed some time after the start, and then every few hours', () => {
   const clock = new HandClock()
   let counts = 0
   const recounting = new DigestRecount({
@@ -45,7 +45,7 @@ test('the state is counted again some time after the start, and then every few h
   expect(counts).toBe(2)
 })
 
-test('a long count is made in slices; one that comes out wrong is told once', () => {
+test('a long recount runs in slices, and a mismatch is reported once', () => {
   const clock = new BusyClock()
   const failures: string[] = []
   let turns = 0

@@ -145,7 +145,7 @@ test('an entry of a newer version stops applying for ever, and nothing behind it
   expect(await applying).toBe('Outdated')
 })
 
-test('what nobody can read is skipped by all alike', async () => {
+test('an unreadable entry is skipped by all members', async () => {
   const bench = new Bench()
   const before = bench.digest
   await bench.machine.apply([bench.entry(Uint8Array.of(1, 2, 3)), bench.entry(null)])

@@ -42,7 +42,7 @@ test('hashes are kept of the newest indexes, and before them of those that all d
   expect(hashes.all).toEqual([])
 })
 
-test('devices that share no index say nothing about each other', () => {
+test('devices with no common index are not compared', () => {
   expect(judgeHashes(of('1', at(5, 'a')), [])).toEqual({ kind: 'alone' })
   expect(judgeHashes(of('1', at(5, 'a')), [of('2', at(6, 'b'))])).toEqual({ kind: 'alone' })
 })
@@ -117,7 +117,7 @@ test('a comparison is made soon after the start and every hour', async () => {
   expect(judged[0]).toEqual(['agreed', 'agreed'])
 })
 
-test('where nobody could be compared with it is tried again sooner', async () => {
+test('a comparison without any peer is retried sooner', async () => {
   const { judged, versions, asked, tick } = devices('a', 'b')
   versions[1] = '2'
   await tick(0, firstCompareTicks)
@@ -126,7 +126,7 @@ test('where nobody could be compared with it is tried again sooner', async () =>
   expect(asked).toHaveLength(2)
 })
 
-test('who finds a difference tells the other, who then finds it too; nobody tells for ever', async () => {
+test('a device that finds a difference notifies the other, and the notifications end', async () => {
   const { judged, asked, tick } = devices('a', 'b')
   await tick(0, firstCompareTicks)
   expect(judged).toEqual([['disputed'], []])
@@ -151,7 +151,7 @@ test('with three the one that differs is outvoted, and what was mended agrees ag
   expect(judged[1]).toEqual(['outvoted', 'agreed'])
 })
 
-test('a question with anything in it is no question', async () => {
+test('a comparison request with parameters is rejected', async () => {
   const [peers] = devices('a').peers
   expect(await peers?.answer('1', 'state/hashes', { index: 1 })).toMatchObject({ ok: false })
   expect(await peers?.answer('1', 'state/differs', 7)).toMatchObject({ ok: false })

@@ -64,7 +64,7 @@ function scene() {
 
 const asks = ['set aside', 'hold', `${sendAsk} {"above":9} to 2`]
 
-test('who is outvoted and elected afterwards hands over until another leads, and then takes the state of that one', async () => {
+test('a diverged device that is elected transfers leadership, then takes the new leader’s state', async () => {
   const { now, mending, tick, took } = scene()
   await tick()
   expect(took()).toEqual([])
@@ -80,7 +80,7 @@ test('who is outvoted and elected afterwards hands over until another leads, and
   expect(took()).toEqual(['let in', 'mended'])
 })
 
-test('who is not in doubt leads on', async () => {
+test('a leader whose state is not in doubt stays leader', async () => {
   const { now, tick, took } = scene()
   now.leader = '1'
   now.isNeeded = false
@@ -111,7 +111,7 @@ test.each<[string, (now: { leader: string | null; last: number }) => void]>([
   },
 )
 
-test('a snapshot that does not come is waited for so long', async () => {
+test('waiting for a snapshot that never comes times out', async () => {
   const { clock, now, tick, took } = scene()
   now.leader = '2'
   await tick()

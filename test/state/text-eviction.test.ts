@@ -36,7 +36,7 @@ function fileOf(number: number): string {
   return `notes/${noteId(number)}.json`
 }
 
-test('[E15] a text rests once the snapshot and its own file hold it, and is woken by whoever reads it', async () => {
+test('[E15] a text is evicted once the snapshot and its file hold it, and reloaded on read', async () => {
   const bench = await RestingBench.begin()
   await bench.run(create(1, '# One\nand more of it'), create(2, 'two'))
   await bench.texts.rest()
@@ -54,7 +54,7 @@ test('[E15] a text rests once the snapshot and its own file hold it, and is woke
   expect(await bench.texts.note(noteId(3))).toBeUndefined()
 })
 
-test('what is open here, or was changed since the snapshot, does not rest', async () => {
+test('a text that is open or changed since the snapshot is not evicted', async () => {
   const bench = await RestingBench.begin()
   await bench.run(create(1, 'one'), create(2, 'two'), create(3, 'three'))
   await bench.snapshot()
@@ -65,7 +65,7 @@ test('what is open here, or was changed since the snapshot, does not rest', asyn
   expect(bench.resting()).toEqual([noteId(1)])
 })
 
-test('a text stays as long as it was needed a moment ago, and not a moment longer', async () => {
+test('a recently used text is evicted exactly when its grace period ends', async () => {
   const bench = await RestingBench.begin({ lookMs, idleMs, awakeUnitsMax: 0 })
   await bench.run(create(1, 'one'))
   await bench.settle()
@@ -80,7 +80,7 @@ test('a text stays as long as it was needed a moment ago, and not a moment longe
   expect(lookMs).toBeLessThan(idleMs)
 })
 
-test('up to a limit all texts stay, and beyond it only as many rest as it takes', async () => {
+test('texts are evicted only above the limit, and only as many as needed', async () => {
   const bench = await RestingBench.begin({ lookMs, idleMs: 0, awakeUnitsMax })
   const half = awakeUnitsMax / 2
   await bench.run(create(1, 'a'.repeat(half)), create(2, 'b'.repeat(half)))
@@ -124,7 +124,7 @@ test('a text that nothing on the disk has any more stops the member, and is neve
   expect(bench.failures).not.toEqual([])
 })
 
-test('a frozen state gives the texts that rested then, whatever became of them since', async () => {
+test('a frozen state returns evicted texts as they were when it was frozen', async () => {
   const bench = await RestingBench.begin()
   await bench.run(create(1, 'one'), create(2, 'two'), create(3, 'three'))
   await bench.settle()
@@ -140,7 +140,7 @@ test('a frozen state gives the texts that rested then, whatever became of them s
   expect(copy.ok && deepDigest(freeze(copy.value))).toBe(before)
 })
 
-test('[W2] whatever rests, restarts and breaks, texts and digests are those of a machine that keeps all in memory', async () => {
+test('[W2] under any evictions, restarts and faults, texts and digests match those of a machine without eviction', async () => {
   const step = fc.record({
     kind: fc.constantFrom('type', 'pin', 'purge', 'settle', 'read', 'all', 'restart', 'damage'),
     number: fc.integer({ min: 1, max: 4 }),

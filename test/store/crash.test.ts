@@ -63,7 +63,7 @@ async function check(disk: WatchedDisk, history: History, durable: number): Prom
 }
 
 for (const seed of [1, 2]) {
-  test(`power is cut at every verb: what was durable is there (seed ${seed})`, async () => {
+  test(`a power cut at any disk call keeps what was durable (seed ${seed})`, async () => {
     const whole = new WatchedDisk()
     await work(whole, seed, [])
     const verbs = whole.calls.length

@@ -199,7 +199,7 @@ test('what a refused write left behind does not end up in the next, shorter file
   expect(await loaded(disk)).toMatchObject({ notes: [{ body: 'short' }], damaged: [] })
 })
 
-test('nor does the rest of a longer list', async () => {
+test('leftovers of a rejected longer list do not end up in a shorter one', async () => {
   const disk = new WatchedDisk()
   await disk.makeDir(dir)
   disk.put(`${dir}/list.json.tmp`, new Uint8Array(999))

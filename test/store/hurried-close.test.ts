@@ -14,7 +14,7 @@ function note(n: number): Note {
   return { id, rev: 1, index: n, ...facts, ...times, ...rest }
 }
 
-test('a close whose time is over stops with the round that is under way; the rest is rebuilt', async () => {
+test('a close that times out stops after the current round, and the rest is rebuilt', async () => {
   const disk = new LyingDisk()
   const clock = new HandClock()
   const store = new NoteFileStore(disk, { clock, dir: 'notes' })

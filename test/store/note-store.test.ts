@@ -64,7 +64,7 @@ test('a note that is gone is gone after a restart', async () => {
   expect(notes).toEqual([note(2, 2)])
 })
 
-test('writing waits for more: many reflections of a note are one file', async () => {
+test('writes are debounced, so many updates of a note write one file', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = begun(disk)
   for (let index = 1; index <= 1_000; index++) store.reflect(note(1, index))
@@ -79,7 +79,7 @@ test('writing waits for more: many reflections of a note are one file', async ()
   expect((await loaded(disk)).notes).toEqual([note(1, 1_000)])
 })
 
-test('a note that never rests is written all the same, and a long one less often', async () => {
+test('a constantly changing note is still written, and a long one less often', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
   const long = 'x'.repeat(2_000_000)
@@ -110,7 +110,7 @@ test('a short note does not wait for the long one that came before it', async ()
   expect(store.durableIndex()).toBe(2)
 })
 
-test('above a certain amount of text nothing waits for more', async () => {
+test('above a limit of pending text, notes are written without delay', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
   const body = 'x'.repeat(waitingUnitsMax / 4)
@@ -191,7 +191,7 @@ test('replayed states of a note that the file is ahead of are not written either
   expect(store.durableIndex()).toBe(9)
 })
 
-test('the same index in another history is another state', async () => {
+test('the same index with a different history is written as a new state', async () => {
   const disk = new WatchedDisk()
   const first = opened(disk)
   first.store.reflect(note(1, 9))
@@ -229,7 +229,7 @@ test('reconciling writes what is missing, behind or damaged, removes what is too
   }
 })
 
-test('what was on its way to the disk when the state was replaced, and is not in it, does not stay', async () => {
+test('a pending write of a note that the replaced state lacks leaves no file', async () => {
   const disk = new WatchedDisk()
   const { store } = opened(disk)
   await store.read(noteId(1))
@@ -256,7 +256,7 @@ test('until a reconciled state is on the disk nothing is called durable', async 
   expect(store.durableIndex()).toBe(61)
 })
 
-test('another state at the same index is another state', async () => {
+test('a different state at the same index is written', async () => {
   const disk = new WatchedDisk()
   const first = begun(disk)
   first.store.reflect(note(1, 9))

@@ -29,6 +29,6 @@ test('files wait for a pause in the typing, without a timer for each key', async
   expect(timers).toBeLessThan(10)
 })
 
-test('and are written without one when they were put off for long enough', async () => {
+test('files are written without a pause after the maximum delay', async () => {
   expect((await firstWrite(2 * putOffMsMax)).ms).toBe(settleMs + putOffMsMax)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { inParallel } from '../../src-main/store/scan.ts'
 
-test('so many work at a time, and no more', async () => {
+test('concurrency stays within the limit', async () => {
   let [busy, busiest] = [0, 0]
   const done: number[] = []
   await inParallel([1, 2, 3, 4, 5, 6, 7], 3, async (item) => {
@@ -16,7 +16,7 @@ test('so many work at a time, and no more', async () => {
   expect(done.sort()).toEqual([1, 2, 3, 4, 5, 6, 7])
 })
 
-test('after a failure nothing new is begun, and what was begun has ended', async () => {
+test('after a failure no new work starts, and started work finishes', async () => {
   const ended: number[] = []
   const working = inParallel([1, 2, 3, 4, 5, 6], 2, async (item) => {
     await null

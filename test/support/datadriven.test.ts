@@ -170,7 +170,7 @@ describe('running', () => {
     expect(results[1]?.actual).toBe('two\n')
   })
 
-  test('of no output is no output', () => {
+  test('an empty result matches an empty expected output', () => {
     const [result] = runCases(casesOf('cmd', '----'), () => '')
     expect(result).toMatchObject({ passed: true, actual: '' })
   })

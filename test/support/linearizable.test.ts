@@ -15,7 +15,7 @@ function read(called: number, answered: number, ...found: string[]): Operation {
   return { action: { kind: 'read' }, called, answered, found }
 }
 
-test('nothing, and one after the other, are in order', () => {
+test('an empty history and a sequential one are linearizable', () => {
   expect(judge([]).kind).toBe('linearizable')
   expect(
     judge([write(0, 1, 'a'), read(2, 3, 'a'), append(4, 5, 'b'), read(6, 7, 'b', 'a')]),
@@ -47,7 +47,7 @@ test.each([
   expect(bruteForce(operations, initial)).toBe(false)
 })
 
-test('of what nobody knows, all of it, some of it or nothing may have happened, at any time after its call', () => {
+test('operations with an unknown outcome may take effect at any time after their call, or never', () => {
   const open = [append(0, unknown, 'a'), append(0, unknown, 'b')]
   for (const found of [[], ['a'], ['b'], ['a', 'b']]) {
     expect(judge([...open, read(50, 51, ...found)]).kind).toBe('linearizable')
@@ -67,7 +67,7 @@ test('a search that does not end in time has not passed', () => {
   expect(judge(hopeless).kind).toBe('violated')
 })
 
-test('the reason names what found no place', () => {
+test('the failure names the operation that could not be ordered', () => {
   const named = { ...read(4, 5, 'a'), name: 'the read of the NAS' }
   const verdict = judge([write(0, 1, 'a'), write(2, 3, 'b'), named])
   expect(verdict).toMatchObject({ why: expect.stringContaining('the read of the NAS [4, 5]') })

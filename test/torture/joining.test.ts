@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { tortureJoining } from './joining.ts'
 
-test('a newcomer that is killed while it joins leaves one group or two, each with all of its notes and a way on', async () => {
+test('killing a joiner leaves one group or two, each with all its notes and able to continue', async () => {
   const said: string[] = []
   const { counts, failures } = await tortureJoining({
     seed: 1,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { tortureWal } from './wal.ts'
 
-test('every damage to a closed directory is answered with all of it or a refusal, never with silence', async () => {
+test('any damage to a closed directory gives either all data or an error, never silent loss', async () => {
   const said: string[] = []
   const result = await tortureWal({ seed: 7, effort: 'short', say: (line) => said.push(line) })
   expect(result.failures).toEqual([])

@@ -33,7 +33,7 @@ async function shown(device: Device, id: string): Promise<string> {
   return draft ?? body
 }
 
-test('killed right after its newest edits were agreed, and started alone: a device shows them', async () => {
+test('a device killed right after a commit shows those edits when started alone', async () => {
   const disk = hosted(new LyingDisk())
   const b = await house.start('B', undefined, { disk })
   const a = await house.start('A')

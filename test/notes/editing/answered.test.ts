@@ -37,7 +37,7 @@ async function typing(device: Device, id: string) {
   return { state, done }
 }
 
-test('a window is answered when the disk has its steps, and not before', async () => {
+test('a push is acknowledged only once its steps are on disk', async () => {
   const { disk, device, id } = await withOpenNote()
   let free: (fault: Fault | null) => void = () => undefined
   const held = new Promise<Fault | null>((resolve) => {
@@ -52,7 +52,7 @@ test('a window is answered when the disk has its steps, and not before', async (
   expect((await done).ok).toBe(true)
 })
 
-test('with a full disk there is no answer until it has space again', async () => {
+test('a push is not acknowledged until a full disk has space again', async () => {
   const { disk, device, id } = await withOpenNote()
   disk.capacity = 0
   const { state, done } = await typing(device, id)
@@ -62,7 +62,7 @@ test('with a full disk there is no answer until it has space again', async () =>
   expect((await done).ok).toBe(true)
 })
 
-test('a window whose steps the disk will never have is refused, and keeps them', async () => {
+test('a push that can never be written is rejected, so the window keeps its steps', async () => {
   const { disk, device, id } = await withOpenNote()
   disk.fault = ({ verb, name }) =>
     verb === 'sync' && name.startsWith('outbox/') ? { kind: 'fail', failure: 'broken' } : null
@@ -70,7 +70,7 @@ test('a window whose steps the disk will never have is refused, and keeps them',
   expect(await done).toMatchObject({ ok: false, error: { kind: 'stopped' } })
 })
 
-test('a courier that goes home while the disk is full answers nobody with a yes', async () => {
+test('closing the proposer on a full disk acknowledges no pending push', async () => {
   const desk = await Desk.open('1')
   const note = { title: null, body: '', tags: [], fields: {}, origin: null }
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
@@ -89,7 +89,7 @@ test('a courier that goes home while the disk is full answers nobody with a yes'
   expect(await kept).toBe('Stopped')
 })
 
-test('each step of a burst is durable before the burst is over, and leaves with it', async () => {
+test('each step of a burst is durable before the burst ends, and is proposed with it', async () => {
   const desk = await Desk.open('1')
   const note = { title: null, body: '', tags: [], fields: {}, origin: null }
   const { id } = value(await desk.writes.create(note, { ms: 0 }))
@@ -106,7 +106,7 @@ test('each step of a burst is durable before the burst is over, and leaves with 
   }
 })
 
-test('a write that is repeated while it still waits for the group is saved, not applied', async () => {
+test('a repeated write that is still uncommitted is reported as saved, not applied', async () => {
   const [laptop, desktop] = (await house.group('Laptop', 'Desktop')) as [Device, Device]
   const { id } = applied(await laptop.notes.create({ body: 'old' }, wait))
   await house.stop(desktop)

@@ -25,7 +25,7 @@ async function stateOf(device: Device, id: string): Promise<string> {
   return summary.durability.state
 }
 
-test('what the disk does not take is not called saved, in the list neither, until it takes it', async () => {
+test('an edit rejected by a full disk is not shown as saved, in the list either, until it is written', async () => {
   const { disk, device, id } = await withNote()
   const told: string[] = []
   device.hear((event) => {
@@ -41,7 +41,7 @@ test('what the disk does not take is not called saved, in the list neither, unti
   await until('the list is told', () => told.at(-1) === 'saved')
 })
 
-test('where the outbox has space again and the log has none, the trouble is not over', async () => {
+test('the disk-full state lasts while the outbox has space and the log has none', async () => {
   const { disk, device, id } = await withNote()
   const { id: other } = applied(await device.notes.create({ body: 'other' }, wait))
   await turns() // The outbox lets go of it.

@@ -38,7 +38,7 @@ function receiptsOf(desk: Desk, id: string): readonly Receipt[] {
   return desk.machine.state.notes.get(id)?.receipts ?? []
 }
 
-test('typing side by side on one line makes none', async () => {
+test('live typing on one line by two devices records no conflict', async () => {
   const { mine, theirs, log, id } = await two()
   await type(theirs, id, 'milk x2')
   await type(mine, id, 'oat milk')
@@ -49,7 +49,7 @@ test('typing side by side on one line makes none', async () => {
   expect(receiptsOf(mine, id)).toEqual([])
 })
 
-test('an edit that waited over five seconds, and met another one, is told of; at five seconds it is live', async () => {
+test('a concurrent edit is recorded as a conflict only if it waited over five seconds', async () => {
   for (const [waited, receipts] of [
     [liveMs, 0],
     [liveMs + 100, 1],
@@ -69,7 +69,7 @@ test('an edit that waited over five seconds, and met another one, is told of; at
   }
 })
 
-test('an edit made while nobody led, or before a break was noticed, is told of however short that was', async () => {
+test('an edit made without a leader or during an unnoticed disconnection is recorded as a conflict, however brief', async () => {
   const { mine, theirs, log, id } = await two()
   await type(mine, id, 'oat milk')
   mine.sent.length = 0
@@ -82,7 +82,7 @@ test('an edit made while nobody led, or before a break was noticed, is told of h
   expect(receiptsOf(mine, id)).toMatchObject([{ kind: 'text', client: '1', over: [2, 2] }])
 })
 
-test('a process that was stopped was apart, though nobody told it', async () => {
+test('a suspended process counts as having been offline', async () => {
   const { mine, theirs, log, id } = await two()
   const ticks = mine.contact.tick
   mine.contact.tick = () => undefined // stopped: no timer rings
@@ -96,7 +96,7 @@ test('a process that was stopped was apart, though nobody told it', async () => 
   expect(receiptsOf(mine, id)).toHaveLength(1)
 })
 
-test('a script that edits what it read before others went on is told of, unless that was just now', async () => {
+test('a script’s edit of an outdated revision is recorded as a conflict, unless the revision is recent', async () => {
   for (const [later, receipts] of [
     [100, 0],
     [liveMs + 100, 1],
@@ -115,7 +115,7 @@ test('a script that edits what it read before others went on is told of, unless 
   }
 })
 
-test('a script that overtakes its own device is told of nothing', async () => {
+test('a script that overtakes its own device’s edits records no conflict', async () => {
   const { mine, log, id } = await two()
   await type(mine, id, 'milk x2')
   await mine.commit(log)
@@ -127,7 +127,7 @@ test('a script that overtakes its own device is told of nothing', async () => {
   expect(receiptsOf(mine, id)).toEqual([])
 })
 
-test('what was in the outbox when the device started was made apart', async () => {
+test('edits found in the outbox at startup count as offline edits', async () => {
   const { mine, theirs, log, id } = await two()
   await type(mine, id, 'oat milk')
   await type(theirs, id, 'milk x2')

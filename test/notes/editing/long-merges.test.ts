@@ -83,7 +83,7 @@ test('a note that is deleted for ever while its merge is under way: its words be
   expect(desk.gaveUp).toHaveLength(1)
 })
 
-test('where there can be no thread the merge is made all the same', async () => {
+test('a long merge runs on the main thread when no worker is available', async () => {
   const { desk, other, log, asked, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')

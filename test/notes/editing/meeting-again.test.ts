@@ -85,7 +85,7 @@ test(`${cases.length} everyday cases come out as a person would have merged them
   expect(wrong).toEqual([])
 })
 
-test('thirty times two devices put the same in the place of the same at one moment: it is there once', async () => {
+test('identical simultaneous replacements on two devices appear once, in thirty rounds', async () => {
   const devices = await household.group('Phone', 'Tablet')
   const [phone, tablet] = devices as [Device, Device]
   for (let round = 0; round < 30; round++) {

@@ -63,7 +63,7 @@ function scene() {
 
 const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, at]] }] })
 
-test('[E13] a cursor that moves is told at once, then at most ten times a second, and only the newest', async () => {
+test('[E13] a moving cursor is sent at once, then at most ten times a second, newest only', async () => {
   const { clock, presence, asked, here, answerAll } = scene()
   for (let at = 0; at < 5; at++) presence.tell('w', here(at))
   clock.advance(0)
@@ -76,7 +76,7 @@ test('[E13] a cursor that moves is told at once, then at most ten times a second
   expect(asked.map(({ body }) => body)).toEqual([said(4), said(8)])
 })
 
-test('a member that does not answer is told nothing more, and the newest once it does', async () => {
+test('an unresponsive member gets no updates, and the newest one once it responds', async () => {
   const { clock, presence, asked, here, answerAll } = scene()
   presence.tell('w', here(1))
   clock.advance(0)
@@ -93,7 +93,7 @@ test('a member that does not answer is told nothing more, and the newest once it
   expect(asked).toHaveLength(2)
 })
 
-test('two members that answer in turn are not told for ever', async () => {
+test('updates to two members that respond in turn come to an end', async () => {
   const { clock, presence, asked, state, here } = scene()
   state.online = ['2', '3']
   presence.tell('w', here(1))
@@ -107,7 +107,7 @@ test('two members that answer in turn are not told for ever', async () => {
   expect(asked.map(({ to }) => to)).toEqual(['2', '3', '2', '3'])
 })
 
-test('what is still so is said again, and what is not said again ends', async () => {
+test('presence is refreshed periodically and expires without a refresh', async () => {
   const { clock, presence, hear, asked, state, here, answerAll } = scene()
   presence.tell('w', here(1))
   clock.advance(0)
@@ -124,7 +124,7 @@ test('what is still so is said again, and what is not said again ends', async ()
   expect(state.changes).toBe(before + 1)
 })
 
-test('a text that moves under the cursors of others is told of once in a while, and never where there are none', async () => {
+test('remote cursors shifted by edits emit throttled events, and none when there are no cursors', async () => {
   const { clock, presence, hear, state } = scene()
   await hear({ places: [{ note: noteId, rev: 1, cursors: [] }] })
   const before = state.changes
@@ -141,7 +141,7 @@ test('a text that moves under the cursors of others is told of once in a while, 
   expect(state.changes).toBe(before + 3)
 })
 
-test('a window that leaves says so, and a member that goes takes its places with it', async () => {
+test('closing a window or losing a member removes its cursors', async () => {
   const { clock, presence, hear, asked, here } = scene()
   presence.tell('w', null)
   clock.advance(0)
@@ -155,7 +155,7 @@ test('a window that leaves says so, and a member that goes takes its places with
   expect(presence.present()).toEqual([])
 })
 
-test('switched off it says goodbye, then nothing, and shows nobody', async () => {
+test('turning presence off clears it, sends nothing more and shows nobody', async () => {
   const { clock, presence, hear, asked, state, here, answerAll } = scene()
   presence.tell('w', here(1))
   await hear(said(5))
@@ -172,7 +172,7 @@ test('switched off it says goodbye, then nothing, and shows nobody', async () =>
   expect(asked).toHaveLength(2)
 })
 
-test('what a member says is bounded: more notes or cursors than there may be are refused', async () => {
+test('presence with too many notes or cursors is rejected', async () => {
   const { hear } = scene()
   const place = said(1).places[0]
   const many = (count: number) => ({ places: Array.from({ length: count }, () => place) })

@@ -14,7 +14,7 @@ import { value } from '../../app/support/devices.ts'
 const now = { ms: 0 }
 const note = (body: string) => ({ title: null, body, tags: [], fields: {}, origin: null })
 
-test('nothing leaves before it is durable here', async () => {
+test('nothing is proposed before it is durable locally', async () => {
   const desk = await Desk.open('1')
   let free: () => void = () => undefined
   const held = new Promise<null>((resolve) => {
@@ -30,7 +30,7 @@ test('nothing leaves before it is durable here', async () => {
   expect(desk.takeSent()).toMatchObject([{ kind: 'note.create', body: 'words', seq: 1 }])
 })
 
-test('who sends its text again, longer, with the revision that a 202 told of does not have it said twice', async () => {
+test('resending a longer text with the revision from a 202 does not duplicate it', async () => {
   const { desk, id } = await deskWithNote('one')
   desk.isLed = false
   for (const body of ['one two', 'one two three']) {
@@ -55,7 +55,7 @@ test('a text that lacks what is pending is merged with it, never put in its plac
   expect(other.desk.documents.openFor(other.id, 'w')?.text).toBe('one three')
 })
 
-test('neither a tick nor a new leader lets out what the disk is still busy with', async () => {
+test('neither a tick nor a new leader proposes a command that is still being written', async () => {
   const { desk, log, id } = await deskWithNote('one')
   desk.documents.openFor(id, 'w')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
@@ -78,7 +78,7 @@ test('neither a tick nor a new leader lets out what the disk is still busy with'
   expect(desk.takeSent()).toMatchObject([{ kind: 'note.change', seq: 3 }])
 })
 
-test('the first keystroke leaves at once, those within 50 ms after it as one command', async () => {
+test('the first keystroke is proposed at once, and those of the next 50 ms as one command', async () => {
   const { desk, log, id } = await deskWithNote('')
   desk.clock.advance(1_000)
   const document = desk.documents.openFor(id, 'w')
@@ -105,7 +105,7 @@ test('the first keystroke leaves at once, those within 50 ms after it as one com
   expect(desk.steps).toHaveLength(4)
 })
 
-test('what a burst gathered is durable although it may not leave yet', async () => {
+test('a burst is made durable before it may be proposed', async () => {
   const { desk, id } = await deskWithNote('')
   const version = desk.documents.openFor(id, 'w')?.version ?? 0
   const push = (at: number, from: number) =>
@@ -131,7 +131,7 @@ function keep(length: number): number[] {
   return length === 0 ? [] : [length]
 }
 
-test('without an answer it is proposed again, and applied once', async () => {
+test('an unanswered command is proposed again and applied once', async () => {
   const desk = await Desk.open('1')
   const log = new PaperLog()
   const { id } = value(await desk.writes.create(note('once'), now))
@@ -146,7 +146,7 @@ test('without an answer it is proposed again, and applied once', async () => {
   expect(desk.courier.sizes.commands).toBe(0)
 })
 
-test('without a leader it waits, and leaves when there is one', async () => {
+test('a command waits for a leader and is then proposed', async () => {
   const desk = await Desk.open('1')
   desk.courier.led(false)
   value(await desk.writes.create(note('patient'), now))
@@ -158,7 +158,7 @@ test('without a leader it waits, and leaves when there is one', async () => {
   expect(desk.takeSent()).toHaveLength(1)
 })
 
-test('a leader that takes nothing is asked again at the next tick', async () => {
+test('a dropped proposal is retried at the next tick', async () => {
   const desk = await Desk.open('1')
   desk.isLed = false
   value(await desk.writes.create(note('refused'), now))
@@ -169,7 +169,7 @@ test('a leader that takes nothing is asked again at the next tick', async () => 
   expect(desk.takeSent()).toHaveLength(1)
 })
 
-test('a change over which another one went is mapped and proposed again', async () => {
+test('a change overtaken by another is rebased and proposed again', async () => {
   const { desk, log, id } = await deskWithNote('middle')
   const other = await Desk.open('2')
   await other.learn(log)
@@ -186,7 +186,7 @@ test('a change over which another one went is mapped and proposed again', async 
   expect(desk.courier.sizes.commands).toBe(0)
 })
 
-test('a full disk: nothing leaves, it is said, and it goes on by itself when there is space', async () => {
+test('a full disk stops proposals, is reported, and they resume when there is space', async () => {
   const { desk, log, id } = await deskWithNote('before')
   desk.disk.capacity = 0
   const refused = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
@@ -207,7 +207,7 @@ test('a full disk: nothing leaves, it is said, and it goes on by itself when the
   expect(desk.failures).toEqual([])
 })
 
-test('a failed fsync is final: it is told once, and nothing leaves any more', async () => {
+test('a failed fsync is reported once and stops all proposals', async () => {
   const { desk, id } = await deskWithNote('before')
   desk.disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
   const refused = await desk.writes.putText(id, { body: 'after', baseRev: null }, now)
@@ -240,7 +240,7 @@ test('after a crash at any call of the disk, what was acknowledged is proposed a
   }
 })
 
-test('what is long gets the time that it takes on a slow way, unless it is known to be lost; none waits above 20 s', async () => {
+test('the retry timeout grows with a command’s size, up to 20 s, unless it is known to be lost', async () => {
   const waited = async (bytes: number, isLost: boolean): Promise<number> => {
     const desk = await Desk.open('1')
     value(await desk.writes.create(note('x'.repeat(bytes)), now))
@@ -261,7 +261,7 @@ test('what is long gets the time that it takes on a slow way, unless it is known
   expect(await waited(4_000_000, false)).toBe(resendMsMax)
 })
 
-test(`at most ${flyingNotesMax} notes are on their way at once; the next follows when one has landed`, async () => {
+test(`at most ${flyingNotesMax} notes are in flight, and the next follows when one is applied`, async () => {
   const desk = await Desk.open('1')
   const log = new PaperLog()
   const all = Array.from({ length: flyingNotesMax + 1 }, (_, n) =>
@@ -293,7 +293,7 @@ test('words for a note that another device deleted for ever become a note of the
   expect(desk.courier.sizes.commands).toBe(0)
 })
 
-test('who waits is told when it is applied, or that it took too long', async () => {
+test('a waiting caller is resolved when its command is applied, or times out', async () => {
   const desk = await Desk.open('1')
   const log = new PaperLog()
   const waiting = desk.writes.create(note('soon'), { ms: 5_000 })

@@ -5,7 +5,7 @@ import { Desk, PaperLog, turns } from '../../app/support/desk.ts'
 import { value } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
-test('what waits here may be made on a later text than this device is sure of: the note keeps its title, and takes edits of both', async () => {
+test('with an outbox ahead of the applied state, the note keeps its title and merges both devices’ edits', async () => {
   const now = { ms: 0 }
   const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
   const made = { title: 'Title', body: 'one', tags: ['tag'], fields: {}, origin: null }
@@ -43,7 +43,7 @@ test('what waits here may be made on a later text than this device is sure of: t
   expect(note).toMatchObject({ title: 'Title', tags: [], body: 'zero one two three' })
 })
 
-test('at a start the outbox may have what was for a note that is deleted for ever: words become a note of their own, the deletion itself is done', async () => {
+test('outbox edits for a purged note become a new note at startup, and a pending purge is dropped', async () => {
   const [desk, log, other] = [await Desk.open('1'), new PaperLog(), await Desk.open('2')]
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id: ours } = value(await desk.writes.create(made, { ms: 0 }))
@@ -67,7 +67,7 @@ test('at a start the outbox may have what was for a note that is deleted for eve
   expect(again.courier.sizes.commands).toBe(1)
 })
 
-test('a write whose number an earlier life of this device had used is answered when it is applied itself', async () => {
+test('a write that reuses a sequence number of an earlier incarnation resolves only when it is applied itself', async () => {
   const [earlier, log] = [await Desk.open('1'), new PaperLog()]
   const made = { title: null, body: 'one', tags: [], fields: {}, origin: null }
   const { id } = value(await earlier.writes.create(made, { ms: 0 }))

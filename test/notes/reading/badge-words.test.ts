@@ -178,7 +178,7 @@ test.each<[string, State, string, string]>([
   expect(said(state)).toEqual({ badge, sentence: words })
 })
 
-test('no state says a word that only engineers know', () => {
+test('no badge uses technical jargon', () => {
   const worst: readonly State[] = [
     { others: both(null, null), isLeaderless: true, pending: 3 },
     { others: both(10, null), isLeaderless: true },
@@ -189,7 +189,7 @@ test('no state says a word that only engineers know', () => {
   }
 })
 
-test('a badge explained: who has it, and who will', () => {
+test('a badge’s explanation names the devices that have the note and those that will', () => {
   expect(durabilitySentence({ state: 'saved', holders: 1, members: 1 })).toContain('second device')
   expect(durabilitySentence({ state: 'saved', holders: 1, members: 3 })).toContain('It will sync')
   expect(durabilitySentence({ state: 'safe', holders: 2, members: 3 })).toContain('2 of your 3')
@@ -230,7 +230,7 @@ test.each<[string, Partial<MemberStatus>, string]>([
   expect(memberWords({ ...desktop, ...part }, 1_204, now)).toBe(words)
 })
 
-test('quitting says what is only here, and only where others are waited for', () => {
+test('the quit prompt names unsynced edits, and only when other devices are awaited', () => {
   expect(leavingWords(0, 3)).toBe(null)
   expect(leavingWords(5, 1)).toBe(null)
   expect(leavingWords(1, 2)).toBe('1 edit is only on this device.')

@@ -7,7 +7,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('an open window counts a device no more when it was removed, and counts a new one at once', async () => {
+test('an open window’s device count follows removals and additions at once', async () => {
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
   const { id } = applied(await a.notes.create({ body: 'seen in the list' }, wait))

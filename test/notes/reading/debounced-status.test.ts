@@ -33,7 +33,7 @@ const pending = (since: number) =>
     made: [{ seq: 1, at: since }],
   }) as unknown as OpenNote
 
-test('until a second has passed everything counts; then only what is older', () => {
+test('the debounced index is unlimited for the first second, then lags by a second', () => {
   const { steady, byIndex, told, now, pass } = scene()
   now.index = 7
   steady.tick()
@@ -50,7 +50,7 @@ test('until a second has passed everything counts; then only what is older', () 
   expect(told).toEqual([note])
 })
 
-test('while one types the index follows a second behind, and never stands still', () => {
+test('during typing the index lags by a second and keeps advancing', () => {
   const { steady, now, pass } = scene()
   steady.tick()
   for (let key = 1; key <= 100; key++) {
@@ -61,7 +61,7 @@ test('while one types the index follows a second behind, and never stands still'
   expect(steady.index).toBeLessThan(100)
 })
 
-test('what has waited for a second is said to wait, and told once', () => {
+test('an edit pending for a second is reported as waiting, once', () => {
   const { steady, told, now, pass } = scene()
   steady.tick()
   now.pending = [pending(now.at)]

@@ -19,7 +19,7 @@ function askedBy(device: Device, id: string) {
   return Promise.all([first, calls['notes/open']({ id }, 'w'), calls['notes/list'](null, 'w')])
 }
 
-test('after a crash the list of before is shown at once, and a note opens with what was saved last', async () => {
+test('after a crash the cached list shows at once, and a note opens with its last saved text', async () => {
   const dataDir = await house.newDir()
   const before = await house.start('Laptop', dataDir)
   const { id } = applied(await before.notes.create({ body: 'old words' }, wait))
@@ -50,7 +50,7 @@ test('after a crash the list of before is shown at once, and a note opens with w
   expect(list).toMatchObject([{ id, title: 'new words' }])
 })
 
-test('without a sound list a start waits for its log', async () => {
+test('without a valid cached list the start waits for the log', async () => {
   const dataDir = await house.newDir()
   const before = await house.start('Laptop', dataDir)
   const { id } = applied(await before.notes.create({ body: 'some words' }, wait))
@@ -79,7 +79,7 @@ test('the first rows are those that the list shows at its top', async () => {
   expect(titles).toEqual(['pinned', ...newest.map(({ title }) => title).slice(0, -1)])
 })
 
-test('words that were deleted for ever leave the list file too, which its owner alone reads', async () => {
+test('purged text is removed from the list file, which only its owner can read', async () => {
   const dataDir = await house.newDir()
   const device = await house.start('Laptop', dataDir)
   const { id } = applied(await device.notes.create({ body: 'a secret' }, wait))

@@ -9,7 +9,7 @@ import { fillDirectory } from '../../support/filled-directory.ts'
 const house = new Household()
 afterAll(() => house.close())
 
-test('a note is answered before the start is over, from snapshot, log and outbox', async () => {
+test('a note’s text is served during startup, from snapshot, log and outbox', async () => {
   const dataDir = await house.newDir()
   await fillDirectory(dataDir, { notes: 20, entries: 12_000, unitsPerNote: 20 })
   await withDisk(dataDir, async (disk) => expect(await disk.names('snap')).not.toEqual([]))
@@ -40,7 +40,7 @@ test('a note is answered before the start is over, from snapshot, log and outbox
   })
 })
 
-test('the files give every answered edit at once, and no note that is trashed or deleted', async () => {
+test('the early text has every acknowledged edit, and trashed or purged notes are not served', async () => {
   const dataDir = await house.newDir()
   const { notes, id: selfId } = await house.start('Laptop', dataDir)
   const { id } = applied(await notes.create({ body: 'first' }, wait))
@@ -54,7 +54,7 @@ test('the files give every answered edit at once, and no note that is trashed or
   })
 })
 
-test('a text whose edits would copy more than `copiedUnitsMax` is left to the start', async () => {
+test('a text whose edits would copy more than `copiedUnitsMax` waits for the full start', async () => {
   const dataDir = await house.newDir()
   const { notes, id: selfId } = await house.start('Laptop', dataDir)
   const edits = 256
@@ -73,7 +73,7 @@ test('a text whose edits would copy more than `copiedUnitsMax` is left to the st
   })
 })
 
-test('so is any text while the log holds more than a snapshot usually waits for', async () => {
+test('every text waits for the full start while the log is longer than the snapshot threshold', async () => {
   const dataDir = await house.newDir()
   const device = await house.start('Laptop', dataDir)
   const { id } = applied(await device.notes.create({ body: 'first' }, wait))

@@ -59,7 +59,7 @@ async function seen(device: Device) {
 }
 
 test(
-  'a device whose texts rest shows and takes everything as one that has them all in memory',
+  'a device that evicts texts behaves like one that keeps them all in memory',
   async () => {
     const dataDir = await house.newDir()
     await fillDirectory(dataDir, filling)

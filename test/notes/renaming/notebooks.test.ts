@@ -7,7 +7,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('a notebook is the same on every device, is asked for by name, and comes along into another group', async () => {
+test('a notebook is replicated, can be queried by name, and is carried into another group', async () => {
   const [laptop, desktop] = [await house.start('Laptop'), await house.start('Desktop')]
   const { id } = applied(await desktop.notes.create({ body: 'brought along' }, wait))
   applied(await desktop.notes.edit(id, { notebook: 'Letters/Old', tags: ['Food'] }, wait))

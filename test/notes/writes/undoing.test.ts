@@ -9,7 +9,7 @@ afterEach(async () => {
   house = new Household()
 })
 
-test('an import over a note is one step of undo in the window that asked, and nothing of it in another', async () => {
+test('an import over a note is one undo step in the requesting window only', async () => {
   const device = await house.start('Laptop')
   const calls = handlers(device)
   let runs = 0

@@ -129,7 +129,7 @@ test('[B23] a new member is probed at the end of the log and counts as just hear
   expect(joined.progress.get(2n)).toMatchObject({ match: 0, next: 10, recentActive: true })
 })
 
-test('[B73] adding a voter that is one changes nothing', () => {
+test('[B73] adding an existing voter changes nothing', () => {
   const membership = grown('v1 v2')
   expect(show(must(changeSimply(basis(membership), changes('v2'))))).toBe(show(membership))
 })
@@ -142,7 +142,7 @@ test('[B74] the last voter cannot be removed or demoted', () => {
   }
 })
 
-test('a change of member 0 is left out: that is nobody', () => {
+test('a change for member id 0 is ignored', () => {
   const membership = grown('v1 v2')
   for (const text of ['v0', 'l0', 'r0']) {
     expect(show(must(changeSimply(basis(membership), changes(text))))).toBe(show(membership))

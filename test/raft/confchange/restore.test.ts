@@ -99,7 +99,7 @@ function must(changed: Changed): Membership {
   return changed.value
 }
 
-test('nobody at all is restored: a member may start before it is told of a group', () => {
+test('an empty configuration can be restored', () => {
   expect(restore({ lastIndex: 0, limit }, nobodyYet)).toEqual({ ok: true, value: emptyMembership })
 })
 
@@ -118,7 +118,7 @@ test.each<[string, Partial<ConfState>]>([
   expect(restore({ lastIndex: 0, limit }, { ...nobodyYet, ...fields }).ok).toBe(false)
 })
 
-test('[B76] two records are one configuration in whatever order they list it', () => {
+test('[B76] two configuration records are equal regardless of order', () => {
   const state = { ...nobodyYet, voters: [1n, 2n], votersOutgoing: [3n, 1n], learners: [5n, 4n] }
   const shuffled = { ...state, voters: [2n, 1n], votersOutgoing: [1n, 3n], learners: [4n, 5n] }
   expect(isSameConfState(state, shuffled)).toBe(true)

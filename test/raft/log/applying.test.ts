@@ -26,7 +26,7 @@ function take(log: RaftLog): string {
   return namesOf(handed)
 }
 
-test('[B46] what is handed out and not acknowledged stays below the limit, over any number of hand-outs', () => {
+test('[B46] unacknowledged entries handed out for applying stay below the limit', () => {
   const log = logWith(3 * one)
   expect(take(log)).toBe('1/1 1/2 1/3')
   expect(take(log)).toBe('')
@@ -65,7 +65,7 @@ test('[B46] acknowledging resumes only once there is room', () => {
   expect(log.hasNextCommitted(true)).toBe(true)
 })
 
-test('[B46] acknowledging more than was handed out leaves nothing outstanding, not less than nothing', () => {
+test('[B46] acknowledging more than was handed out leaves zero outstanding', () => {
   const log = logWith(2 * one)
   take(log)
   log.appliedTo(2, 100 * one)

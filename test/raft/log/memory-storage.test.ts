@@ -50,7 +50,7 @@ test.each([
   expect(entries.ok ? namesOf(entries.value) : entries).toEqual(expected)
 })
 
-test('[B88] asking beyond the end is a bug, and from a log without entries there is nothing to have', () => {
+test('[B88] reading beyond the end is a bug, and an empty log has no entries available', () => {
   expect(() => storage().entries(4, 8, unlimited)).toThrow()
   const empty = new MemoryStorage()
   expect(empty.entries(1, 1, unlimited)).toEqual(unavailable)
@@ -155,7 +155,7 @@ test('[B89] a group may begin with a snapshot of index 0 that is only a configur
   expect([made.firstIndex(), made.lastIndex()]).toEqual([1, 0])
 })
 
-test('[B90] what was handed out stays as it was through appends and compactions', () => {
+test('[B90] returned entries are unaffected by later appends and compactions', () => {
   const made = storage()
   const before = made.entries(4, 7, unlimited)
   const snapshot = made.snapshot()
@@ -166,7 +166,7 @@ test('[B90] what was handed out stays as it was through appends and compactions'
   expect(snapshot).toEqual({ ok: true, value: snapshotOf(3, 3) })
 })
 
-test('[B90] a caller that writes into what it was given does not reach the log', () => {
+test('[B90] mutating returned entries does not change the log', () => {
   const made = storage()
   const handed = made.entries(4, 7, unlimited)
   if (handed.ok) (handed.value as unknown[]).length = 0

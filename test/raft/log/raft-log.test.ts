@@ -46,7 +46,7 @@ test('[B49] a term is known from one before the first entry to the last', () => 
   expect(log.term(104)).toEqual({ ok: false, error: 'unavailable' })
 })
 
-test('[B49] with a snapshot that waits, the log before it is gone, written or not', () => {
+test('[B49] a pending snapshot hides the log before it, written or not', () => {
   const log = logOf({ after: 100, stable: [1, 1, 1] })
   log.restore(snapshotOf(5, 105))
   log.append(entriesOf(106, 6))
@@ -56,7 +56,7 @@ test('[B49] with a snapshot that waits, the log before it is gone, written or no
   expect(log.slice(101, 102, unlimited)).toEqual(compacted)
 })
 
-test('[B49] nor is the log behind it ours any more, though the disk still has it', () => {
+test('[B49] a pending snapshot also hides stored entries after it', () => {
   const log = logOf({ stable: [1, 1, 1, 1, 1] })
   const snapshot = snapshotOf(2, 3)
   log.restore(snapshot)
@@ -139,7 +139,7 @@ test('[B50] slices, their limits and the scan in pages are those of a plain arra
   )
 })
 
-test('[B42] the limit holds across the seam, and one entry always goes', () => {
+test('[B42] the size limit spans stable and unstable entries, and one entry is always returned', () => {
   const log = logOf({ stable: [1, 1], unstable: [1, 1] })
   const size = encodedEntrySize(entryOf(1, 1))
   const lengths = [0, 1, size, 2 * size, 3 * size - 1, 3 * size, 9 * size].map((sizeMax) => {

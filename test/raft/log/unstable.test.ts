@@ -26,7 +26,7 @@ function borders(of: Unstable): readonly number[] {
 
 const at4 = snapshotOf(1, 4)
 
-test('[B49] first and last index are known as far as something is here', () => {
+test('[B49] first and last index come from the unstable entries or snapshot', () => {
   const known = (given: Given) => [unstable(given).firstIndex(), unstable(given).lastIndex()]
   expect(known({})).toEqual([null, null])
   expect(known({ entries: [1] })).toEqual([null, 5])
@@ -74,7 +74,7 @@ test('[B52] what the disk reports of another snapshot is ignored', () => {
   expect(made.snapshot).toBeNull()
 })
 
-test('[B53] only what is not under way is handed out, and accepting it hands it out no more', () => {
+test('[B53] only entries not in progress are returned, and accepting them marks them in progress', () => {
   const made = unstable({ entries: [1, 1], snapshot: at4 })
   expect([namesOf(made.nextEntries()), made.nextSnapshot()]).toEqual(['1/5 1/6', at4])
   made.acceptInProgress()
@@ -113,7 +113,7 @@ test('[B55] a snapshot takes the place of everything and has to be written first
   expect(made.nextSnapshot()).toBe(snapshot)
 })
 
-test('[B55] so it does while another one is under way', () => {
+test('[B55] a snapshot also replaces one that is being written', () => {
   const made = unstable({ snapshot: at4, accepted: true })
   const snapshot = snapshotOf(2, 9)
   made.restore(snapshot)
@@ -133,7 +133,7 @@ test('[B90] what was handed out is not changed by what is appended later', () =>
   expect(namesOf(handed)).toBe('1/5 1/6')
 })
 
-test('what is ignored or replaced is said in the log', () => {
+test('ignored and replaced entries are logged', () => {
   const logger = new RecordingLogger()
   const made = new Unstable(5, logger)
   made.restore(at4)

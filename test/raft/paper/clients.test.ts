@@ -3,7 +3,7 @@ import { entriesOf } from '../../support/entries.ts'
 import { Group } from '../../support/group.ts'
 import { leaderOf, Member, message } from '../../support/member.ts'
 
-test('(§8) a member that knows no leader takes nothing, so that the client asks again', () => {
+test('(§8) a member that knows no leader drops proposals', () => {
   const member = new Member()
   expect(member.node.propose(Uint8Array.of(1))).toEqual({
     ok: false,
@@ -11,7 +11,7 @@ test('(§8) a member that knows no leader takes nothing, so that the client asks
   })
 })
 
-test('(§8) a member can always say whom it takes for the leader', () => {
+test('(§8) a member reports the leader that it knows', () => {
   const group = new Group()
   group.elect(2n)
   expect(group.members.map(({ lead }) => lead)).toEqual([2n, 2n, 2n])
@@ -37,7 +37,7 @@ test('(§8) a read waits for that first commit, and for a majority to say that t
   expect(leader.reads).toEqual([{ index: 1, requestContext: Uint8Array.of(1) }])
 })
 
-test('(§8) a read is in no log', () => {
+test('(§8) a read adds no log entry', () => {
   const group = new Group()
   group.elect(1n)
   const { log } = group.member(1n)

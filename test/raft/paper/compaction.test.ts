@@ -50,7 +50,7 @@ test('(§7) a leader sends a snapshot only where the next entry to send is gone'
   expect([group.member(3n).commit, group.member(3n).log]).toEqual([4, '1/4'])
 })
 
-test('(§7) a snapshot with news takes the place of the whole log', () => {
+test('(§7) a snapshot beyond a member’s log replaces the whole log', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1 } })
   member.hear(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(2, 3) }))
   expect([member.log, member.commit]).toEqual(['', 3])

@@ -8,7 +8,7 @@ function vote(from: NodeId, term: number, fields = {}) {
   return message('MsgVote', from, { to: 1n, term, index: 9, logTerm: term, ...fields })
 }
 
-test('(§5.2) a member starts as a follower of nobody', () => {
+test('(§5.2) a member starts as a follower without a leader', () => {
   const member = new Member()
   expect([member.role, member.lead, member.term]).toEqual(['follower', 0n, 0])
 })
@@ -93,7 +93,7 @@ test('(§5.2, thesis §3.8) no vote leaves before it is written', () => {
   })
 })
 
-test('(§5.2) whoever wins tells all others at once, so that nobody else campaigns', () => {
+test('(§5.2) a new leader contacts all others at once', () => {
   const member = new Member()
   member.campaign()
   const sent = member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
@@ -139,7 +139,7 @@ test('(§5.2) timeouts are drawn from a fixed interval, anew for every election'
   expect(waited).toEqual([1, 1, 1])
 })
 
-test('(§5.2) the dice are asked for a number below the election tick', () => {
+test('(§5.2) the random offset is drawn below the election tick', () => {
   const bounds: number[] = []
   const below = (bound: number) => {
     bounds.push(bound)

@@ -6,7 +6,7 @@ import { electionTick, Member, message } from '../../support/member.ts'
 const preVote = { config: { preVote: true } }
 const both = { config: { preVote: true, checkQuorum: true } }
 
-test('(thesis §9.6) a member asks first whether it could win: its term and vote stay', () => {
+test('(thesis §9.6) a pre-candidate keeps its term and vote', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   const asked = member.tick(electionTick)
   expect([member.role, member.term, member.vote]).toEqual(['pre-candidate', 4, 0n])
@@ -33,7 +33,7 @@ test('(thesis §9.6) refused by a majority, it follows again in its old term', (
   expect([member.role, member.term]).toEqual(['follower', 4])
 })
 
-test('(thesis §9.6) consent promises nothing: it is given to several and remembered for none', () => {
+test('(thesis §9.6) a pre-vote may be granted to several members and is not recorded', () => {
   const member = new Member(preVote)
   for (const from of [2n, 3n]) {
     const asked = message('MsgPreVote', from, { to: 1n, term: 1 })
@@ -48,7 +48,7 @@ test.each([
   [2, 2, false],
   [3, 1, false],
 ])(
-  '(thesis §9.6) consent is for those only whose log is up to date: ours ends with %i/%i',
+  '(thesis §9.6) a pre-vote is granted only for an up-to-date log: ours ends with %i/%i',
   (term, index, isGiven) => {
     const entries = entriesOf(1, ...Array<number>(index - 1).fill(1), term)
     const member = new Member({ entries, hardState: { term: 3 }, ...preVote })
@@ -57,7 +57,7 @@ test.each([
   },
 )
 
-test('(thesis §9.6) and only when no leader was heard of late', () => {
+test('(thesis §9.6) a pre-vote is granted only without recent contact from a leader', () => {
   const group = new Group(both)
   group.elect(1n)
   group.tick(1n)
@@ -80,7 +80,7 @@ test('(thesis §9.6) a member that was cut off raises no term, and disturbs nobo
   expect([group.leaders, group.member(3n).texts]).toEqual([[1n], ['meanwhile']])
 })
 
-test('(thesis §9.6) without it, such a member’s higher term deposes a leader that works', () => {
+test('(thesis §9.6) without pre-vote, a rejoining member’s higher term deposes a working leader', () => {
   const group = new Group()
   group.elect(1n)
   group.isolate(3n)
@@ -90,7 +90,7 @@ test('(thesis §9.6) without it, such a member’s higher term deposes a leader 
   expect([group.member(1n).role, group.member(1n).term]).toEqual(['follower', 5])
 })
 
-test('(thesis §9.6) with it, a group whose leader is gone still elects another', () => {
+test('(thesis §9.6) with pre-vote, a group that lost its leader still elects another', () => {
   const group = new Group(both)
   group.elect(1n)
   group.isolate(1n)

@@ -73,7 +73,7 @@ test('(§5.3) appends and heartbeats carry the commit index, and followers apply
   expect(namesOf(member.applied)).toBe('1/1 1/2 1/3')
 })
 
-test('(§5.3) a follower takes nothing that does not follow on what it has, and its log stays', () => {
+test('(§5.3) a follower rejects an append that does not match its log, which stays unchanged', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 2 } })
   for (const [index, logTerm] of [
     [5, 1],

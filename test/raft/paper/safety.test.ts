@@ -24,7 +24,7 @@ test.each<[readonly number[], number, number, boolean]>([
   },
 )
 
-test('(§5.4.1, §5.4.3) whoever leads has all that was committed', () => {
+test('(§5.4.1, §5.4.3) every leader has all committed entries', () => {
   const group = new Group({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
   group.elect(1n)
   group.isolate(4n)
@@ -110,7 +110,7 @@ test('(§5.4.3) State Machine Safety: nobody applies anything else at an index',
   expect(group.members.map(({ texts }) => texts)).toEqual(Array(3).fill(['a', 'b']))
 })
 
-test('(§5.5) hearing the same append twice does nothing more', () => {
+test('(§5.5) a duplicate append has no effect', () => {
   const member = new Member()
   const heard = message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1, 1), commit: 1 })
   expect(member.hear(heard)).toMatchObject([{ type: 'MsgAppResp', reject: false }])
@@ -136,7 +136,7 @@ test('(§5.5) a request for a vote is asked again, in a new term, until somebody
   expect(terms).toEqual([1, 2, 3])
 })
 
-test('(§5.6) safety asks nothing of clocks: ticks at any pace commit nothing twice and lose nothing', () => {
+test('(§5.6) ticks at any pace commit nothing twice and lose nothing', () => {
   const group = new Group()
   for (let round = 0; round < 30; round++) {
     group.tick([1n, 2n, 3n, 3n, 2n][round % 5] ?? 1n, (round * 7) % 13)

@@ -27,7 +27,7 @@ test.each(roles)(
   },
 )
 
-test.each(roles)('(§5.1) a %s takes nothing from an earlier term', (role, make) => {
+test.each(roles)('(§5.1) a %s ignores messages of an earlier term', (role, make) => {
   const member = make()
   const before = [member.role, member.term, member.vote, member.log, member.commit]
   const stale = { to: 1n, term: 2 }
@@ -44,7 +44,7 @@ test.each(roles)('(§5.1) a %s takes nothing from an earlier term', (role, make)
   expect(member.role).toBe(role)
 })
 
-test('(§5.1) a follower is passive: it says nothing of itself while its leader is heard', () => {
+test('(§5.1) a follower sends nothing unprompted while its leader is active', () => {
   const member = new Member()
   for (let round = 0; round < 5; round++) {
     expect(member.tick(electionTick - 1)).toEqual([])
@@ -53,7 +53,7 @@ test('(§5.1) a follower is passive: it says nothing of itself while its leader 
   expect(member.role).toBe('follower')
 })
 
-test('(§5.1) what a client asks of a follower goes to the leader', () => {
+test('(§5.1) a follower forwards client requests to the leader', () => {
   const group = new Group()
   group.elect(1n)
   group.propose(3n, 'from afar')

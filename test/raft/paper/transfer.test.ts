@@ -7,7 +7,7 @@ function dropped(leader: ReturnType<typeof leaderOf>): boolean {
   return !leader.node.propose(Uint8Array.of(1)).ok
 }
 
-test('(thesis §3.10) leadership goes to whom it was given, one term on, and nothing is lost', () => {
+test('(thesis §3.10) leadership moves to the target in the next term, and nothing is lost', () => {
   const group = new Group()
   group.elect(1n)
   group.propose(1n, 'a')
@@ -63,7 +63,7 @@ test('(thesis §3.10) a target that does not take over within an election timeou
   expect([dropped(leader), leader.role]).toEqual([false, 'leader'])
 })
 
-test('(thesis §3.10, §4.2.3) the election of a transfer is heard though a leader is alive', () => {
+test('(thesis §3.10, §4.2.3) a transfer’s election gets votes although the leader is alive', () => {
   const group = new Group({ config: { checkQuorum: true, preVote: true } })
   group.elect(1n)
   group.tick(1n)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { describeIndex, describeMajority } from '../../../src-main/raft/quorum/describe.ts'
 
-test('members that are level have bars of one length', () => {
+test('members at the same index get bars of equal length', () => {
   const acked = new Map([
     [1n, 100],
     [2n, 100],
@@ -19,7 +19,7 @@ test('members that are level have bars of one length', () => {
   )
 })
 
-test('no voter at all has a picture of its own, and its index is infinite', () => {
+test('an empty quorum has its own description and an infinite index', () => {
   expect(describeMajority([], () => undefined)).toBe('<empty majority quorum>')
   expect(describeIndex(Number.POSITIVE_INFINITY)).toBe('∞')
 })

@@ -57,7 +57,7 @@ test('a joint vote is settled exactly when no open vote can change it', () => {
   )
 })
 
-test('the halves are equal, and an empty one or a twin changes nothing', () => {
+test('the halves are symmetric, and an empty or identical half changes nothing', () => {
   fc.assert(
     fc.property(joint, indexes, votes, ({ incoming, outgoing }, acked, cast) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]

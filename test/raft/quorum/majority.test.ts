@@ -43,7 +43,7 @@ test('the committed index is the furthest that all of some majority have reached
   )
 })
 
-test('a kept scratch changes nothing, whatever was in it', () => {
+test('reusing the scratch buffer does not affect the result', () => {
   fc.assert(
     fc.property(members, indexes, fc.array(fc.nat()), (voters, acked, scratch) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]

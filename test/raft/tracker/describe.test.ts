@@ -8,7 +8,7 @@ import { newProgress } from '../../../src-main/raft/tracker/progress.ts'
 
 const limit = { messages: 1, bytes: Number.POSITIVE_INFINITY }
 
-test('a progress says only what is out of the ordinary, in a fixed order', () => {
+test('a progress description lists only non-default fields, in a fixed order', () => {
   const peer = newProgress({ next: 2, isLearner: false, limit })
   peer.match = 1
   expect(describeProgress(peer)).toBe('StateProbe match=1 next=2')
@@ -24,7 +24,7 @@ test('a progress says only what is out of the ordinary, in a fixed order', () =>
   )
 })
 
-test('a window that is full because it lets nothing through is not shown: it has nothing in it', () => {
+test('an empty window of size zero is not shown as full', () => {
   const none = { messages: 0, bytes: Number.POSITIVE_INFINITY }
   const peer = newProgress({ next: 1, isLearner: false, limit: none })
   expect(describeProgress(peer)).toBe('StateProbe match=0 next=1')

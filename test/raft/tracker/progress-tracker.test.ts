@@ -58,7 +58,7 @@ test('[B22] the quorum is active when enough voters were heard, learners aside',
   expect(tracker.isQuorumActive()).toBe(false)
 })
 
-test('one voter is alone unless an outgoing half still has a say', () => {
+test('a single voter is a singleton only outside a joint configuration', () => {
   expect(trackerOf({ voters: [1n] }).isSingleton()).toBe(true)
   expect(trackerOf({ voters: [1n], learners: [2n] }).isSingleton()).toBe(true)
   expect(trackerOf({ voters: [1n], votersOutgoing: [1n] }).isSingleton()).toBe(false)

@@ -21,7 +21,7 @@ function progress(fields: Partial<Progress> = {}): Progress {
   return Object.assign(newProgress({ next: 1, isLearner: false, limit }), fields)
 }
 
-test('[B23] a new peer counts as just heard', () => {
+test('[B23] a new peer counts as recently active', () => {
   expect(progress().recentActive).toBe(true)
   expect(() => newProgress({ next: 0, isLearner: false, limit })).toThrow()
 })
@@ -71,7 +71,7 @@ test('[B66] nothing is sent to a peer that waits for a snapshot', () => {
   expect(() => appendSent(peer, 1, 1)).toThrow('snapshot')
 })
 
-test('[B66] a snapshot sets what is pending, what is next and what was told of the commit', () => {
+test('[B66] sending a snapshot sets the pending, next and sent-commit indices', () => {
   const peer = progress({ match: 1, next: 5, state: 'replicate' })
   peer.inflights.add(4, 10)
   becomeSnapshot(peer, 10)
@@ -100,7 +100,7 @@ test.each<[string, Partial<Progress>, number]>([
   expect(peer).toMatchObject({ state: 'probe', next, pendingSnapshot: 0, appendsPaused: false })
 })
 
-test('[B43] falling back to a probe gives up what was in flight and what it carried of the commit', () => {
+test('[B43] falling back to probing resets the in-flight window and the sent commit index', () => {
   const peer = progress({ match: 3 })
   becomeReplicate(peer)
   appendSent(peer, 4, 40)
@@ -159,7 +159,7 @@ test.each<[ProgressState, number]>([
   ['replicate', 4],
   ['probe', 6],
 ])(
-  '[B43] in %s a refusal gives up what was told of the commit beyond what the peer may have',
+  '[B43] in %s a rejection lowers the sent commit index to what the peer may have',
   (state, next) => {
     const peer = progress({ match: 3, next: 10, state, sentCommit: 9 })
     expect(refused(peer, 9, 5)).toBe(true)
@@ -170,7 +170,7 @@ test.each<[ProgressState, number]>([
   },
 )
 
-test('[B36] the commit is told again only while it can raise the peer, which holds no more than next - 1', () => {
+test('[B36] the commit index is resent only if it can advance the peer, up to next - 1', () => {
   const peer = progress({ match: 3, next: 5, state: 'replicate' })
   commitSent(peer, 3)
   expect(canRaiseCommit(peer, 3)).toBe(false)
@@ -182,7 +182,7 @@ test('[B36] the commit is told again only while it can raise the peer, which hol
   expect(canRaiseCommit(peer, 9)).toBe(false)
 })
 
-test('[B60] a copy has a window of its own', () => {
+test('[B60] a cloned progress has its own in-flight window', () => {
   const peer = progress({ match: 3 })
   becomeReplicate(peer)
   appendSent(peer, 1, 10)

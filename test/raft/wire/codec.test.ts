@@ -77,7 +77,7 @@ function encodeAs(kind: Kind, value: unknown): Uint8Array {
   return kind.encode(value as never)
 }
 
-test.each(kinds)('what is encoded decodes to the same: $name', (kind) => {
+test.each(kinds)('encoding and decoding round-trips: $name', (kind) => {
   fc.assert(
     fc.property(kind.values, (value) => {
       expect(kind.decode(encodeAs(kind, value))).toEqual({ ok: true, value })
@@ -86,7 +86,7 @@ test.each(kinds)('what is encoded decodes to the same: $name', (kind) => {
   )
 })
 
-test.each(kinds)('any bytes at all are answered, not thrown at: $name', (kind) => {
+test.each(kinds)('decoding arbitrary bytes never throws: $name', (kind) => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => {
       expect(typeof kind.decode(bytes).ok).toBe('boolean')
@@ -95,26 +95,23 @@ test.each(kinds)('any bytes at all are answered, not thrown at: $name', (kind) =
   )
 })
 
-test.each(kinds)(
-  'bytes that were damaged are answered, and what is taken is stable: $name',
-  (kind) => {
-    const damage = fc.record({ at: fc.nat(), to: fc.nat({ max: 255 }), cut: fc.option(fc.nat()) })
-    fc.assert(
-      fc.property(kind.values, damage, (value, { at, to, cut }) => {
-        const bytes = encodeAs(kind, value)
-        if (bytes.length > 0) bytes[at % bytes.length] = to
-        const decoded = kind.decode(
-          cut === null ? bytes : bytes.subarray(0, cut % (bytes.length + 1)),
-        )
-        if (!decoded.ok) return
-        expect(kind.decode(encodeAs(kind, decoded.value))).toEqual(decoded)
-      }),
-      { numRuns: 1000 },
-    )
-  },
-)
+test.each(kinds)('damaged bytes never throw, and what decodes is stable: $name', (kind) => {
+  const damage = fc.record({ at: fc.nat(), to: fc.nat({ max: 255 }), cut: fc.option(fc.nat()) })
+  fc.assert(
+    fc.property(kind.values, damage, (value, { at, to, cut }) => {
+      const bytes = encodeAs(kind, value)
+      if (bytes.length > 0) bytes[at % bytes.length] = to
+      const decoded = kind.decode(
+        cut === null ? bytes : bytes.subarray(0, cut % (bytes.length + 1)),
+      )
+      if (!decoded.ok) return
+      expect(kind.decode(encodeAs(kind, decoded.value))).toEqual(decoded)
+    }),
+    { numRuns: 1000 },
+  )
+})
 
-test('the style that leaves unset fields out is read to the same, lists of ids packed or not', () => {
+test('encodings that omit unset fields decode the same, with packed or unpacked ids', () => {
   fc.assert(
     fc.property(any.messages, fc.boolean(), (message, packed) => {
       expect(decodeMessage(presenceMessage(message, packed))).toEqual({ ok: true, value: message })
@@ -163,7 +160,7 @@ test('a part of a larger buffer is read within its bounds', () => {
   expect(decodeHardState(part)).toEqual({ ok: true, value: { term: 1, vote: 2n, commit: 3 } })
 })
 
-test('no bytes field at all and an empty one stay apart', () => {
+test('a missing bytes field and an empty one stay distinct', () => {
   const base = { type: 'EntryNormal', term: 1, index: 1 } as const
   const [none, empty] = [null, new Uint8Array()].map((data) => encodeEntry({ ...base, data }))
   expect(none?.length).toBe(6)

@@ -81,7 +81,7 @@ test.each([
   ['an unknown fixed32', 'a50601020304'],
   ['an unknown fixed64', 'a1060102030405060708'],
   ['an unknown group with a field of ours and a group in it', 'a306 0809 ab06 1007 ac06 a406'],
-])('%s is passed over, before and after what is known', (_, unknown) => {
+])('%s is skipped before and after known fields', (_, unknown) => {
   const value = { term: 1, vote: 2n, commit: 3 }
   expect(decodeHardState(hex(`${unknown} 0801 1002 1803`))).toEqual({ ok: true, value })
   expect(decodeHardState(hex(`0801 1002 1803 ${unknown}`))).toEqual({ ok: true, value })
@@ -95,7 +95,7 @@ test('fields come in any order, the last value of a number counts, and parts of 
   })
 })
 
-test('a message within a message that comes in two parts is one, with what each part says', () => {
+test('a nested message that comes in two parts is merged', () => {
   expect(decodeMessage(hex('4a0412021005 08074a0412021806'))).toMatchObject({
     value: { type: 'MsgSnap', snapshot: { metadata: { index: 5, term: 6 } } },
   })
@@ -106,7 +106,7 @@ test('a length past the end of a message within a message is refused, though the
   expect(decodeMessage(hex('3a02 2204 10011802'))).toMatchObject({ error: { kind: 'truncated' } })
 })
 
-test('a number longer than it needs to be is the same number', () => {
+test('an overlong varint decodes to the same number', () => {
   expect(decodeHardState(hex(`0881${'80'.repeat(8)}00`))).toMatchObject({ value: { term: 1 } })
   expect(decodeHardState(hex('888000 05'))).toMatchObject({ value: { term: 5 } })
 })
@@ -117,7 +117,7 @@ test('a flag is true for any number but zero', () => {
   expect(decodeMessage(hex('508000'))).toMatchObject({ value: { reject: false } })
 })
 
-test('a type without a name is refused, unless it is asked to be kept: then its bytes come back', () => {
+test('an unknown type is rejected unless it is to be kept, and then round-trips', () => {
   for (const [bytes, number] of [
     ['0803', 3],
     ['0863', 99],
@@ -171,12 +171,12 @@ test('unknown groups within groups may go as deep as the limit and no deeper', (
   }
 })
 
-test('a type that is no name and no number is a bug of ours', () => {
+test('encoding an invalid type is a bug', () => {
   const type = 'EntryNonsense' as EntryType
   expect(() => encodeEntry({ type, term: 1, index: 1, data: null })).toThrow(InvariantBroken)
 })
 
-test('every refusal has words', () => {
+test('every decoding error has a message', () => {
   const outer = encodeMessage(newMessage('MsgApp', { term: 1 }))
   const refusals = [
     decodeMessage(outer.subarray(0, 1)),

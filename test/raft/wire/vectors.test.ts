@@ -28,7 +28,7 @@ const row: VectorRow = {
   decoded: { Term: '7', Vote: '0', Commit: '1' },
 }
 
-test('the judge of vectors lets a true row pass', () => {
+test('the vector checker accepts a correct row', () => {
   expect(judge(row)).toBeNull()
   expect(judge({ ...row, hexPresence: '18010807' })).toBeNull()
 })
@@ -39,11 +39,11 @@ test.each<[string, Partial<typeof row> & { type?: string }]>([
   ['bytes that do not decode', { hexPresence: '08071801ff' }],
   ['a type that is not there', { type: 'Nonsense' }],
   ['a number said to be too large', { decoded: { Term: '9007199254740992' } }],
-])('the judge of vectors refuses %s', (_, fields) => {
+])('the vector checker rejects %s', (_, fields) => {
   expect(judge({ ...row, ...fields })).not.toBeNull()
 })
 
-test('the judge of vectors wants too large a number refused as such, and only such a one', () => {
+test('the vector checker expects an out-of-range error only for numbers that are too large', () => {
   const atEdge = '08ffffffffffffff0f' // 2^53 - 1
   const beyond = '088080808080808010' // 2^53
   const decoded = { Term: '9007199254740992', Vote: '0', Commit: '0' }

@@ -12,19 +12,19 @@ const wide: LayoutState = {
   screen: 'notes',
 }
 
-test('three panes where there is room, and those that were put away are not', () => {
+test('a wide window shows three panes, except those that were hidden', () => {
   expect(panesShown(wide)).toEqual(['sidebar', 'list', 'main'])
   expect(panesShown({ ...wide, list: false })).toEqual(['sidebar', 'main'])
   expect(panesShown({ ...wide, sidebar: false, list: false })).toEqual(['main'])
 })
 
-test('in the middle the sidebar comes over the rest when it is asked for', () => {
+test('at medium width the sidebar opens as an overlay', () => {
   const middle: LayoutState = { ...wide, mode: 'middle' }
   expect(panesShown(middle)).toEqual(['list', 'main'])
   expect(panesShown({ ...middle, isSidebarOver: true })).toEqual(['sidebar', 'list', 'main'])
 })
 
-test('where it is narrow there is one pane at a time', () => {
+test('a narrow window shows one pane at a time', () => {
   const narrow: LayoutState = { ...wide, mode: 'narrow', pane: 'sidebar' }
   expect(panesShown(narrow)).toEqual(['sidebar'])
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { plainly } from '../../../src-renderer/ui/number-format.ts'
 
-test('what would turn the direction of reading is seen, and nothing else is changed', () => {
+test('bidi control characters are made visible, and nothing else changes', () => {
   expect(plainly('invoice\u202efdp.exe')).toBe('invoice•fdp.exe')
   expect(plainly('a\u2066b\u2069c\u200fd\u061ce')).toBe('a•b•c•d•e')
   const asTheyAre = 'שלום العربية 👨‍👩‍👧 naïve'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createMapOf, createStore } from '../../../src-renderer/ui/store.ts'
 
-test('a map that follows a store is another one only when an entry is', () => {
+test('a derived map changes identity only when an entry changes', () => {
   const source = createStore({ names: ['Laptop', 'Desktop'], edits: 0 })
   const names = createMapOf(
     source,

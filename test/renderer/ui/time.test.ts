@@ -27,6 +27,6 @@ test('a clock that is ahead is not shown as the future', () => {
   expect(relativeTime(before(-30), now)).toBe('now')
 })
 
-test('what is no time shows nothing', () => {
+test('an invalid time shows nothing', () => {
   expect(relativeTime('soon', now)).toBe('')
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { folded } from '../../../src-shared/base/fold.ts'
 
-test('a letter and its other case are one, as this runtime knows them', () => {
+test('upper and lower case of a letter fold to the same value', () => {
   const odd: string[] = []
   // No letter behind these has a case.
   for (let code = 0; code < 0x1f000; code++) {
@@ -15,7 +15,7 @@ test('a letter and its other case are one, as this runtime knows them', () => {
   expect(odd).toEqual([])
 })
 
-test('what has no case stays, and folding twice is folding once', () => {
+test('caseless characters are unchanged, and folding is idempotent', () => {
   expect(folded('Straße 東京 📷 №5.PNG')).toBe('straße 東京 📷 №5.png')
   for (const name of ['ΣΑΣ', 'ǅ', 'İstanbul', 'K']) expect(folded(folded(name))).toBe(folded(name))
 })

@@ -24,7 +24,7 @@ test('fields are objects and nothing else', () => {
   for (const other of [null, [], 'x', undefined]) expect(isFields(other)).toBe(false)
 })
 
-test('a wall time has one shape', () => {
+test('a wall-clock time has one valid format', () => {
   expect(isWallTime('2026-11-20T10:00:00.000Z')).toBe(true)
   for (const other of ['2026-11-20', '2026-11-20T10:00:00Z', 'x2026-11-20T10:00:00.000Z', 5]) {
     expect(isWallTime(other)).toBe(false)

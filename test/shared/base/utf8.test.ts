@@ -20,7 +20,7 @@ test('a well-formed text comes back from its bytes, a byte order mark and all', 
   )
 })
 
-test('bytes that are not UTF-8 are no text', () => {
+test('invalid UTF-8 is rejected', () => {
   for (const bytes of [[0xff], [0xc3], [0xed, 0xa0, 0x80], [0xc0, 0x80]]) {
     expect(fromUtf8(Uint8Array.from(bytes))).toBe(null)
   }

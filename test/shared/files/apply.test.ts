@@ -60,7 +60,7 @@ test('two folders that were brought in may use one path for two pictures', () =>
   expect(shown()).toEqual(['Vault/image.png a kept 1', 'Work/image.png b kept 1'])
 })
 
-test('[F2] a file is deleted and brought back only by whoever saw it as it is', () => {
+test('[F2] a file is trashed or restored only by a command that saw its current state', () => {
   const { state, give, shown } = world()
   give(add(named('photo.png')))
   const mark = { kind: 'files.mark', client: '2', at, source: '', path: 'photo.png' } as const
@@ -100,7 +100,7 @@ test('names that no file system takes are refused for all, and the whole command
   expect(give(add({ ...named('ä'.repeat(127)), size: 2 ** 32 }))).toMatchObject({ kind: 'applied' })
 })
 
-test('a device that was removed names nothing any more', () => {
+test('a removed device cannot add file names', () => {
   const { state, give, shown } = world()
   const context = { id: '1', name: null, addresses: null, pin: null, by: '2' }
   applyMembers(state, { added: [], removed: ['1'], kept: [] }, context, 1)

@@ -16,7 +16,7 @@ function record(source: string, path: string): FileRecord {
   return { ...named, ...added, state: 'kept' }
 }
 
-test('links are found in every way that people and programs write them', () => {
+test('links are found in every supported syntax', () => {
   const text = [
     '![](a.png) and [film](<my film.mp4> "a title"), [x]( b(1).png )',
     '![[c.png|300]] [[Other note#part]]',
@@ -42,7 +42,7 @@ test('a text that is nothing but the beginnings of links does not hide the link 
     expect(linksIn(`${mark.repeat(200_000 / mark.length)}\n\n![](end.png)`)).toContain('end.png')
 })
 
-test('what a link says is a path, unless it leads to a page', () => {
+test('a link target is read as a path unless it points to a web page', () => {
   expect(pathIn('my%20photo%20%281%29.png')).toBe('my photo (1).png')
   expect(pathIn('100%.png')).toBe('100%.png')
   expect(pathIn('a\\_b.png')).toBe('a_b.png')
@@ -50,7 +50,7 @@ test('what a link says is a path, unless it leads to a page', () => {
     expect(pathIn(link), link).toBeNull()
 })
 
-test('what is written for a path is read as that path', () => {
+test('a path written into a link reads back unchanged', () => {
   for (const path of ['a (1) [2] #3 100%?.png', 'Фото/日本 x.png', '_a_*b*`c`|d.png']) {
     expect(pathIn(linkTo(path))).toBe(path)
     expect(linksIn(`![](${linkTo(path)})`)).toEqual([linkTo(path)])
@@ -72,7 +72,7 @@ test('a path leads from the folder of its note, and never out of the top', () =>
   expect(joinedPath('', '.')).toBeNull()
 })
 
-test('a link means the nearest file, and first of all what came with its note', () => {
+test('a link resolves to the nearest file, preferring those imported with its note', () => {
   const files = new FileNames([
     record('', 'photo.png'),
     record('Vault', 'food/photo.png'),
@@ -98,7 +98,7 @@ test('a link means the nearest file, and first of all what came with its note', 
   expect(find('https://example.org/photo.png')).toBeNull()
 })
 
-test('a letter written in two ways is one letter', () => {
+test('composed and decomposed spellings of a name match', () => {
   const files = new FileNames([record('', 'Cafe\u0301.png')])
   expect(files.find('Caf\u00e9.png', homeOf('', ''))?.path).toBe('Cafe\u0301.png')
 })

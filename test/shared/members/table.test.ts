@@ -35,7 +35,7 @@ function table(): MemberTable {
   return applyMemberChange(first, added('20'), context('20', 'Lap'), 5)
 }
 
-test('who is added is in the table with what its context says of it', () => {
+test('an added member appears in the table with the data from its context', () => {
   expect(sortedMembers(table())).toMatchObject([
     { id: '1', name: 'Desk', addresses: ['Desk:1'], addedAt: 1, changedAt: 1, removedAt: null },
     { id: '20', name: 'Lap', addedAt: 5 },
@@ -65,7 +65,7 @@ test('a removed device leaves a tombstone, and nothing brings its id back (synct
   }
 })
 
-test('a device that nobody knew is buried all the same', () => {
+test('removing an unknown device still leaves a tombstone', () => {
   const gone = applyMemberChange(table(), removed('99'), context('99', null), 7)
   expect(isTombstoned(gone, '99')).toBe(true)
 })
@@ -88,7 +88,7 @@ test('a removed device renames nobody', () => {
   expect(applyDeviceCommand(gone, rename, 9).result).toEqual({ kind: 'removed' })
 })
 
-test('of what is said of how many may vote the last word counts, also of a device that is gone', () => {
+test('the latest voter limit wins, even from a removed device', () => {
   const wish = (before: MemberTable, most: VotersMost, base: number, index: number, client = '1') =>
     applyDeviceCommand(before, { kind: 'device.voters', most, base, client, at }, index)
   expect(votersWish(table())).toBeNull()

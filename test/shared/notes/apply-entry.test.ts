@@ -89,7 +89,7 @@ test('a new series drops one that was interrupted, and late parts of that one ha
   expect(log.state.notes.get(noteId)?.body).toBe(long().body)
 })
 
-test('one that was interrupted does not lend its parts to the next, though they are as many', () => {
+test('an interrupted series does not share its parts with the next one of equal length', () => {
   const log = new Entries()
   const old = entriesOf(long({ body: 'gone '.repeat(entryBytesMax / 2) }))
   const next = entriesOf(long())
@@ -108,7 +108,7 @@ function forged(entries: readonly Uint8Array[], from: string, to: string): reado
   })
 }
 
-test('nobody sends a long command in the name of another device', () => {
+test('parts of a long command sent under another device’s id are rejected', () => {
   const log = new Entries()
   const entries = forged(entriesOf(long({ client: two })), `"${two}"`, `"${one}"`)
   expect(log.all(entries)).toEqual({ kind: 'malformed', reason: 'another client' })
@@ -130,7 +130,7 @@ test('two devices send long commands at once without getting mixed up', () => {
   expect(awakeNote(log.state, other)?.body.startsWith('two ')).toBe(true)
 })
 
-test('parts that belong together by name and not by content are one command of nobody', () => {
+test('parts with matching headers and mismatched content are not applied', () => {
   const log = new Entries()
   const [a, b, c] = entriesOf(long()) as [Uint8Array, Uint8Array, Uint8Array]
   const forged = b.slice()
@@ -139,7 +139,7 @@ test('parts that belong together by name and not by content are one command of n
   expect(log.state.series.size).toBe(0)
 })
 
-test('a half-sent command is part of what devices compare', () => {
+test('a half-sent command is included in the state digest', () => {
   const [one_, two_] = [new Entries(), new Entries()]
   one_.apply(entriesOf(long())[0] as Uint8Array)
   two_.apply(null)
@@ -171,7 +171,7 @@ test('damage is skipped by everyone alike; an entry of a newer version changes n
   expect(log.all(entriesOf(change()))).toMatchObject({ result: { kind: 'applied' } })
 })
 
-test('a device is renamed by whoever asks first; a repeat changes nothing any more', () => {
+test('the first rename of a device wins, and a repeat changes nothing', () => {
   const log = new Entries()
   const context = { id: one, name: 'One', addresses: [], pin: null, by: one }
   applyMembers(log.state, { added: [one], removed: [], kept: [] }, context, ++log.index)

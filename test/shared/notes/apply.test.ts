@@ -82,7 +82,7 @@ test('a second creation of a note is refused and changes nothing', () => {
   expect(log.note.body).toBe('hello')
 })
 
-test('a command about a note that nobody created', () => {
+test('a command for an unknown note is rejected', () => {
   const log = new Log()
   expect(log.apply(change({ seq: 1 })).result).toEqual({ kind: 'no-note' })
   expect(log.apply(change({ seq: 2 })).result).toEqual({ kind: 'gap', expected: 1 })
@@ -141,7 +141,7 @@ test('tags that two devices add at once are both kept, sorted, without copies (s
   expect(log.note.tags).toEqual(['B', 'a', 'z', 'é']) // by code unit: one order on every machine
 })
 
-test('what is not about words leaves the time of the last edit', () => {
+test('metadata changes leave the last edit time alone', () => {
   const log = new Log()
   log.apply(create())
   const later = '2027-01-01T00:00:00.000Z'
@@ -188,7 +188,7 @@ test('the commands of a removed device are refused', () => {
   expect(log.apply(change()).result.kind).toBe('applied')
 })
 
-test('[A4] the ring is bounded in number and in text, and has no gap', () => {
+test('[A4] the ring of recent changes is bounded in count and size, and has no gap', () => {
   const log = new Log()
   log.apply(create({ body: '' }))
   const type = (seq: number, insert: string) => {
@@ -239,7 +239,7 @@ test('the ring leads from the newest text back to every one that it remembers', 
   )
 })
 
-test('limits, each at its edge', () => {
+test('each limit is enforced at its edge', () => {
   const fits = (make: NoteCommand, before: readonly NoteCommand[] = []) => {
     const log = new Log()
     for (const each of before) log.apply(each)
@@ -323,7 +323,7 @@ test('tags of several devices unite beyond what one may give, up to a limit', ()
   expect(log.note.tags.length).toBe(mergedTagsMax)
 })
 
-test('the chain hangs on every command that changed the note, in its place', () => {
+test('the hash chain depends on every command that changed the note and on its log position', () => {
   const chains = new Set<string>()
   for (const body of ['a', 'b']) {
     for (const skipped of [0, 1]) {

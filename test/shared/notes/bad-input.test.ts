@@ -85,7 +85,7 @@ test.each([
   ['an object', { 0: 4, length: 1 }],
   ['nothing', null],
   ['more sections than there may be', Array.from({ length: sectionsMax + 1 }, () => [0, 'x'])],
-])('what is no change set (%s) is skipped by everyone alike', (_, changes) => {
+])('an invalid change set (%s) is skipped by every member', (_, changes) => {
   expect(sameOnAll(changing(changes))).toMatchObject({ kind: 'malformed' })
 })
 
@@ -123,7 +123,7 @@ test('a time of any kind is data: from the far future it is applied like any oth
   expect(sameOnAll(entry)).toMatchObject(['note', { kind: 'applied', rev: 2 }])
 })
 
-test('whatever the fields of a command are made into, all devices answer alike and none falls over', () => {
+test('commands with arbitrary field values get the same result on all devices and crash none', () => {
   const sound = JSON.parse(
     JSON.stringify([
       'change',

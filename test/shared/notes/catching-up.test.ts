@@ -27,7 +27,7 @@ test('own commands of every kind, with those of others behind them, are confirme
   expect(desk.text).toBe('.ahello there')
 })
 
-test('what left in a newer form than the outbox has is not typed a second time after a power cut', () => {
+test('a command sent in a newer form than the outbox holds is not duplicated after a power cut', () => {
   const log = started()
   const desk = settled(log).type('hello', ' mine')
   desk.send()
@@ -39,7 +39,7 @@ test('what left in a newer form than the outbox has is not typed a second time a
   expect([desk.text, log.note.body]).toEqual(['theirs .hello mine', 'theirs .hello mine'])
 })
 
-test('what others write does not make a device wait for its first answer again', () => {
+test('remote edits do not make a device wait for its first response again', () => {
   const log = started()
   const desk = settled(log)
   desk.apply([change({ client: two, seq: 1, base: log.note.rev, changes: [[0, '>'], 6] })])
@@ -47,7 +47,7 @@ test('what others write does not make a device wait for its first answer again',
   expect(desk.type('.a', 'b').send().length).toBe(1)
 })
 
-test('a creation that others have edited since is known for our own', () => {
+test('a device recognises its own creation after others have edited the note', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   for (const each of desk.send()) log.apply(each)
@@ -67,14 +67,14 @@ test('a second creation under one id, by the same device too, is kept as an edit
   expect(log.note.body).toBe('eggs\nmilk\n')
 })
 
-test('a change too long for the ring is followed exactly by who heard of it', () => {
+test('a change too long for the ring is followed exactly by a device that saw it applied', () => {
   const desk = Desk.open(started('aa'), one).type('a', 'M')
   const long = 'a'.repeat(recentLengthMax)
   desk.apply([change({ client: two, seq: 1, base: 1, changes: [[0, long], 2] })])
   expect(desk.text === `${long}aMa`).toBe(true)
 })
 
-test('a wish whose number this device has used before, and forgotten, is fulfilled under the next', () => {
+test('a metadata edit with an already used sequence number is applied under the next one', () => {
   const log = started()
   const desk = Desk.open(log, one).wish({ kind: 'set', field: 'pinned', value: true })
   log.apply(command('note.title', { seq: 1, title: 'T', before: null }))
@@ -82,7 +82,7 @@ test('a wish whose number this device has used before, and forgotten, is fulfill
   expect(log.note).toMatchObject({ title: 'T', fields: { pinned: true } })
 })
 
-test('words whose number went to an empty command are typed all the same when a power cut brings them back', () => {
+test('edits whose number went to an empty command are still applied when a power cut restores them', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   const [sent] = desk.send()
@@ -93,7 +93,7 @@ test('words whose number went to an empty command are typed all the same when a 
   expect(log.note.body).toBe('.ahello')
 })
 
-test('[D1] a command that took the number of another leaves only when the outbox holds it so', () => {
+test('[D1] a renumbered command is sent only once the outbox holds its new number', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   desk.send()

@@ -24,7 +24,7 @@ test('every command that changes the note adds a link', () => {
   expect(chains.size).toBe(1 + said.length)
 })
 
-test('two pasts that came to one text by one last command have two chains', () => {
+test('two histories with the same text and last command have different chains', () => {
   const chains = ['x', 'z'].map((body) => {
     const log = new Log()
     log.apply(create({ body }))
@@ -35,7 +35,7 @@ test('two pasts that came to one text by one last command have two chains', () =
   expect(chains[0]).not.toBe(chains[1])
 })
 
-test('a link says where in the log its command stands, by index and by term', () => {
+test('a chain link covers the index and term of its command', () => {
   const places = [
     { index: 1, term: 1 },
     { index: 2, term: 1 },

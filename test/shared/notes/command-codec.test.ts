@@ -164,7 +164,7 @@ test('damaged bytes are refused, whatever they are, and a newer version is told 
   )
 })
 
-test('a part beyond its series is none, and neither is a text longer than its command says', () => {
+test('a part beyond its series, and a text longer than declared, are rejected', () => {
   const [first = new Uint8Array()] = entriesOf(create({ body: 'x'.repeat(entryBytesMax) }))
   const [header, rest] = [first.subarray(0, 200), first.subarray(200)]
   const beyond = Buffer.from(header).toString('latin1').replace(',1,2]', ',3,2]')
@@ -177,7 +177,7 @@ test('a part beyond its series is none, and neither is a text longer than its co
   }
 })
 
-test('a command with one bit turned is another command or none, never an exception', () => {
+test('a flipped bit decodes to another command or an error, never an exception', () => {
   const entry = entriesOf(change())[0] as Uint8Array
   for (let bit = 8; bit < entry.length * 8; bit++) {
     const turned = entry.slice()
@@ -186,7 +186,7 @@ test('a command with one bit turned is another command or none, never an excepti
   }
 })
 
-test('an entry of a newer version says so, however it goes on', () => {
+test('an entry of a newer version is reported as newer, whatever follows', () => {
   expect(decodeEntry(Uint8Array.of(commandVersion + 1, 0x5b, 0x5d))).toEqual({
     ok: false,
     error: { kind: 'newer', version: commandVersion + 1 },

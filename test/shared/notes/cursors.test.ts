@@ -29,7 +29,7 @@ test('a cursor stands behind the same words on the other screen, whatever is pen
   expect(shownOn(here, there, 'two')).toBe('one HERE two| three')
 })
 
-test('so it does when several commands wait, one on top of the other', () => {
+test('a cursor is mapped through several pending commands', () => {
   const [here, there] = shared('one two three')
   here.type('one', ' and a half').send()
   here.type('', '', 9)
@@ -37,13 +37,13 @@ test('so it does when several commands wait, one on top of the other', () => {
   expect(shownOn(there, here, 'half two')).toBe('one two| three')
 })
 
-test('inside of words that only its own device has, it stands where they will come', () => {
+test('a cursor inside unsent text maps to where that text will be inserted', () => {
   const [here, there] = shared('one two')
   here.type('one', ' more')
   expect(shownOn(there, here, 'one mo')).toBe('one| two')
 })
 
-test('once the words are agreed, whoever typed them stands behind them', () => {
+test('once typed text is committed, its author’s cursor is after it', () => {
   const [here, there] = shared('one two')
   const agreed = toAgreed(here.document, here.document.version, [caret(3)])
   here.type('one', ' more').settle()
@@ -63,7 +63,7 @@ test('both ends of a selection are carried, and its direction with them', () => 
   expect(toScreen(there.document, here.client, agreed)).toEqual([{ anchor: 9, head: 6 }])
 })
 
-test('a revision that is ahead of this device, or forgotten here, has no place yet', () => {
+test('a cursor at a future or forgotten revision has no position', () => {
   const [here, there] = shared('one')
   here.type('one', ' two').settle()
   const ahead = toAgreed(here.document, here.document.version, [caret(2)])
@@ -75,7 +75,7 @@ test('a revision that is ahead of this device, or forgotten here, has no place y
   expect(toScreen(there.document, here.client, ahead)).toBe(null)
 })
 
-test('a version that the device does not know is not guessed at, and a position past the end is the end', () => {
+test('an unknown version gives no position, and a position past the end is clamped', () => {
   const [here] = shared('one')
   expect(toAgreed(here.document, here.document.version + 1, [caret(1)])).toBe(null)
   const past = toAgreed(here.document, here.document.version, [caret(99)])

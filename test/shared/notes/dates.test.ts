@@ -4,7 +4,7 @@ import { Desk } from './desk.ts'
 
 const [then, later] = ['2019-01-01T00:00:00.000Z', '2020-02-02T00:00:00.000Z']
 
-test('a note gets other dates, each by itself, and is edited now when it is edited again', () => {
+test('a note’s dates can be set separately, and a later edit sets the edit time to now', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
   const desk = Desk.open(log, one)

@@ -35,7 +35,7 @@ test('a diff of an edit finds the edit and no more than its lines', () => {
   )
 })
 
-test('equal texts differ in nothing', () => {
+test('equal texts give an empty diff', () => {
   expect(diff('', '')).toEqual([])
   expect(diff('a\r\nb', 'a\r\nb')).toEqual([4])
 })
@@ -45,7 +45,7 @@ test('only the word that changed is replaced', () => {
   expect(diff('漢字かな', '漢字カな')).toEqual([2, [1, 'カ'], 1])
 })
 
-test('of a line too long to compare, what both begin and end with stays where it is', () => {
+test('a line too long to compare keeps its common prefix and suffix', () => {
   const long = 'x'.repeat(refineLengthMax)
   expect(diff('begin end', `begin ${long} end`)).toEqual([6, [0, `${long} `], 3])
   expect(diff(`begin ${long} end`, 'begin end')).toEqual([6, [long.length + 1], 3])
@@ -66,7 +66,7 @@ test('of a long line that changed within a short stretch only the words that cha
   ])
 })
 
-test('a line too long to compare is cut at no pair', () => {
+test('a line too long to compare is never cut inside a surrogate pair', () => {
   const long = 'x'.repeat(refineLengthMax)
   // One half of the second pair is in the first as well: 😀 and 😁 begin alike, 😀 and 🨀 end alike.
   expect(diff(`a😀${long}b`, `a😁${long}b`)).toEqual([1, [2, '😁'], long.length + 1])
@@ -164,7 +164,7 @@ function rewritten(): fc.Arbitrary<{ readonly before: string; readonly after: st
   })
 }
 
-test('what somebody took away does not come back with a diff that the new text has it in from before', () => {
+test('a deletion mapped over a diff does not bring the deleted text back', () => {
   fc.assert(
     fc.property(rewritten(), fc.nat(60), fc.nat(12), ({ before, after }, start, length) => {
       const from = Math.min(start, before.length)

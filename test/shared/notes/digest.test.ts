@@ -15,7 +15,7 @@ function kinds<T>(imprint: (record: T) => string, record: T, changes: Partial<T>
   return new Set(all.map((each) => Buffer.from(imprint(each)).toString())).size
 }
 
-test('a note', () => {
+test('the fingerprint of a note changes with each of its fields', () => {
   const log = new Log()
   log.apply(create())
   log.apply(change())
@@ -64,7 +64,7 @@ test('the order in which devices wrote is in neither the digest nor the record',
   expect(encodeNote(first)).toEqual(encodeNote(second))
 })
 
-test('a purge, and a long command of which a part has come', () => {
+test('the fingerprints of a purge and of a partly received command change with their fields', () => {
   const purged: Purged = { id: noteId, index: 1, client: one, seq: 2 }
   const others: Partial<Purged>[] = [{ index: 9 }, { client: two }, { seq: 9 }]
   expect(kinds(purgedImprint, purged, others)).toBe(1 + others.length)

@@ -34,7 +34,7 @@ test('the outbox is given a change instead of the text, unless it has very many 
   expect([replayedSectionsMax / 2, replayedSectionsMax / 2 + 1].map(isGiven)).toEqual([true, false])
 })
 
-test('at one place our own text stays with what we typed before it', () => {
+test('at the same position local text stays with what was typed locally before it', () => {
   const log = started('')
   const desk = Desk.open(log, one).type('', 'ab')
   desk.apply([change({ client: two, seq: 1, base: 1, changes: [[0, 'XY']] })])
@@ -43,7 +43,7 @@ test('at one place our own text stays with what we typed before it', () => {
   expect(log.note.body).toBe('abcXY')
 })
 
-test('stale: mapped when the foreign change came in, proposed again, applied once', () => {
+test('a stale command is rebased on the remote change, proposed again and applied once', () => {
   const log = started()
   const desk = Desk.open(log, one).type('hello', ' A')
   const first = desk.send()
@@ -58,7 +58,7 @@ test('stale: mapped when the foreign change came in, proposed again, applied onc
   expect(log.note.body).toBe('B \nhello A')
 })
 
-test('gap: everything is sent again from the first', () => {
+test('a gap result resends everything from the first command', () => {
   const desk = settled(started()).type('.', 'a')
   const lost = desk.send()
   desk.type('.a', 'b')
@@ -66,7 +66,7 @@ test('gap: everything is sent again from the first', () => {
   expect(desk.send()).toMatchObject([...lost, { seq: 3 }])
 })
 
-test('of several that stand behind a lost one, one is enough to send all again', () => {
+test('several gap results after one lost command trigger a single resend', () => {
   const desk = settled(started())
   for (const letter of 'abcd') {
     desk.type('.', letter)
@@ -79,7 +79,7 @@ test('of several that stand behind a lost one, one is enough to send all again',
   expect(desk.send()).toEqual([])
 })
 
-test('a gap of a form that is out of date asks for nothing', () => {
+test('a gap result for an outdated form of a command triggers no resend', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   desk.send()
@@ -109,7 +109,7 @@ test('what was typed behind a command that is confirmed is still unsent, and com
   expect(desk.type('.ab', 'c').pending.commands.length).toBe(1)
 })
 
-test('a device that was away takes the ring in one step', () => {
+test('a device that was offline catches up from the ring of recent changes in one step', () => {
   const log = started('start\n')
   const desk = Desk.open(log, one).type('start', ' mine')
   const other = Desk.open(log, two)
@@ -131,7 +131,7 @@ test('beyond the ring one bounded diff from the kept base leads on, and nothing 
   expect(log.note.body).toBe(`one${'x'.repeat(70_000)}\ntwo MINE\nthree theirs\n`)
 })
 
-test('beyond the ring what was taken away stays away, however long the others made its line', () => {
+test('beyond the ring a deletion holds, however long others made its line', () => {
   const log = started('one two three')
   const desk = Desk.open(log, one).type('two ', 'III', 5)
   Desk.open(log, two).type('one', 'x'.repeat(70_000)).settle()
@@ -152,7 +152,7 @@ test('beyond the ring an own command that arrived is not typed a second time', (
   expect(log.note.body).toBe(`.one${'x'.repeat(70_000)}\ntwo FIRST SECOND\n`)
 })
 
-test('a number that was used up without our knowing costs nothing but a new number', () => {
+test('a command whose sequence number was already used is renumbered', () => {
   // Power failed after the group confirmed seq 2 and before our disk knew: the outbox is empty, the note is old.
   const log = started()
   const desk = settled(log)
@@ -171,7 +171,7 @@ test('a number that was used up without our knowing costs nothing but a new numb
   expect(log.note.body).toBe('.CONFIRMEDhello AFTER')
 })
 
-test('the same without a ring: what the group counted under our number was not this', () => {
+test('without a ring, a command whose sequence number was already used is renumbered too', () => {
   const log = started()
   const desk = settled(log)
   const old = log.note
@@ -227,7 +227,7 @@ test('a note that is brought under an id that the group has already: equal text 
   })
 })
 
-test('a creation that meets itself after a crash is ours', () => {
+test('a creation found already applied after a crash is recognised as our own', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')
   for (const each of desk.send()) log.apply(each)
@@ -252,7 +252,7 @@ test('an edit of a purged note becomes a new note with this device’s text (rul
   expect(bury(desk.document)?.noteId).toBe(rescued?.noteId)
 })
 
-test('nothing is made of a purged note that nobody typed into, or that this device wanted gone as well', () => {
+test('a purged note is not rescued without local edits, or when this device purged it too', () => {
   const log = started()
   expect(bury(Desk.open(log, one).document)).toBe(null)
   expect(
@@ -283,7 +283,7 @@ test('an edit that can never be applied becomes a note of its own, and the queue
   expect(log.note).toMatchObject({ title: 'T', body: '.hello' })
 })
 
-test('an answer to a form that is out of date gives nothing up', () => {
+test('a result for an outdated form of a command discards nothing', () => {
   const desk = settled(started()).type('.', 'x')
   const [sent] = desk.send()
   const other = { ...sent, base: 77 } as never
@@ -363,7 +363,7 @@ test('steps that do not fit are refused whole, and nothing changes', () => {
   }
 })
 
-test('an idle step counts for the window and is no command', () => {
+test('a no-op step advances the window’s version and creates no command', () => {
   const { document } = Desk.open(started(), one)
   const pushed = push(document, 0, [{ author: 'w', changes: [5] }], at)
   expect(pushed).toMatchObject({ ok: true, value: { version: 1, pending: { commands: [] } } })

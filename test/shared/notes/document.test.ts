@@ -20,7 +20,7 @@ import { settled, started } from './document-scene.ts'
 
 // ---- the queue ---------------------------------------------------------------------------------------------------
 
-test('a burst is one command, its number the next of (client, note), its base the rev it meets', () => {
+test('a burst is one command with the next sequence number and the current rev as its base', () => {
   const desk = Desk.open(started(), one).type('hello', ' w').type('hello w', 'orld')
   expect(desk.pending.commands).toMatchObject([
     { kind: 'note.change', seq: 1, base: 1, changes: [5, [0, ' world']] },
@@ -56,7 +56,7 @@ test('what was typed and deleted again before it left never becomes a command (s
   expect(desk.pending.commands).toMatchObject([{ kind: 'note.title', seq: 1 }])
 })
 
-test('an unsent change that comes to nothing goes, and what stands behind it moves up; a sent one stays', () => {
+test('an unsent change that becomes empty is dropped and later ones move up, and a sent one stays', () => {
   const deletion = (client: string) => change({ client, seq: 1, base: 1, changes: [[5]] as never })
   const desk = Desk.open(started(), one).type('', '', 5).wish({ kind: 'title', title: 'T' })
   desk.apply([deletion(two)])
@@ -70,7 +70,7 @@ test('an unsent change that comes to nothing goes, and what stands behind it mov
   expect([desk.log.note.title, other.log.note.title]).toEqual(['T', 'T'])
 })
 
-test('wishes that change nothing never become commands; one that is overtaken is replaced', () => {
+test('no-op metadata edits create no command, and a superseded one is replaced', () => {
   const desk = Desk.open(started(), one)
   const before = desk.document
   desk.wish({ kind: 'title', title: null }).wish({ kind: 'set', field: 'pinned', value: null })
@@ -114,7 +114,7 @@ test('a purge takes the place of everything that has not left yet, and ends the 
   expect(wish(desk.document, { kind: 'trash' }, at).ok).toBe(false)
 })
 
-test('limits of what a person may do are refused at once', () => {
+test('edits over a limit are rejected at once', () => {
   const desk = Desk.open(started(), one)
   const tags = Array.from({ length: tagsMax }, (_, i) => `t${i}`)
   desk.wish({ kind: 'tags', add: tags, remove: [] })
@@ -133,7 +133,7 @@ test('limits of what a person may do are refused at once', () => {
   expect(type('yy')).toMatchObject({ ok: false, error: { kind: 'too-large' } })
 })
 
-test('one edit adds at most so much, whatever the note has already; a long note begins with several', () => {
+test('the size of one edit is limited, and a long note is created in several commands', () => {
   const opening = { noteId, client: one, version: 0 }
   const facts = { title: null, tags: [], fields: {}, origin: null, at }
   const body = 'é'.repeat(bodyBytesMax / 2)
@@ -162,7 +162,7 @@ test('one edit adds at most so much, whatever the note has already; a long note 
 
 // ---- sending -----------------------------------------------------------------------------------------------------
 
-test('[D1] nothing leaves before the outbox holds it as sent', () => {
+test('[D1] nothing is proposed before the outbox holds it as sent', () => {
   const desk = Desk.open(started(), one).type('hello', 'x')
   const marked = markSent(desk.document)
   expect(proposals(marked, desk.pending).commands).toEqual([])
@@ -179,7 +179,7 @@ test('a command is proposed once, and all of them again after `resend`', () => {
   expect(desk.send()).toMatchObject([{ seq: 2 }, { seq: 3 }])
 })
 
-test('no more than the named number is in flight, for one and for four', () => {
+test('commands in flight stay within the limit, for limits of one and four', () => {
   for (const inFlight of [1, inFlightMax]) {
     const desk = settled(started())
     for (let typed = 0; typed < 6; typed++) {
@@ -214,7 +214,7 @@ test('a mapped command is proposed in its new form as soon as the outbox knew it
   expect(commands).toMatchObject([{ seq: 2, base: 3 }])
 })
 
-test('[D1] what a creation became leaves only when the outbox holds it', () => {
+test('[D1] a converted creation is proposed only once the outbox holds it', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'mine')
   desk.send()

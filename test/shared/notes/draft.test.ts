@@ -40,14 +40,14 @@ test('pending commands show, in their order', () => {
   expect(draftOf(log.note, purging)?.purged).toBe(true)
 })
 
-test('a note that exists only here shows its creation; nothing shows nothing', () => {
+test('an unsent creation shows as a note, and no note without commands shows nothing', () => {
   const pending = { noteId, base: 0, baseText: '', commands: [create()], sentCount: 0 }
   expect(draftOf(null, pending)).toMatchObject({ text: 'hello', createdAt: at })
   expect(draftOf(null, { ...pending, commands: [] })).toBe(null)
   expect(draftOf(null, null)).toBe(null)
 })
 
-test('edits of a note that this member has yet to learn of again show on the text they were made on', () => {
+test('edits of a note that is not applied again yet show on their base text', () => {
   const pending = { noteId, base: 1, baseText: 'hello', commands: [change()], sentCount: 1 }
   expect(draftOf(null, pending)?.text).toBe('hello world')
 })

@@ -73,7 +73,7 @@ test.each(['notebook', unknown])(
   },
 )
 
-test('what is set at once in two fields is all there, in one order', () => {
+test('concurrent changes of two fields are both kept, in a fixed order', () => {
   const [log, left, right] = shared()
   left.wish(set('pinned', true)).settle()
   right.wish(set(unknown, 'red')).wish(set('notebook', 'Garden')).settle()
@@ -95,7 +95,7 @@ test('setting what is set makes no command; one that comes all the same is count
   expect(log.note).toMatchObject({ chain, index, seqs: { [two]: { seq: 2 } } })
 })
 
-test('apply asks how long a value is, exactly, and nothing else', () => {
+test('applying a field checks only its length, at the exact limit', () => {
   const [log] = shared()
   let seq = 0
   const kind = (value: FieldValue) => {
@@ -114,7 +114,7 @@ test('apply asks how long a value is, exactly, and nothing else', () => {
   expect(log.apply(long).result.kind).toBe('invalid')
 })
 
-test('the shape is asked where a value is proposed, exactly', () => {
+test('a field’s format is validated when it is proposed', () => {
   const [, { document }] = shared()
   const isTaken = (field: string, value: FieldValue) => wish(document, set(field, value), '').ok
   expect(isTaken('notebook', 'n'.repeat(notebookLengthMax))).toBe(true)
@@ -124,7 +124,7 @@ test('the shape is asked where a value is proposed, exactly', () => {
   expect(() => Desk.create(new Log(), one, 'x', { fields: { notebook: ' x' } })).toThrow('notebook')
 })
 
-test('an icon is one character as a person counts them, and no more of a pile than the limit', () => {
+test('an icon is one grapheme of limited length', () => {
   const piled = (units: number) => `e${'\u0301'.repeat(units - 1)}`
   for (const icon of [
     null,
@@ -159,7 +159,7 @@ test('an icon is one character as a person counts them, and no more of a pile th
   }
 })
 
-test('what is unknown or has another shape is kept and not shown', () => {
+test('unknown or malformed fields are kept and not shown', () => {
   const [log] = shared()
   log.apply(setting('notebook', ' x', { seq: 1 }))
   log.apply(setting(unknown, 'red', { seq: 2 }))
@@ -171,7 +171,7 @@ test('what is unknown or has another shape is kept and not shown', () => {
   expect(keptFields({ pinned: false, notebook: null })).toEqual({})
 })
 
-test('a member passes on in its snapshot what it does not know, and all have one digest', () => {
+test('unknown fields are preserved in snapshots, and all members have one digest', () => {
   const log = new Log()
   const fields = { [unknown]: 'red', pinned: true }
   const commands = [create({ fields }), setting('size', 7, { seq: 2 })]
@@ -189,7 +189,7 @@ test('a member passes on in its snapshot what it does not know, and all have one
   expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(log.state)))
 })
 
-test('a rule that this version does not know is none in it: all skip it alike', () => {
+test('an unknown field rule is skipped by all members alike', () => {
   const entry = entryOf(setting(unknown, 'red', { seq: 1 }))
   const other = toUtf8(new TextDecoder().decode(entry.subarray(1)).replace('"last"', '"union"'))
   const decoded = decodeEntry(Uint8Array.of(commandVersion, ...other))

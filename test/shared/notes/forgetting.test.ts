@@ -27,7 +27,7 @@ function forget(log: Log, before: number, seq = (log.note.seqs[two]?.seq ?? 0) +
   return log.apply(command('note.forget', { client: two, seq, before, text }))
 }
 
-test('from where the past is kept stands in the note, and what it forgot is not in its ring any more', () => {
+test('a note records its first retained version and drops older changes from its ring', () => {
   const log = written()
   const { chain, body, updatedAt } = log.note
   expect(keptFrom(log.note)).toBe(1)
@@ -40,7 +40,7 @@ test('from where the past is kept stands in the note, and what it forgot is not 
   expect(log.note.recent.map(({ rev }) => rev)).toEqual([4, 5])
 })
 
-test('[A6] it goes one way, up to the version of now, and not beyond', () => {
+test('[A6] the first retained version only moves forward, up to the current one', () => {
   const log = written()
   expect(forget(log, 5).result).toMatchObject({ kind: 'invalid' })
   expect(forget(log, 0).result).toMatchObject({ kind: 'invalid' })
@@ -59,7 +59,7 @@ test('before the first version there is nothing to forget: the note stays as it 
   expect('kept' in log.note).toBe(false)
 })
 
-test('the hash of the first kept text is one', () => {
+test('the hash of the first retained text must be well-formed', () => {
   for (const text of ['', 'a'.repeat(63), 'A'.repeat(64), 'g'.repeat(64), 'a'.repeat(65)]) {
     const said = { client: two, seq: 1, before: 2, text }
     expect(written().apply(command('note.forget', said)).result.kind, text).toBe('invalid')
@@ -78,7 +78,7 @@ test('[A6] while a merge waits for its review, the version that its edit was mad
   expect(log.note.kept?.rev).toBe(3)
 })
 
-test('it comes through the log and through a snapshot, with a notebook and without, and a note without it is as it ever was', () => {
+test('the retention point survives the log and a snapshot, and a note without one is encoded as before', () => {
   const log = written()
   const before = [...encodeState(freeze(log.state))].map(({ bytes }) => bytes)
   expect(new TextDecoder().decode(before[3])).not.toContain('kept')
@@ -96,7 +96,7 @@ test('it comes through the log and through a snapshot, with a notebook and witho
   }
 })
 
-test('a record that says what cannot be is none', () => {
+test('a record with an impossible retention point is rejected', () => {
   const log = written()
   forget(log, 3)
   const record = [...encodeState(freeze(log.state))][3]
@@ -123,7 +123,7 @@ test('an edit that was made at a version which is forgotten meanwhile is merged,
   expect(left.text).toBe(right.text)
 })
 
-test('wanting what is so already makes no command; what cannot be is refused before it leaves', () => {
+test('a no-op pruning creates no command, and an invalid one is rejected before it is sent', () => {
   const log = new Log()
   log.apply(create({ client: '1', body: 'start' }))
   const desk = Desk.open(log, one)

@@ -7,7 +7,7 @@ import { Desk } from './desk.ts'
 
 const names = { before: one, now: '1003' }
 
-test('what waited under the former name is said under the new one, behind what that has said, on the note of now', () => {
+test('pending edits are resent under the new device id, after its own and rebased on the current note', () => {
   const log = new Log()
   log.apply(create({ client: two, body: 'one two' }))
   const left = Desk.open(log, one).type('two', ' three')
@@ -22,7 +22,7 @@ test('what waited under the former name is said under the new one, behind what t
   expect(log.note.body).toBe('zero one two three')
 })
 
-test('what the group took in from the former name is not said again', () => {
+test('commands committed under the former device id are not resent', () => {
   const log = new Log()
   log.apply(create({ client: two }))
   const left = Desk.open(log, one).type('hello', '!')
@@ -33,7 +33,7 @@ test('what the group took in from the former name is not said again', () => {
 test.each(
   [1, recentChangesMax + 1].flatMap((count) => [one, two].map((by) => [count, by] as const)),
 )(
-  'commands of a backup that a merge folded into one, and %i changes by %s undid, are not said again',
+  'commands of a backup that a merge folded into one, and %i changes by %s undid, are not resent',
   (changes, client) => {
     const log = new Log()
     log.apply(create({ client: two, body: 'head\n\nlist\n' }))
@@ -65,7 +65,7 @@ test.each(
   },
 )
 
-test('of two changes in one millisecond, the one that was not sent is said again', () => {
+test('of two changes in one millisecond, the unsent one is resent', () => {
   const log = new Log()
   log.apply(create({ client: two, body: 'x' }))
   const first = change({ client: one, seq: 1, base: 1, changes: [1, [0, 'a']] })
@@ -82,7 +82,7 @@ test('of two changes in one millisecond, the one that was not sent is said again
   expect(log.note.body).toBe('xab')
 })
 
-test('the tags of a write whose text was confirmed are said again', () => {
+test('the tags of a write whose text was confirmed are resent', () => {
   const log = new Log()
   log.apply(create({ client: two, body: 'x' }))
   const text = change({ client: one, seq: 1, base: 1, changes: [1, [0, 'a']] })
@@ -102,7 +102,7 @@ test('the tags of a write whose text was confirmed are said again', () => {
 })
 
 test.each([1, recentChangesMax + 1])(
-  'a tag that a folded change overtook is said again, %i changes later',
+  'a tag that a folded change overtook is resent, %i changes later',
   (changes) => {
     const log = new Log()
     log.apply(create({ client: two, body: 'head\n\nlist\n' }))

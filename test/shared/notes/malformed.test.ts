@@ -68,7 +68,7 @@ function entryOf(command: Command): Uint8Array {
 }
 
 test.each(commands.map((each) => [each.kind, each] as const))(
-  'a command with any field of the wrong kind, or one field more: %s',
+  'a command with a mistyped or extra field is rejected: %s',
   (_, sound) => {
     const entry = entryOf(sound)
     const fields = JSON.parse(fromUtf8(entry.subarray(1)) ?? '') as unknown[]
@@ -81,7 +81,7 @@ test.each(commands.map((each) => [each.kind, each] as const))(
   },
 )
 
-test('a part of a long command with any field of the wrong kind, empty, or longer than a part may be', () => {
+test('a mistyped, empty or oversized part of a long command is rejected', () => {
   const entry = entryOf(create({ body: 'x'.repeat(entryBytesMax) }))
   const end = entry.indexOf(0x0a)
   const fields = JSON.parse(fromUtf8(entry.subarray(2, end)) ?? '') as unknown[]
@@ -94,7 +94,7 @@ test('a part of a long command with any field of the wrong kind, empty, or longe
   expect([reads(fields, new Uint8Array(0)), reads(fields, entry)]).toEqual([false, false])
 })
 
-test('a record of a snapshot with any field of the wrong kind', () => {
+test('a snapshot record with a mistyped field is rejected', () => {
   const log = new Log()
   for (const each of [create({ tags: ['x'], origin: from }), change()] as NoteCommand[])
     log.apply(each)

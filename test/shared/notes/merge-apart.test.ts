@@ -33,7 +33,7 @@ test('an equal replacement counts as one however it was typed', () => {
   expect(log.note.body).toBe('we receive it now\n')
 })
 
-test('what a merge came to is what leaves after a start, though this version would merge otherwise', () => {
+test('a stored merge result is sent unchanged after a restart, even if this version would merge differently', () => {
   const { log, mine, theirs } = begun('Total 120\n')
   theirs.type('Total ', '135', 3).settle()
   meet(mine.type('Total ', '142', 3))
@@ -48,7 +48,7 @@ test('what a merge came to is what leaves after a start, though this version wou
   expect(log.note.body).toBe('As another version has it: 142. Total 135\n')
 })
 
-test('while more of theirs comes in all is merged from where the two parted', () => {
+test('further remote changes are merged again from the common ancestor', () => {
   const { log, mine, theirs } = begun('Call Ann\n')
   mine.type('Call Ann', ' tomorrow')
   for (const letters of [' to', 'mor', 'row']) {
@@ -85,7 +85,7 @@ test('what was sent behind a paste that is too long for the ring is there once',
   expect(log.note.body.replace(/-+/, '')).toBe('Call on Ann today, please\n')
 })
 
-test('[D5] what may have left keeps its own words, whatever the others did', () => {
+test('[D5] a command that may have been sent keeps its text, whatever others changed', () => {
   const { log, mine, theirs } = begun('milk\ntea\nbread\n')
   mine.type('milk', ' fresh')
   const [sent] = mine.send(1)
@@ -100,7 +100,7 @@ test('[D5] what may have left keeps its own words, whatever the others did', () 
   expect(log.note.body).toBe('milk fresh\ntea green\nbread rolls\n')
 })
 
-test('what left in a form that was forgotten in a crash is there once', () => {
+test('a command sent in a form that a crash lost is applied once', () => {
   const { log, mine, theirs } = begun('milk\n')
   mine.type('milk', '\noats').send()
   const [note, saved] = [log.note, mine.pending]

@@ -31,7 +31,7 @@ function through(state: Log['state']): Log['state'] {
   return read.value
 }
 
-test('a note says where it was before, through the log and through a snapshot', () => {
+test('a note’s origin survives the log and a snapshot', () => {
   const encoded = encodeCommand(placed)
   if (!encoded.ok) throw new Error('it fits')
   expect(decodeEntry(encoded.value[0])).toMatchObject({ ok: true, value: { command: placed } })
@@ -48,7 +48,7 @@ test('a note says where it was before, through the log and through a snapshot', 
   expect(deepDigest(freeze(late))).toBe(deepDigest(freeze(log.state)))
 })
 
-test('what is said of a file is bounded, exactly', () => {
+test('origin fields are limited at their exact edges', () => {
   const said = (other: Partial<Taken>) => {
     const log = new Log()
     return log.apply(create({ origin: { ...origin, taken: { ...taken, ...other } } })).result.kind

@@ -5,7 +5,7 @@ import { type Changes, replacing } from '../../../src-shared/notes/replicated/sp
 const length = 'one\ntwo\nthree\nfour'.length
 const on = (from: number, to: number, insert = ''): Changes => replacing(length, from, to, insert)
 
-test('what is put in at the edges of a place belongs to it, what replaced a neighbour does not', () => {
+test('insertions at the edges of a range extend it, and a replaced neighbour does not', () => {
   const place = { from: 4, to: 7 }
   expect(placeAfter(place, on(4, 4, 'xx'))).toEqual({ from: 4, to: 9 })
   expect(placeAfter(place, on(7, 7, 'xx'))).toEqual({ from: 4, to: 9 })

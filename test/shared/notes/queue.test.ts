@@ -36,7 +36,7 @@ function scattered(places: number): Changes {
   return [...sections.flat(), 1]
 }
 
-test('tags that are wished for one after the other are all kept', () => {
+test('tags added one after another are all kept', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
   const desk = Desk.open(log, one)
@@ -46,7 +46,7 @@ test('tags that are wished for one after the other are all kept', () => {
   expect(log.note.tags).toEqual(['x', 'y'])
 })
 
-test('a new note takes in what else is wished for it before it leaves', () => {
+test('an unsent creation absorbs later metadata edits', () => {
   const desk = Desk.create(new Log(), one, 'x')
   expect(draftOfDocument(desk.document)).toEqual({
     ...{ title: null, text: 'x', tags: [], fields: {} },
@@ -57,7 +57,7 @@ test('a new note takes in what else is wished for it before it leaves', () => {
   expect(draftOfDocument(desk.document)).toMatchObject({ title: 'T', text: 'x' })
 })
 
-test('what is set anew before it leaves takes the place of what was set before, in the same field', () => {
+test('setting a field again replaces its unsent earlier value', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
   const desk = Desk.open(log, one).wish({ kind: 'set', field: 'notebook', value: 'A' })
@@ -84,7 +84,7 @@ test('a note whose creation has left is purged for everyone, not only here', () 
   expect([log.state.notes.size, log.state.purged.size]).toEqual([0, 1])
 })
 
-test('typing joins the last command until that weighs so much, then begins the next', () => {
+test('typing joins the last command up to a size limit, then starts a new one', () => {
   const text = 'x'.repeat(composedWeightMax - 3)
   const begun = addChanges(waiting(1), said, [[0, text], 1])
   const joined = addChanges(begun, said, [[0, 'y'], text.length + 1])
@@ -101,7 +101,7 @@ test('a long paste that is taken back before it left leaves nothing behind', () 
   expect(addChanges(back, said, [[text.length], 1]).commands).toEqual([])
 })
 
-test('an edit of too many sections leaves in pieces, and what is said of its merge with the last', () => {
+test('an edit with too many sections is split, and the last part carries its conflict record', () => {
   const merged: MergedFrom = { base: 0, changes: null, over: [1, 1] }
   const places = splitSectionsMax / 2
   const { commands } = addChanges(waiting(places + 1), said, scattered(places), merged)

@@ -23,14 +23,14 @@ function receiptsIn({ pending }: Desk): readonly unknown[] {
   return pending.commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
 }
 
-test('what is typed into the same command afterwards leaves it there', () => {
+test('typing more into the same command keeps its conflict record', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   meet(mine.type('eggs\n', 'oat ')).type('bread', ' and butter').settle()
   expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\nbread and butter\n', receipts: [{}] })
 })
 
-test('it is on what was made apart, not on what was typed since', () => {
+test('the conflict record is on the offline edit, not on later typing', () => {
   const { mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').send()
@@ -38,7 +38,7 @@ test('it is on what was made apart, not on what was typed since', () => {
   expect(receiptsIn(meet(mine, 1))).toEqual([expect.anything(), undefined])
 })
 
-test('where the last edit came to nothing an earlier one carries it', () => {
+test('an earlier edit carries the record when the last one became empty', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').type('x2\n', '', 6).settle()
   mine.type('eggs\n', 'oat ').send()
@@ -46,7 +46,7 @@ test('where the last edit came to nothing an earlier one carries it', () => {
   expect(log.note).toMatchObject({ body: 'eggs\noat milk x2\n', receipts: [{}] })
 })
 
-test('where the way is not known it does not pretend to know the edit', () => {
+test('the record omits the edit when the intervening changes are unknown', () => {
   const { log, mine, theirs } = begun()
   for (const each of mine.type('milk', ' FIRST').send()) log.apply(each)
   mine.type(' FIRST', ' SECOND')
@@ -54,7 +54,7 @@ test('where the way is not known it does not pretend to know the edit', () => {
   expect(receiptsIn(meet(mine))).toMatchObject([{ changes: null }])
 })
 
-test('a choice whose text somebody else has made already ends the review all the same', () => {
+test('a choice whose text another device already wrote still ends the review', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   meet(mine.type('eggs\n', 'oat ')).settle()

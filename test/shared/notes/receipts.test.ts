@@ -58,7 +58,7 @@ function merged(): { log: Log; mine: Desk; theirs: Desk; receipt: TextReceipt } 
   return { log, mine, theirs, receipt }
 }
 
-test('two edits of one line while apart: both stay, and the note remembers what was merged', () => {
+test('offline edits of one line are both kept and recorded as a conflict', () => {
   const { log, mine, theirs, receipt } = merged()
   expect(log.note.body).toBe('eggs\noat milk x2\nbread\n')
   expect([mine.text, theirs.text]).toEqual([log.note.body, log.note.body])
@@ -66,7 +66,7 @@ test('two edits of one line while apart: both stay, and the note remembers what 
   expect(receipt.changes).toEqual([5, [0, 'oat '], 11])
 })
 
-test('typing side by side makes none, and neither do edits of different lines', () => {
+test('live typing and edits of different lines record no conflict', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   mine.type('eggs\n', 'oat ').settle()
@@ -77,7 +77,7 @@ test('typing side by side makes none, and neither do edits of different lines', 
   expect(apart.log.note.receipts).toEqual([])
 })
 
-test('what was made after the devices heard of each other again does not count as apart', () => {
+test('edits made after reconnecting do not count as offline edits', () => {
   const { log, mine, theirs } = begun()
   mine.type('bread', '?')
   theirs.type('milk', ' x2').settle()
@@ -89,7 +89,7 @@ test('what was made after the devices heard of each other again does not count a
   expect(log.note.receipts).toEqual([])
 })
 
-test('a spell of many commands gets one receipt, which shows the spell as one edit', () => {
+test('many commands of one offline period get one conflict record, shown as one edit', () => {
   const { log, mine, theirs } = begun()
   mine.type('', 'a')
   mine.send(1)
@@ -101,7 +101,7 @@ test('a spell of many commands gets one receipt, which shows the spell as one ed
   ])
 })
 
-test('a second meeting extends the receipt that is on its way', () => {
+test('a second remote change extends the pending conflict record', () => {
   const { log, mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   meet(mine.type('eggs\n', 'oat '))
@@ -111,7 +111,7 @@ test('a second meeting extends the receipt that is on its way', () => {
   expect(log.note.receipts).toHaveLength(1)
 })
 
-test('what a restart finds in the outbox was made apart', () => {
+test('edits found in the outbox after a restart count as offline edits', () => {
   const { log, mine, theirs } = begun()
   mine.type('eggs\n', 'oat ')
   theirs.type('milk', ' x2').settle()
@@ -132,7 +132,7 @@ test('whole lines that both wrote alike while apart are kept once; others stay, 
   expect(live.log.note.body).toBe(`${body}oil\noil\n`)
 })
 
-test('an edit too long to be shown beside the other says where it was, at the limit it says what', () => {
+test('a conflict record over the size limit keeps only the position, and one at the limit keeps the edit', () => {
   for (const [length, isKept] of [
     [receiptLengthMax - 3, true],
     [receiptLengthMax - 2, false],
@@ -226,7 +226,7 @@ test('the first resolution wins; the later one is told so, its text goes, and wh
   expect(theirs.catchUp().text).toBe(log.note.body)
 })
 
-test('[D1] what takes the number of a refused choice leaves only when the outbox holds it', () => {
+test('[D1] a command that takes the number of a rejected choice is sent only once the outbox holds it', () => {
   const { mine, theirs, receipt } = merged()
   const changes = replacing(mine.text.length, 5, 16, 'oat milk')
   choose(mine, { receipt: receipt.index, as: 'mine', changes }).type('bread', ' and butter')
@@ -241,7 +241,7 @@ test('[D1] what takes the number of a refused choice leaves only when the outbox
   expect(proposals(document, document.pending).commands[0]?.kind).toBe('note.tags')
 })
 
-test('nothing leaves behind a choice until the group has answered it: a late copy would meet another text', () => {
+test('no command is sent after a choice until the group has answered it', () => {
   const { log, mine, theirs, receipt } = merged()
   const changes = replacing(mine.text.length, 13, 16, '') // not x2
   choose(mine, { receipt: receipt.index, as: 'mine', changes }).type('bread', ' and butter')
@@ -257,7 +257,7 @@ test('nothing leaves behind a choice until the group has answered it: a late cop
   expect(mine.text).toBe(log.note.body)
 })
 
-test('a second end of a review is refused by every member, and counts for nothing', () => {
+test('a second resolution is rejected by every member and changes nothing', () => {
   const { log, receipt } = merged()
   const ending = { receipt: receipt.index, as: 'both' } as const
   const ends = (client: string, seq: number) =>
@@ -280,7 +280,7 @@ test('a resolution whose text is overtaken is mapped and resolves all the same',
   expect(log.note.receipts).toEqual([])
 })
 
-test('a receipt that is not open, or is being resolved here already, is refused at the desk', () => {
+test('resolving a conflict that is closed or already being resolved is rejected locally', () => {
   const { mine, receipt } = merged()
   const resolving = { receipt: receipt.index, as: 'done', changes: null } as const
   choose(mine, resolving)
@@ -291,7 +291,7 @@ test('a receipt that is not open, or is being resolved here already, is refused 
   })
 })
 
-test('a title that its author did not see gets a receipt, and comes back by choice', () => {
+test('a title overwritten unseen is recorded as a conflict and can be restored', () => {
   const { log, mine, theirs } = begun()
   mine.wish({ kind: 'title', title: 'Mine' })
   theirs.wish({ kind: 'title', title: 'Theirs' }).settle()
@@ -310,7 +310,7 @@ test('a title that its author did not see gets a receipt, and comes back by choi
   expect(log.note).toMatchObject({ title: 'Mine', receipts: [] })
 })
 
-test('two who give one title have overwritten nothing', () => {
+test('two devices setting the same title record no conflict', () => {
   const { log, mine, theirs } = begun()
   mine.wish({ kind: 'title', title: 'List' })
   theirs.wish({ kind: 'title', title: 'List' }).settle()
@@ -343,7 +343,7 @@ test('a note has one receipt of a title at most: the newest', () => {
   expect(log.note.receipts).toMatchObject([{ kind: 'title', lost: 'second' }])
 })
 
-test('the receipts are in the record of the note and in its imprint', () => {
+test('conflict records are part of the note’s record and fingerprint', () => {
   const { log, receipt } = merged()
   const note = { ...log.note, receipts: [{ ...receipt, over: [2, 3] as const }] }
   const record = encodeNote(note).bytes
@@ -363,7 +363,7 @@ test('a command that carries a receipt is a small entry still', () => {
   expect(encoded.ok && encoded.value[0].length).toBeLessThan(170)
 })
 
-test('a note of another group that is here already becomes one with it, and is told of as a whole', () => {
+test('a note from another group merges with the existing one, and is recorded as a whole-note conflict', () => {
   const log = new Log()
   Desk.create(log, one, 'eggs\nmilk\n').settle()
   Desk.create(log, two, 'eggs\nbread\n').settle()
@@ -405,7 +405,7 @@ function typed(
   }
 }
 
-test('whatever both write while apart: the devices agree, and the receipts are in order', () => {
+test('any offline edits converge, with conflict records in order', () => {
   fc.assert(
     fc.property(spell, spell, (ours, others) => {
       const { log, mine, theirs } = begun()

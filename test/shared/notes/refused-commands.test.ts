@@ -4,7 +4,7 @@ import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
 import { create, Log, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
-test('a creation that is refused stays as it is: it is all there is of its words', () => {
+test('a rejected creation stays in the queue, so its text is kept', () => {
   const desk = Desk.create(new Log(), one, 'words')
   const [sent] = desk.send()
   if (sent === undefined) throw new Error('it leaves')
@@ -12,7 +12,7 @@ test('a creation that is refused stays as it is: it is all there is of its words
   expect(answer).toEqual({ document: desk.document, rescued: null, refused: 'r' })
 })
 
-test('an answer to other words under the same number and time gives nothing up', () => {
+test('a result for different text under the same number and time discards nothing', () => {
   const log = new Log()
   log.apply(create({ client: '1' }))
   const desk = Desk.open(log, one).type('hello', '!')
@@ -23,7 +23,7 @@ test('an answer to other words under the same number and time gives nothing up',
   expect(answer.document).toBe(desk.document)
 })
 
-test('each time they become another one, which has the tags and the title of the old', () => {
+test('each rescue creates a new note with the tags and title of the old one', () => {
   const log = new Log()
   log.apply(create({ client: '1', tags: ['x'], title: 'T' }))
   const desk = Desk.open(log, one)

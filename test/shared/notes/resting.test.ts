@@ -23,7 +23,7 @@ function taken(log: Log, command: NoteCommand) {
     .at(-1)
 }
 
-test('[W1] an entry that meets a text that rests changes nothing until the text is awake', () => {
+test('[W1] an entry for an evicted text changes nothing until the text is loaded', () => {
   const long = 'x'.repeat(200_000)
   for (const inserted of ['short', long]) {
     const log = resting()
@@ -39,13 +39,13 @@ test('[W1] an entry that meets a text that rests changes nothing until the text 
   }
 })
 
-test('[W1] a text that rests cannot be read by mistake', () => {
+test('[W1] an evicted text cannot be read by mistake', () => {
   const log = resting()
   expect(() => log.note).toThrow('woken before it is read')
   expect(() => Array.from(log.state.notes.values(), awake)).toThrow('woken before it is read')
 })
 
-test('[W2] the digest is the same while a text rests, and counted anew it is too', () => {
+test('[W2] eviction does not change the digest, also when it is recomputed', () => {
   const log = resting()
   const before = digestHex(log.state.digest)
   const counting = recount(freeze(log.state))

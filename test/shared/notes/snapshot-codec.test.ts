@@ -109,7 +109,7 @@ test('a table that says how many may vote comes back whole', () => {
   expect(tables[0]).toBe(tables[1])
 })
 
-test('a snapshot is of its moment: what is applied while it is being read does not show', () => {
+test('a snapshot excludes entries applied while it is being read', () => {
   const log = new Log()
   log.apply(create())
   const frozen = freeze(log.state)
@@ -149,7 +149,7 @@ test('a record that is missing, there twice, or not the one that was counted is 
   expect(read(whole.with(3, strange)).ok).toBe(false)
 })
 
-test('a note whose ring of changes has a gap, or does not end at its revision, is none', () => {
+test('a note whose ring of changes has a gap or ends at another revision is rejected', () => {
   const note = awakeNote(fullState(), noteId)
   if (note === undefined) throw new Error('no note')
   const reads = (recent: typeof note.recent) =>
@@ -181,7 +181,7 @@ test('a snapshot of a newer version says so', () => {
   })
 })
 
-test('texts are compared only by the deep digest: the running one trusts the chain', () => {
+test('only the deep digest compares texts, and the running one relies on the chain', () => {
   const state = fullState()
   const note = awakeNote(state, noteId)
   if (note === undefined) throw new Error('no note')
@@ -196,7 +196,7 @@ function isRight(state: NotesState): boolean {
   for (let step = count.next(); ; step = count.next()) if (step.done === true) return step.value
 }
 
-test('an own snapshot is believed at first, and counted again: what is not as it was shows', () => {
+test('a local snapshot is trusted on load, and a recount detects changes', () => {
   const readOwn = (records: readonly Uint8Array[]) => {
     const reading = snapshotReader(true)
     for (const bytes of records)

@@ -53,7 +53,7 @@ test('splice does what the change set says, unit by unit, lone CRs and pairs inc
   )
 })
 
-test('[X1] what is generated is in the one form, and the one form parses to itself', () => {
+test('[X1] generated change sets are canonical, and the canonical form parses to itself', () => {
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(parseChanges(JSON.parse(JSON.stringify(changes)))).toEqual(changes)
@@ -63,7 +63,7 @@ test('[X1] what is generated is in the one form, and the one form parses to itse
   )
 })
 
-test('an inversion with what was removed leads back', () => {
+test('inverting a change with its removed text restores the original', () => {
   fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       const back = invert(changes, removedBy(before, changes))
@@ -74,7 +74,7 @@ test('an inversion with what was removed leads back', () => {
   )
 })
 
-test('a composition is one after the other', () => {
+test('a composed change equals applying both in turn', () => {
   const two = edit().chain(({ before, changes }) =>
     changesOf(splice(before, changes)).map((second) => ({ before, first: changes, second })),
   )
@@ -140,7 +140,7 @@ test('CR is a unit like any other, LF is what joins lines', () => {
   expect(splice('\r\r', [1, [0, '', ''], 1])).toBe('\r\n\r')
 })
 
-test('what is not a change set in the one form is refused', () => {
+test('a non-canonical or invalid change set is rejected', () => {
   const bad: unknown[] = [
     null,
     'x',
@@ -168,7 +168,7 @@ test('what is not a change set in the one form is refused', () => {
   expect(parseChanges([[0, '', '']])).toEqual([[0, '', '']])
 })
 
-test('other forms of the same are read into the one form', () => {
+test('equivalent forms are normalised to the canonical one', () => {
   expect(readChanges([1, 2, [0], 0, [1, 'a\nb'], [0, '']])).toEqual([3, [1, 'a', 'b']])
   expect(readChanges([1, ['x']])).toBe(null)
   expect(readChanges([[0, '\ud800']])).toBe(null)
@@ -204,7 +204,7 @@ test('a change set of many sections splits into several that come to the same', 
   )
 })
 
-test('idle and equal are what they say', () => {
+test('no-op and equal change sets are recognised', () => {
   expect(isIdle([])).toBe(true)
   expect(isIdle([4])).toBe(true)
   expect(isIdle([4, [1]])).toBe(false)

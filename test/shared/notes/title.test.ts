@@ -57,19 +57,19 @@ test.each([
   expect(preview(text, 'Given')).toBe(shown)
 })
 
-test('marks all the way down cost nothing to speak of', () => {
+test('deeply nested marks are handled cheaply', () => {
   for (const mark of ['[', '*', '_', '`', '> ', '![', '|', '](', '- ']) {
     expect(preview(mark.repeat(100_000), 'Given').length).toBeLessThanOrEqual(previewLengthMax)
   }
 })
 
-test('a megabyte on one line, or a million empty ones, costs nothing to speak of', () => {
+test('a megabyte on one line, or a million empty lines, is handled cheaply', () => {
   expect(derivedTitle('y'.repeat(1_000_000)).length).toBe(titleLengthMax)
   expect(derivedTitle('\n'.repeat(1_000_000))).toBe('')
   expect(preview('\n'.repeat(1_000_000), null)).toBe('')
 })
 
-test('of a picture only its words are read, neither its width nor its file', () => {
+test('an image contributes only its alt text, not its width or file name', () => {
   expect(
     derivedTitle('![|300](soup.png)\n![[door.png|120]]\nSunday ![Red door|80x40](d.png)'),
   ).toBe('Sunday Red door')

@@ -24,11 +24,11 @@ test('steps that are pushed together count one by one, for the windows that foll
   expect(push(pushed.value, 1, [], at)).toEqual({ ok: false, error: behind })
 })
 
-test('a version that this device never had is none to build on', () => {
+test('a push based on an unknown version is rejected', () => {
   expect(push(opened(), 1, steps, at)).toEqual({ ok: false, error: { kind: 'reopen' } })
 })
 
-test('what a window says of a merge goes with its edit, as a command of its own', () => {
+test('a window’s merge information is sent with its edit, as a separate command', () => {
   const merged = { base: 0, changes: null, over: [1, 1] } as const
   const before = push(opened(), 0, steps, at)
   if (!before.ok) throw new Error('refused')
@@ -60,7 +60,7 @@ test.each([
   })
 })
 
-test('and so is one whose second step cuts into a character of the text', () => {
+test('a push whose second step splits a character is rejected', () => {
   const document = { ...opened(), text: 'hel🙂' }
   const both = [
     [[0, 'x'], 5],

@@ -32,7 +32,7 @@ test('43 (atomix#466): a device whose leader changes under every write comes thr
   await endWell(world)
 })
 
-test('43 (raft-rs#115): what a deposed leader had taken in is not called failed: it is kept, and agreed on later', async () => {
+test('43 (raft-rs#115): a write accepted by a deposed leader is kept and committed later, not reported as failed', async () => {
   const world = await openStory()
   const old = await leaderOf(world)
   isolate(world, old)
@@ -47,7 +47,7 @@ test('43 (raft-rs#115): what a deposed leader had taken in is not called failed:
   await endWell(world)
 })
 
-test('41 (etcd#9067): with nobody to lead a write is kept at once, and arrives when somebody does', async () => {
+test('41 (etcd#9067): without a leader a write is saved at once, and committed when one is elected', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   for (const member of others(world, leader)) world.crash(member, forGood)

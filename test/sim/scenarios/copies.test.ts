@@ -21,7 +21,7 @@ async function isRecognised(world: World): Promise<void> {
   expect(await world.until(() => world.recognised > recognised, 20_000)).toBe(true)
 }
 
-test('22 (etcd#3504, etcd#13509): a wiped device with its old id is heard by nobody, and comes back as another', async () => {
+test('22 (etcd#3504, etcd#13509): a wiped device is rejected under its old id and rejoins under a new one', async () => {
   const world = await openStory({ churn: 'asked' })
   const wiped = await followerOf(world)
   const left = new LyingDisk()

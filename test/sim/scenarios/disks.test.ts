@@ -71,7 +71,7 @@ test('34 (PostgreSQL 2018): after a failed fsync a member promises nothing more,
   await endWell(world)
 })
 
-test('39 (etcd#18055): snapshots one upon another, and a new leader while one is on its way', async () => {
+test('39 (etcd#18055): back-to-back snapshots survive a leader change during a transfer', async () => {
   const world = await openStory({ snapshotEntries: 3, trailingEntries: 0, delayMsMax: 40 })
   const behind = others(world, await leaderOf(world))[0]
   if (behind === undefined) throw new Error('there are three')

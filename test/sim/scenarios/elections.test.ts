@@ -13,7 +13,7 @@ import {
   writeThrough,
 } from './story.ts'
 
-test('1: a vote that was not on disk when the power went was never given', async () => {
+test('1: a vote that was not on disk at a power cut was never sent', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const [first, second] = others(world, leader)
@@ -28,7 +28,7 @@ test('1: a vote that was not on disk when the power went was never given', async
   await endWell(world)
 })
 
-test('2 (canonical/raft#429): who boasts of entries that its disk does not have yet does not win with them', async () => {
+test('2 (canonical/raft#429): a candidate does not win with entries that are not yet on its disk', async () => {
   const world = await openStory()
   const old = await leaderOf(world)
   const [boaster, other] = others(world, old)
@@ -112,7 +112,7 @@ test('5 (raft-rs#84, etcd#8525): a member whose term ran ahead of its leader’s
   await endWell(world)
 })
 
-test('5 (canonical/raft#281): the consent of a member whose term is long past counts', async () => {
+test('5 (canonical/raft#281): a pre-vote granted by a member with a much older term counts', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   const [ahead, behind] = others(world, leader)
@@ -135,7 +135,7 @@ test('5 (canonical/raft#281): the consent of a member whose term is long past co
   await endWell(world)
 })
 
-test('6 (etcd 7b8cdf3): who has just started and knows of no leader votes at once', async () => {
+test('6 (etcd 7b8cdf3): a freshly started member that knows no leader votes at once', async () => {
   const world = await openStory()
   for (const member of world.all) world.crash(member, forGood)
   const [first, ...rest] = world.all

@@ -109,7 +109,7 @@ test('15 (etcd#11003): a member that restarts from a snapshot of a joint configu
   await endWell(world)
 })
 
-test('15 (raft-rs#416): a voter on its way out takes a snapshot that counts it among those of before only', async () => {
+test('15 (raft-rs#416): a leaving voter accepts a snapshot that lists it only among the outgoing voters', async () => {
   const world = await openStory({ newcomers: 2, snapshotEntries: 4, trailingEntries: 0 })
   const leader = await withLearners(world)
   const [leaving] = others(world, leader)
@@ -160,7 +160,7 @@ test('16 (etcd 5eb0a8c): a change that is refused is not taken for the way out o
   await endWell(world)
 })
 
-test('13 (etcd#7625): two voters go at once, and those who stay elect and agree while nobody who went is heard', async () => {
+test('13 (etcd#7625): after two voters are removed at once, the rest elect and commit without them', async () => {
   const world = await openStory({ founders: 5 })
   const leader = await leaderOf(world)
   const [first, second] = others(world, leader)
@@ -179,7 +179,7 @@ test('13 (etcd#7625): two voters go at once, and those who stay elect and agree 
   await endWell(world)
 })
 
-test('13 (etcd#5004): what a member applied of the configuration is what it counts with after a crash, however late that comes', async () => {
+test('13 (etcd#5004): an applied configuration is still in force after a crash at any later time', async () => {
   const world = await openStory({ founders: 3, newcomers: 2, syncMsMax: 3 })
   for (let round = 0; round < 8; round++) {
     const leader = await leaderOf(world)
@@ -196,7 +196,7 @@ test('13 (etcd#5004): what a member applied of the configuration is what it coun
   expect(new Set(world.running.map(confOf)).size).toBe(1)
 })
 
-test('seed 801336226: who takes a snapshot of a joint configuration does not send away whom its old half still needs', async () => {
+test('seed 801336226: a member that installs a joint-configuration snapshot still accepts its outgoing voters', async () => {
   const world = await openStory({ newcomers: 2, snapshotEntries: 4, trailingEntries: 0 })
   const leader = await withLearners(world)
   const [away, near] = others(world, leader)

@@ -36,7 +36,7 @@ function dieAtVerb(world: World, member: Member, verb: number): void {
   }
 }
 
-test('22 (etcd#10254): a voter that lost the end of its log to rot refuses to start, and never says that it forgot', async () => {
+test('22 (etcd#10254): a voter whose log tail is corrupt refuses to start, and never reports a shorter log', async () => {
   const world = await openStory({ kind: 'anything' })
   const leader = await leaderOf(world)
   const wiped = oneOf(others(world, leader))
@@ -53,7 +53,7 @@ test('22 (etcd#10254): a voter that lost the end of its log to rot refuses to st
   await endWell(world)
 })
 
-test('28 (etcd#10219): a follower may die at any verb while a snapshot is brought in, and starts', async () => {
+test('28 (etcd#10219): a follower restarts after a crash at any disk call of a snapshot installation', async () => {
   const world = await openStory({ snapshotEntries: 3, trailingEntries: 0 })
   for (let verb = 1; verb <= 40; verb++) {
     const leader = await leaderOf(world)
@@ -70,7 +70,7 @@ test('28 (etcd#10219): a follower may die at any verb while a snapshot is brough
   await endWell(world)
 })
 
-test('30 (etcd#6368): a power cut at any verb around a new segment or snapshot leaves names for what was promised', async () => {
+test('30 (etcd#6368): a power cut at any disk call around a new segment or snapshot keeps all acknowledged files', async () => {
   const world = await openStory({ segmentBytes: 2_048, snapshotEntries: 6, trailingEntries: 1 })
   for (let verb = 1; verb <= 30; verb++) {
     const leader = await leaderOf(world)
@@ -118,7 +118,7 @@ test('37 (etcd-io/raft#54): a follower whose answers were lost again and again i
   await endWell(world)
 })
 
-test('37 (cockroach#31618): a leader that had taken in all that it may takes more once that is agreed on', async () => {
+test('37 (cockroach#31618): a leader at its uncommitted-size limit accepts proposals again after a commit', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   isolate(world, leader)
@@ -167,7 +167,7 @@ test('39 (canonical/raft#353, #357): elections go on around a member that is bei
   await endWell(world)
 })
 
-test('19 (raft-rs#269): who has never heard of the group begins with a snapshot, and votes after it', async () => {
+test('19 (raft-rs#269): a brand-new member starts from a snapshot and then votes', async () => {
   const world = await openStory({ newcomers: 1, snapshotEntries: 4, trailingEntries: 0 })
   const leader = await leaderOf(world)
   for (let n = 0; n < 12; n++) await writeThrough(world, leader)

@@ -47,7 +47,7 @@ test('12 (raft-dev 2015, atomix/copycat#23): a new leader changes nothing before
   expect(confOf(await leaderOf(world))).toBe('1 2 3 4 +')
 })
 
-test('14 (etcd#12134, raft-rs#226): who has a committed change still to apply does not campaign', async () => {
+test('14 (etcd#12134, raft-rs#226): a member with an unapplied committed change does not campaign', async () => {
   const world = await openStory({ founders: 3, newcomers: 1 })
   const leader = await leaderOf(world)
   const [slow] = others(world, leader)
@@ -80,7 +80,7 @@ test('14 (etcd#12134, raft-rs#226): who has a committed change still to apply do
   await endWell(world)
 })
 
-test('17 (etcd abb533c, raft-rs#58): who was promoted and has not heard of it votes all the same', async () => {
+test('17 (etcd abb533c, raft-rs#58): a member that has not learned of its promotion still votes', async () => {
   const world = await openStory({ founders: 3, newcomers: 1 })
   const leader = await leaderOf(world)
   await change(leader, [['AddLearnerNode', 4]])
@@ -98,7 +98,7 @@ test('17 (etcd abb533c, raft-rs#58): who was promoted and has not heard of it vo
   await endWell(world)
 })
 
-test('17 (etcd db54973, hashicorp/raft#483): a learner that hears nobody asks nobody for votes', async () => {
+test('17 (etcd db54973, hashicorp/raft#483): an isolated learner requests no votes', async () => {
   const world = await openStory({ founders: 3, newcomers: 1 })
   const leader = await leaderOf(world)
   await change(leader, [['AddLearnerNode', 4]])
@@ -132,7 +132,7 @@ test('18 (etcd#19563): a promotion outlives the loss of all power in the moment 
   await endWell(world)
 })
 
-test('18 (etcd#21737): news of a learner does not make a voter of it, and members and configuration agree', async () => {
+test('18 (etcd#21737): updating a learner does not promote it, and the member table matches the configuration', async () => {
   const world = await openStory({ founders: 3, newcomers: 1 })
   const leader = await leaderOf(world)
   await change(leader, [['AddLearnerNode', 4]])
@@ -178,7 +178,7 @@ test('20 (canonical/raft#250): a change that was never agreed is gone when a sna
   await endWell(world)
 })
 
-test('21 (logcabin#56, influxdb#872): who was removed and has not heard of it changes neither leader nor term', async () => {
+test('21 (logcabin#56, influxdb#872): a member unaware of its removal changes neither leader nor term', async () => {
   const world = await openStory({ founders: 4 })
   const leader = await leaderOf(world)
   const [removed] = others(world, leader)
@@ -238,7 +238,7 @@ test('23 (etcd FAQ, etcd#21669): a second device that is not there yet stops nob
   await endWell(world)
 })
 
-test('25 (etcd fdf77ae): a group that would have no voter left is not agreed on, and stays as it is', async () => {
+test('25 (etcd fdf77ae): a change that would leave no voter is not applied', async () => {
   const world = await openStory({ founders: 3 })
   const leader = await leaderOf(world)
   await change(leader, [

@@ -127,7 +127,7 @@ test('9 (canonical/raft#336): reads asked of a new leader before its first commi
   await endWell(world)
 })
 
-test('51 (freenet#2976): after eight hours of sleep all is ready within three seconds, even if every beat is made up for', async () => {
+test('51 (freenet#2976): after eight hours of sleep the group is ready within three seconds, even if all missed ticks fire', async () => {
   const world = await openStory()
   const leader = await leaderOf(world)
   await writeThrough(world, leader)

@@ -29,7 +29,7 @@ function overheard(world: World): string[] {
   return types
 }
 
-test('[E19] at rest nothing is said but a heartbeat every two seconds', async () => {
+test('[E19] an idle group sends only a heartbeat every two seconds', async () => {
   const { world } = await atRest()
   const said = overheard(world)
   await world.run(30_000)
@@ -38,7 +38,7 @@ test('[E19] at rest nothing is said but a heartbeat every two seconds', async ()
   await endWell(world)
 })
 
-test('a word is agreed to at once, wakes all, and does not count as written apart', async () => {
+test('an edit in an idle group commits at once, wakes all members, and does not count as offline', async () => {
   const { world, follower } = await atRest()
   const said = overheard(world)
   await writeThrough(world, follower, 50)
@@ -49,7 +49,7 @@ test('a word is agreed to at once, wakes all, and does not count as written apar
   await endWell(world)
 })
 
-test('a leader that freezes at rest is replaced within one election once somebody writes', async () => {
+test('a frozen leader of an idle group is replaced within one election once somebody writes', async () => {
   const { world, leader, follower } = await atRest()
   world.pause(leader, 30_000)
   const word = writeAt(world, follower, 5_000)
@@ -59,14 +59,14 @@ test('a leader that freezes at rest is replaced within one election once somebod
   await endWell(world)
 })
 
-test('and within eight seconds when nobody does', async () => {
+test('a frozen leader of an idle group is replaced within eight seconds without writes', async () => {
   const { world, leader } = await atRest()
   world.pause(leader, 30_000)
   expect(await world.until(() => world.leader() !== leader, 8_000)).toBe(true)
   await endWell(world)
 })
 
-test('also when its links stay open, and only its heartbeats are missing', async () => {
+test('a frozen leader is also replaced when its links stay open', async () => {
   const { world, leader } = await atRest()
   world.network.censor = (message) => (message.from === BigInt(leader.id) ? null : message)
   expect(await world.until(() => resting(world).length < 3, 6_100)).toBe(true)
@@ -83,7 +83,7 @@ test('a read that nobody confirms gives up in its ordinary time', async () => {
   expect(await world.until(() => isOver, 600)).toBe(true)
 })
 
-test('two rest while the third is off, and it is led as soon as it is back', async () => {
+test('two members go idle while the third is off, and it follows the leader as soon as it returns', async () => {
   const { world, leader, follower } = await atRest()
   world.crash(follower, forGood)
   await writeThrough(world, leader)
@@ -93,7 +93,7 @@ test('two rest while the third is off, and it is led as soon as it is back', asy
   await endWell(world)
 })
 
-test('a follower whose word has not arrived keeps its leader awake', async () => {
+test('a follower with an undelivered edit keeps its leader from going idle', async () => {
   const { world, leader, follower } = await atRest()
   world.network.censor = (message) => (message.type === 'MsgProp' ? null : message)
   writeAt(world, follower, 0)

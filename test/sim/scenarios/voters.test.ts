@@ -55,7 +55,7 @@ function othersVoting(world: World, leader: Member): readonly Member[] {
     .map((id) => world.member(id))
 }
 
-test('a voter that is away for a day changes places with the copy that is on most, at once, and comes back as a copy', async () => {
+test('a voter offline for a day is swapped with the most available learner in one change, and returns as a learner', async () => {
   const { world, leader } = await threeOf(5)
   const [seldom, often] = copiesOf(world, leader)
   const [away, stays] = othersVoting(world, leader)
@@ -100,7 +100,7 @@ test('two voters that are away are exchanged a day apart, also where another lea
   await endWell(world)
 })
 
-test('while too few voters are awake nobody takes a place; with the first that wakes the other is exchanged', async () => {
+test('no voter is swapped without a majority, and the swap happens once one returns', async () => {
   const { world, leader } = await threeOf(5)
   const [first, second] = othersVoting(world, leader)
   if (!first || !second) throw new Error('three vote')
@@ -117,7 +117,7 @@ test('while too few voters are awake nobody takes a place; with the first that w
   await endWell(world)
 })
 
-test('a copy votes because a person wants it, and five vote where five are wanted', async () => {
+test('a learner is promoted on request, and five vote when the limit is five', async () => {
   const { world, leader } = await threeOf(5)
   const [copy] = copiesOf(world, leader)
   if (!copy) throw new Error('there are copies')

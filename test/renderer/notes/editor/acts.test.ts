@@ -60,7 +60,7 @@ class Desk {
   }
 }
 
-test('a version that is brought back goes again with one undo, and what was typed before it with the next', () => {
+test('one undo reverts a restored version, and the next reverts earlier typing', () => {
   const desk = new Desk('alpha').type(' beta', 'alpha').become('alpha, and omega')
   expect(desk.undo()).toBe('alpha beta')
   expect(desk.redo()).toBe('alpha, and omega')
@@ -69,7 +69,7 @@ test('a version that is brought back goes again with one undo, and what was type
   expect(desk.redo()).toBe('alpha beta')
 })
 
-test('taking it back keeps what others wrote in the middle of it, as they wrote it', () => {
+test('undoing a restore keeps what others wrote inside it', () => {
   const now = 'One fine day.\n\nThe new ending is longer.\n'
   const old = 'One day.\n\nThe old ending.\n'
   const desk = new Desk(now).become(old)
@@ -108,7 +108,7 @@ test('a task that somebody else unticked meanwhile is not unticked twice', () =>
   expect(desk.undo()).toBe('- [ ] call Ann and Bo\n- [ ] eggs')
 })
 
-test('what the device did at the wish of this window is undone here too', () => {
+test('a change that the device made for this window can be undone in it', () => {
   const desk = new Desk('before').type('hand', 'before')
   const before = desk.state.doc
   desk.elsewhere('beforehand', 'imported anew')

@@ -165,7 +165,7 @@ test.each([
   expect(longest).toBeLessThanOrEqual(blockUnitsMax)
 })
 
-test('what is typed at the end of a long line costs no look at each letter of it', () => {
+test('typing at the end of a long line does not rescan the line', () => {
   const doc = 'x'.repeat(500_000)
   const state = EditorState.create({ doc, extensions: [boundedMarkdown()] })
   const parser = state.facet(language)?.parser

@@ -17,7 +17,7 @@ function storage(start: string | null = null): Storage {
 
 const place = (top: number) => ({ anchor: top, head: top, top })
 
-test('the last place of a note is kept, and of so many notes at most', () => {
+test('the last cursor position is remembered for a limited number of notes', () => {
   const store = storage()
   for (let at = 0; at <= keptPlacesMax; at += 1) keepPlace(`note ${at}`, place(at), store)
   keepPlace('note 50', place(999), store)
@@ -26,7 +26,7 @@ test('the last place of a note is kept, and of so many notes at most', () => {
   expect(placeOf(`note ${keptPlacesMax}`, store)).toEqual(place(keptPlacesMax))
 })
 
-test('what someone else wrote there is not believed', () => {
+test('invalid stored positions are ignored', () => {
   expect(placeOf('a', storage('{'))).toBe(null)
   expect(placeOf('a', storage('{"a":1}'))).toBe(null)
 })

@@ -57,7 +57,7 @@ test('the cursor never stands between CR and LF', () => {
   expect(splitsLineEnd(state.doc, 4)).toBe(true)
 })
 
-test('what others write is taken as it is', () => {
+test('line ends in remote changes are left unchanged', () => {
   const state = stateOf('one\r\ntwo')
   const after = state.update({ changes: { from: 1, insert: state.toText('\n') } }).state
   expect(after.doc.toString()).toBe('o\nne\r\ntwo')

@@ -103,7 +103,7 @@ test.each(['|', 'plain|', '  plain|', '- one|', '> quote|'])(
   },
 )
 
-test('what moves or goes leaves the numbers counting, and lists of equal numbers as they are', () => {
+test('moving or deleting items renumbers the list, and leaves lists of equal numbers alone', () => {
   expect(after(moveLineUp, '1. one\n2. two|\n3. three')).toBe('1. two|\n2. one\n3. three')
   expect(after(moveLineUp, '1. one\n1. two|\n1. three')).toBe('1. two|\n1. one\n1. three')
   expect(after(moveLineUp, '01. one\n02. two|\n03. three')).toBe('01. two|\n02. one\n03. three')
@@ -147,7 +147,7 @@ test.each([
   expect(after(toggleMark('**'), before)).toBe(result)
 })
 
-test('a line is written the way that its first letter is', () => {
+test('a line’s direction follows its first letter', () => {
   expect(['שלום, Anna', '- [ ] مرحبا', '12 ש'].every(isRightToLeft)).toBe(true)
   expect(['Anna: שלום', '123', '', '日本'].some(isRightToLeft)).toBe(false)
 })

@@ -8,7 +8,7 @@ import {
 } from '../../../../src-renderer/notes/files/file-links.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
 
-test('a width is written as each kind of link has it', () => {
+test('a width is written in the syntax of each kind of link', () => {
   expect(sizedTo('![](a.png)', 300)).toBe('![|300](a.png)')
   expect(sizedTo('![Red door|120x80](a.png "b|c")', 300)).toBe('![Red door|300](a.png "b|c")')
   expect(sizedTo('![[a.png]]', 300)).toBe('![[a.png|300]]')

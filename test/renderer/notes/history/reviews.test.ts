@@ -9,7 +9,7 @@ function review(places: readonly ReviewPlace[] | null, others = ['2']): Review {
   return { kind: 'text', ...said, base: 1, over: [2, 2], others, places }
 }
 
-test('places are counted over all merges, and a merge that cannot be shown is one', () => {
+test('conflicts are counted across merges, and a merge that cannot be shown counts as one', () => {
   expect(reviewSentence([review([place])])).toBe(
     '1 conflict between two devices. Both edits were kept.',
   )
@@ -24,7 +24,7 @@ test('more than two devices are counted', () => {
   )
 })
 
-test('a title that gave way is told as what it is', () => {
+test('a title conflict is described as such', () => {
   const said = { id: 'title', rev: 3, deviceId: '1', at: '2026-01-01T10:00:00.000Z' }
   const renamed: Review = { kind: 'title', ...said, lost: 'A', title: 'B' }
   expect(reviewSentence([renamed])).toBe('This note was renamed on two devices.')

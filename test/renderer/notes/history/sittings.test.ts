@@ -30,7 +30,7 @@ function past(...written: readonly Written[]): readonly NoteVersion[] {
 const revs = (versions: readonly NoteVersion[]) =>
   sittingsOf(versions).map(({ newest, oldest }) => [oldest.rev, newest.rev])
 
-test('an hour of writing with thoughts in between is one sitting, and a pause ends it', () => {
+test('an hour of writing with short breaks is one version group, and a long pause ends it', () => {
   const hour = Array.from({ length: 60 }, () => ({ after: 60_000 }))
   expect(revs(past(...hour))).toEqual([[1, 60]])
   expect(revs(past({ after: 0 }, { after: pauseMs }, { after: pauseMs + 1 }))).toEqual([
@@ -39,7 +39,7 @@ test('an hour of writing with thoughts in between is one sitting, and a pause en
   ])
 })
 
-test('another device begins a new one; two who write at the same time share theirs', () => {
+test('another device starts a new group, and simultaneous writers share one', () => {
   expect(revs(past({ after: 0 }, { after: 1_000 }, { after: 1_000, by: '2' }))).toEqual([
     [3, 3],
     [1, 2],
@@ -53,7 +53,7 @@ test('another device begins a new one; two who write at the same time share thei
   expect(revs(turns)).toHaveLength(3)
 })
 
-test('a large deletion begins a new one, at once or key by key: the text before it is a version to see', () => {
+test('a large deletion starts a new group, whether made at once or key by key', () => {
   const typed = [{ after: 0 }, { after: 500 }]
   expect(revs(past(...typed, { after: 500, shrank: largeDeletionMin }, { after: 500 }))).toEqual([
     [3, 4],
@@ -67,11 +67,11 @@ test('a large deletion begins a new one, at once or key by key: the text before 
   expect(revs(past(...typed, ...keys.slice(1)))).toHaveLength(1)
 })
 
-test('a version that is missing ends a sitting: nobody knows what was between', () => {
+test('a missing version ends a group', () => {
   const [newest, , oldest] = past({ after: 0 }, { after: 1 }, { after: 1 })
   expect(sittingsOf([newest, oldest] as NoteVersion[])).toHaveLength(2)
 })
 
-test('a clock that was put back does not join what lies far apart', () => {
+test('a clock set back does not join distant versions', () => {
   expect(revs(past({ after: 0 }, { after: -pauseMs - 1 }))).toHaveLength(2)
 })

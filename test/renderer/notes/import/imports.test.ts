@@ -44,7 +44,7 @@ async function batches(files: readonly ChosenFile[]) {
   return all
 }
 
-test('a batch holds at most so many files and bytes, and a large file is split', async () => {
+test('a batch is limited in files and bytes, and a large file is split', async () => {
   const small = Array.from({ length: importBatchFiles + 1 }, (_, at) => file(`${at}.md`))
   expect((await batches(small)).map((batch) => batch.length)).toEqual([importBatchFiles, 1])
   const half = importBatchBytes / 2

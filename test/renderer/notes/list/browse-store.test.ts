@@ -100,7 +100,7 @@ test.each([
   ['the device is gone', ({ device }: Browsing) => Object.assign(device, { isGone: true })],
   ['the query is cleared', ({ browse }: Browsing) => browse.search('')],
   ['another place is shown', ({ browse }: Browsing) => browse.show({ kind: 'trash' })],
-])('no list is called whole if meanwhile %s', async (_what, happen) => {
+])('the list is not reported as complete if meanwhile %s', async (_what, happen) => {
   const scene = browsing()
   scene.browse.search('m')
   await vi.advanceTimersByTimeAsync(10)

@@ -31,7 +31,7 @@ function note(id: string, part: Partial<NoteSummary> = {}): NoteSummary {
 const map = (...notes: readonly NoteSummary[]) => new Map(notes.map((one) => [one.id, one]))
 const ids = (rows: ReturnType<typeof rowsOf>) => rows.map((row) => row.note.id)
 
-test('pinned notes come first, then the last edited', () => {
+test('pinned notes come first, then the most recently edited', () => {
   const all = map(
     note('old', { updatedAt: '2026-01-01T00:00:00.000Z' }),
     note('new', { updatedAt: '2026-02-01T00:00:00.000Z' }),
@@ -49,7 +49,7 @@ test('a search shows what was found, in that order', () => {
   expect(ids(rows)).toEqual(['Butter', 'Rye bread'])
 })
 
-test('a hit in a note that is not in this place, or no more, is not shown', () => {
+test('a hit in a note outside the current view is not shown', () => {
   const all = map(note('kept'), note('away', { trashed: true }))
   const hits = ['kept', 'away', 'gone'].map((id) => ({ id, excerpt: 'x' }))
   expect(ids(rowsOf(all, { kind: 'all' }, 'x', hits))).toEqual(['kept'])
@@ -74,7 +74,7 @@ test('tags are counted over what is not in the trash', () => {
   })
 })
 
-test('what waits for a review has a list of its own', () => {
+test('notes with unreviewed conflicts have their own list', () => {
   const all = map(note('a', { reviews: 1 }), note('b'), note('c', { reviews: 1, trashed: true }))
   expect(ids(rowsOf(all, { kind: 'review' }, '', []))).toEqual(['a'])
 })
@@ -117,7 +117,7 @@ test('notebooks stand below the one that they lie in, with those that hold nothi
   ])
 })
 
-test('a few letters name a note, whatever their accents are and in any order', () => {
+test('a note is matched by a few letters, ignoring accents and word order', () => {
   const all = map(note('Café notes'), note('Rear hub', { tags: ['bicycle'] }), note('Other'))
   expect(notesNamed(all, 'notes cafe').map(({ id }) => id)).toEqual(['Café notes'])
   expect(notesNamed(all, 'bicyc').map(({ id }) => id)).toEqual(['Rear hub'])

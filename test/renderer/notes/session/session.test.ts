@@ -9,7 +9,7 @@ import { NoteSession } from '../../../../src-renderer/notes/session/session.ts'
 import type { StepBatch } from '../../../../src-shared/ipc/contract.ts'
 import { Authority, id, openView, View } from './session-scene.ts'
 
-test('what is typed shows at once, and reaches the main process as steps', async () => {
+test('typing shows at once and reaches the main process as steps', async () => {
   const authority = new Authority('milk')
   const view = await openView(authority)
   view.type(4, ' and eggs')
@@ -20,7 +20,7 @@ test('what is typed shows at once, and reaches the main process as steps', async
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('a text that is shown while the device starts gets what came since, and then takes edits', async () => {
+test('a text shown during startup catches up and then accepts edits', async () => {
   const authority = new Authority('milk')
   const session = authority.session('window-1')
   void session.resume()
@@ -37,7 +37,7 @@ test('a text that is shown while the device starts gets what came since, and the
   expect([view.text, authority.text.toString()]).toEqual(['oat milk and eggs', 'oat milk and eggs'])
 })
 
-test('an early text that comes late changes nothing', async () => {
+test('an early text that arrives after the real one is ignored', async () => {
   const authority = new Authority('milk')
   const session = authority.session('window-1')
   const [early, resumed] = [session.openEarly(), session.resume()]
@@ -58,7 +58,7 @@ test('what is typed while a push is on its way goes with the next one, and nothi
   expect(authority.pushes.map(({ steps }) => steps.length)).toEqual([1, 4])
 })
 
-test('two who type in one place both keep their words, and see the same', async () => {
+test('two people typing at one position both keep their text and converge', async () => {
   const authority = new Authority('ab')
   const view = await openView(authority)
   view.type(1, 'mine')
@@ -68,7 +68,7 @@ test('two who type in one place both keep their words, and see the same', async 
   expect(view.text).toMatch(/^a(minetheirs|theirsmine)b$/)
 })
 
-test('two who tick one box at one moment mean one tick; what was typed beside it stays', async () => {
+test('ticking one box on two devices at once gives one tick and keeps nearby typing', async () => {
   const authority = new Authority('- [ ] tea')
   const view = await openView(authority)
   view.dispatch(view.state.update({ changes: { from: 3, to: 4, insert: 'x' } }))
@@ -81,7 +81,7 @@ test('two who tick one box at one moment mean one tick; what was typed beside it
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('a tick that two made at one moment is taken back for both by either, once', async () => {
+test('either device can undo a simultaneous tick, once, for both', async () => {
   const authority = new Authority('- [ ] tea')
   const views = [await openView(authority), await openView(authority, 'window-2')]
   for (const view of views) {
@@ -124,7 +124,7 @@ test('a foreign change moves the cursor with its text', async () => {
   expect(view.state.selection.main.head).toBe(9)
 })
 
-test('who writes elsewhere is told once in a while, not with each of their keystrokes', async () => {
+test('remote writers are reported periodically, not on each keystroke', async () => {
   const authority = new Authority('')
   const view = await openView(authority)
   let told = 0
@@ -185,7 +185,7 @@ test('a push whose answer was lost is not made again', async () => {
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('what a main process did not have durably when it was killed is sent to the next one', async () => {
+test('steps that were not durable when the main process was killed are resent after its restart', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   view.type(1, 'b')
@@ -213,7 +213,7 @@ test('what a main process did not have durably when it was killed is sent to the
   expect(view.session.status.get().unsent).toBe(0)
 })
 
-test('what others do while an own step waits for its answer comes after it, in order', async () => {
+test('remote steps that arrive during a pending push are applied after it, in order', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   view.type(1, 'b')
@@ -233,7 +233,7 @@ test('what others do while an own step waits for its answer comes after it, in o
   expect(authority.text.toString()).toBe('abc')
 })
 
-test('a main process of another life has other versions, whatever their numbers', async () => {
+test('versions of a restarted main process are not confused with earlier ones of the same number', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   authority.isCut = true
@@ -311,7 +311,7 @@ test('a title that was typed without a connection is kept, and given with the ne
   expect([session.title.get(), session.status.get().unsent]).toEqual([null, 0])
 })
 
-test('a title makes a note of a draft, once, with a connection or with the next one', async () => {
+test('a title turns a draft into one note, at once or after reconnecting', async () => {
   for (const isCut of [false, true]) {
     const authority = new Authority('')
     const session = authority.session('window-1', true)
@@ -327,7 +327,7 @@ test('a title makes a note of a draft, once, with a connection or with the next 
   }
 })
 
-test('a refused title is told, and is the field’s again', async () => {
+test('a rejected title is reported and returned to the field', async () => {
   const authority = new Authority('a')
   const { session } = await openView(authority)
   authority.refusal = { kind: 'does-not-fit', message: 'A title is short.' }
@@ -378,7 +378,7 @@ test('a draft that is written without a connection becomes a note when there is 
   expect(authority.text.toString()).toBe('Hi!')
 })
 
-test('a note that was deleted is over: with its text, if there was any', async () => {
+test('a purged note ends the session, which keeps its text if there was any', async () => {
   const authority = new Authority('a')
   const view = await openView(authority)
   view.session.gone()
@@ -431,7 +431,7 @@ test('a step that comes both as an event and as an answer is taken once', async 
   expect(view.session.version).toBe(authority.version)
 })
 
-test('a carriage return is a unit like any other', async () => {
+test('a carriage return counts as an ordinary character', async () => {
   const authority = new Authority('one\r\ntwo\r\n')
   const view = await openView(authority)
   expect(view.state.doc.lines).toBe(3)
@@ -546,7 +546,7 @@ test.each([0, pushStepsMax])(
   },
 )
 
-test('and so do the words in which an unanswered push differs from what another device wrote', async () => {
+test('the text of an unanswered push is kept where it differs from another device’s edit', async () => {
   const authority = new Authority('an old line')
   const view = await openView(authority)
   authority.isCut = true

@@ -20,7 +20,7 @@ const [light, other] = [
   { name: 3, weight: 1 },
 ]
 
-test('up to so many pairs of words the heaviest match wins, beyond it the longest that a bounded search finds', () => {
+test('the heaviest match wins up to a limit of word pairs, and a bounded search is used beyond it', () => {
   const side = Math.sqrt(cellsMax)
   const there = listOf([light, other, heavy], side, 10_000)
   expect(match(listOf([heavy, light, other], side, 1_000), there)).toContainEqual([0, 2])

@@ -26,7 +26,7 @@ test('a heading that both renamed: the committed name comes first, whatever the 
   expect(merge(base, other, one).text).toBe('## Journey\n# Trip\ntext\n')
 })
 
-test('any three texts give one that is well-formed, with no word that neither has', () => {
+test('merging any three texts gives well-formed text and invents no word', () => {
   const text = fc.string({
     unit: fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom(...' \n|-#[x].*`')),
   })
@@ -41,7 +41,7 @@ test('any three texts give one that is well-formed, with no word that neither ha
   )
 })
 
-test('what was written apart is all there, and what was written alike is there once', () => {
+test('different edits are all kept, and identical edits appear once', () => {
   fc.assert(
     fc.property(editedApart, ({ base, one, other }) => {
       const merged = merge(base, one, other).text
@@ -60,7 +60,7 @@ test('what was written apart is all there, and what was written alike is there o
   )
 })
 
-test('it makes no difference to the words who came first', () => {
+test('the merged words do not depend on which side came first', () => {
   fc.assert(
     fc.property(editedApart, ({ base, one, other }) => {
       const [there, here] = [merge(base, one, other), merge(base, other, one)]
@@ -80,7 +80,7 @@ test('what both changed alike is changed once', () => {
   )
 })
 
-test('places name what both sides made of it, in order', () => {
+test('conflicts list both sides’ text, in order', () => {
   fc.assert(
     fc.property(editedApart, ({ base, one, other }) => {
       const { text, places } = merge(base, one, other)
@@ -99,7 +99,7 @@ function wordsOf(text: string): readonly string[] {
   return tokensOf(text).flatMap(({ kind, text }) => (kind === 'word' ? [text] : []))
 }
 
-test('a line that was moved and written into is looked for among so many new ones, and else kept twice', () => {
+test('a moved and edited line is matched among a limited number of new lines, and otherwise kept twice', () => {
   const timesAmong = (length: number) => {
     const news = Array.from({ length: length - 1 }, (_, n) => `- new${n}\n`).join('')
     const stays = '- water all the plants\n'

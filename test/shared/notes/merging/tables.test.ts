@@ -55,7 +55,7 @@ test.each([
   ['words', (row: number, column: number) => `cell${row}${'abcd'[column]}`],
   ['numbers', (row: number, column: number) => `${row}${column}`],
 ])(
-  'a table of %s stays one, whatever two do to it apart, and what either wrote into its rows is there',
+  'a table of %s stays a table under any concurrent edits, and keeps both sides’ cell text',
   (_, cellAt) => {
     const size = fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 2, max: 5 }))
     const steps = fc.array(step, { minLength: 1, maxLength: 3 })
@@ -114,7 +114,7 @@ test('rows whose cells are nearly alike stay rows, though both took out a column
   )
 })
 
-test('a name of a column that gave way to a later one is in the places to review', () => {
+test('a column name that lost to a later one is listed as a conflict', () => {
   const table = (name: string) => `| who | ${name} |\n| --- | --- |\n| Ann | salad |\n`
   const { text, places } = merge(table('what'), table('food'), table('dish'))
   expect(text).toBe(table('dish'))
