@@ -96,7 +96,7 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   expect(await b.device.notes.all()).toEqual([])
 })
 
-test('a new device that waits says its code, who adds it, and when it is in', async () => {
+test('a waiting device prints its code, the device adding it, and when it has joined', async () => {
   const [a, b] = [await served('A'), await served('B')]
   const said: string[] = []
   const args = ['device', '--data-dir', b.dir, 'code', '--wait']
@@ -109,7 +109,7 @@ test('a new device that waits says its code, who adds it, and when it is in', as
   expect(said.at(-1)).toBe('This device is now in a group with A.')
 })
 
-test('waiting ends with the code: nobody typed it, and it was taken away', async () => {
+test('waiting ends when the unused pairing code is withdrawn', async () => {
   const { device, dir } = await served('A')
   const waiting = run(dir, 'code', '--wait')
   await until('a code', async () => (await device.pairing.state()).code)
@@ -117,7 +117,7 @@ test('waiting ends with the code: nobody typed it, and it was taken away', async
   expect(await waiting).toMatchObject({ code: exitCodes.failed })
 })
 
-test('while a device is being added its status says how far it is', () => {
+test('status shows the progress of a device that is joining', () => {
   const pairing = { code: null, expiresAt: null, address: null, detail: 'A is adding this device.' }
   const progress = { unit: 'bytes', done: 12_300_000, total: 23_000_000 } as const
   expect(joiningLines({ ...pairing, state: 'joining', progress })).toEqual([
@@ -152,7 +152,7 @@ test('recover works on a running device and on a stopped one; anything else need
   expect(await again.notes.all()).toHaveLength(1)
 })
 
-test('what is not a command is answered with how to ask, and an empty folder stays empty', async () => {
+test('an invalid command prints usage help and leaves an empty folder empty', async () => {
   for (const args of [['fly'], ['rename', 'A'], ['add', '--code', '123456'], ['--no-such']]) {
     const { device, dir } = await served('A')
     expect(await run(dir, ...args)).toMatchObject({

@@ -56,7 +56,7 @@ test.beforeEach(async ({ page }) => {
 
 test.afterEach(() => main.close())
 
-test('leaving asks at once when the tab has no room for unconfirmed words', async ({ page }) => {
+test('leaving prompts at once when the tab cannot store unconfirmed edits', async ({ page }) => {
   main.answers['notes/push'] = never
   await page.clock.setFixedTime(Date.now())
   await page.keyboard.type('a')
@@ -80,7 +80,7 @@ test('leaving asks while a file is being added', async ({ page }) => {
   expect(await asksOnLeaving(page)).toBe(true)
 })
 
-test('each of several files is linked when it is in, and every refusal is said', async ({
+test('each of several added files is linked when stored, and every rejection is shown', async ({
   page,
 }) => {
   await bring(page, 'paste', { names: ['a.png', 'b.png', 'slow.png'] })
@@ -170,9 +170,7 @@ test('the notice of an addition that was cut off can be dismissed', async ({ pag
   await expect(page.locator('.trouble')).toContainText('b.png')
 })
 
-test('a mark that turns the reading direction is shown as a sign wherever a name is', async ({
-  page,
-}) => {
+test('bidi control characters in file names are shown as symbols', async ({ page }) => {
   const turned = (name: string) => `${name}\u202egpj.exe`
   const shows = async (name: string) => {
     const shown = () =>

@@ -35,7 +35,7 @@ async function command(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('notes: thrown away, the last one too, brought back, deleted for ever, and the trash emptied', async ({
+test('focus is kept when notes are trashed, restored and purged, and when the trash is emptied', async ({
   page,
 }) => {
   for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
@@ -67,9 +67,7 @@ test('notes: thrown away, the last one too, brought back, deleted for ever, and 
   await expect(page.locator('[data-pane="list"] :focus')).toBeVisible()
 })
 
-test('whoever throws away a note while writing in it goes on in the text of the next one', async ({
-  page,
-}) => {
+test('trashing the note being edited moves focus to the next note’s text', async ({ page }) => {
   for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
   await page.goto(main.open)
   for (const next of ['two', 'three']) {
@@ -80,9 +78,7 @@ test('whoever throws away a note while writing in it goes on in the text of the 
   }
 })
 
-test('notes that are thrown away faster than the list follows are not opened again', async ({
-  page,
-}) => {
+test('notes trashed faster than the list updates are not reopened', async ({ page }) => {
   for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
   await page.goto(main.open)
   await expect(page.locator('.cm-content')).toHaveText('one')
@@ -92,9 +88,7 @@ test('notes that are thrown away faster than the list follows are not opened aga
   await expect(page.getByText('No note selected')).toBeVisible()
 })
 
-test('tags and notebooks: a tag off the note, a tag off all, a notebook, the words of a search', async ({
-  page,
-}) => {
+test('focus is kept when a tag, a notebook or a search is removed', async ({ page }) => {
   main.notes.add({ body: 'one', tags: ['a', 'b'], notebook: 'First' })
   main.notes.add({ body: 'two', tags: ['c'], notebook: 'Second', age: 1 })
   await page.goto(main.open)
@@ -125,9 +119,7 @@ test('tags and notebooks: a tag off the note, a tag off all, a notebook, the wor
   await expect(page.getByRole('searchbox')).toBeFocused()
 })
 
-test('what is settled, said or shown for a while: a review, a notice, a code, a caution', async ({
-  page,
-}) => {
+test('focus is kept when a review, a notice, a code or a warning disappears', async ({ page }) => {
   for (const note of someNotes) main.notes.add(note)
   givePast(main, shoppingPast, mergedShopping)
   main.setStatus({ caution: 'The key lies open.' })
@@ -158,7 +150,7 @@ test('what is settled, said or shown for a while: a review, a notice, a code, a 
   await expect(page.locator('[data-pane="main"] :focus')).toBeVisible()
 })
 
-test('a device: what it leaves behind is the next one', async ({ page }) => {
+test('focus moves to the next device when one is removed', async ({ page }) => {
   await page.goto(main.open)
   await press(page, 'Manage devices')
   await press(page, /^Remove ThinkPad/)

@@ -70,7 +70,7 @@ test('controls and marks of direction are shown as signs, so that none hides wha
   await expect(page.locator('.cm-specialChar')).toHaveCount(3)
 })
 
-test('a line that nobody wrote is shown in part, and more of it to whoever asks or goes there', async ({
+test('a very long line is shortened, and expands on request or when the cursor enters', async ({
   page,
 }) => {
   const words = 'all on one line '.repeat(10_000)

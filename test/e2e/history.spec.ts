@@ -44,7 +44,7 @@ async function goTo(page: Page, button: Locator): Promise<void> {
 
 const text = () => [...main.notes.all.values()][0]?.text.toString()
 
-test('by keyboard alone: the history, a version in it, back to that, and back from it with one undo', async ({
+test('by keyboard: open the history, pick a version, restore it and undo that', async ({
   page,
 }) => {
   main.notes.add({ body: '# Saturday market' })
@@ -76,7 +76,7 @@ test('by keyboard alone: the history, a version in it, back to that, and back fr
   await expect.poll(text).toBe('# Saturday market')
 })
 
-test('the slider reaches each version of a sitting, and any of them is compared with now, and brought back in part', async ({
+test('the slider reaches each version of a group, compares it with the current one and restores part of it', async ({
   page,
 }) => {
   main.notes.add({ body: '# Saturday market\n\n- eggs\n- candles\n' })
@@ -104,7 +104,7 @@ test('the slider reaches each version of a sitting, and any of them is compared 
   await expect.poll(text).toBe('# Saturday market\n\n- eggs\n- candles\n')
 })
 
-test('by keyboard alone: what is kept is said, and older versions are forgotten after a question that names them', async ({
+test('by keyboard: the history shows what is retained, and deletes older versions after confirmation', async ({
   page,
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
@@ -137,7 +137,7 @@ test('by keyboard alone: what is kept is said, and older versions are forgotten 
   await expect(forget).toHaveAttribute('aria-disabled', 'true')
 })
 
-test('escape closes the history and gives the keys back to the text', async ({ page }) => {
+test('Escape closes the history and returns focus to the text', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
   givePast(main, shoppingPast, [])
   await openHistory(page)
@@ -146,9 +146,7 @@ test('escape closes the history and gives the keys back to the text', async ({ p
   await expect(page.locator('.cm-content')).toBeFocused()
 })
 
-test('a version that is nowhere within reach says so, and the others can be looked at', async ({
-  page,
-}) => {
+test('an unavailable version shows a message, and the others still open', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
   givePast(main, shoppingPast, [])
   const message = 'This version is on another device only, which is offline.'
@@ -159,7 +157,7 @@ test('a version that is nowhere within reach says so, and the others can be look
   await expect(page.getByText(message)).toBeVisible()
 })
 
-test('what was edited on both is said, marked in the list, shown, and settled by a choice', async ({
+test('a conflict is announced, marked in the list, shown, and resolved by a choice', async ({
   page,
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
@@ -181,7 +179,7 @@ test('what was edited on both is said, marked in the list, shown, and settled by
   ])
 })
 
-test('each place has its own choice; a list leads there, and what says so stands under the text', async ({
+test('each conflict has its own choice, a list navigates to it, and the notice is below the text', async ({
   page,
 }) => {
   const id = main.notes.add({ body: '# Saturday market' })
@@ -206,9 +204,7 @@ test('each place has its own choice; a list leads there, and what says so stands
     .toEqual([{ call: 'notes/resolve', ask: { id, review: '4', as: 'done', places } }])
 })
 
-test('edited by hand: the text has the keys, and done is said when it is done', async ({
-  page,
-}) => {
+test('resolving a conflict by hand focuses the text and ends with Done', async ({ page }) => {
   const id = main.notes.add({ body: '# Saturday market' })
   givePast(main, shoppingPast, mergedShopping)
   await page.goto(main.open)
@@ -224,7 +220,7 @@ test('edited by hand: the text has the keys, and done is said when it is done', 
   ])
 })
 
-test('somebody was quicker: it says so and asks no more', async ({ page }) => {
+test('a conflict already resolved elsewhere says so and offers no choice', async ({ page }) => {
   main.notes.add({ body: '# Saturday market' })
   givePast(main, shoppingPast, mergedShopping)
   const message = 'This was reviewed already, here or on another device.'
@@ -237,7 +233,7 @@ test('somebody was quicker: it says so and asks no more', async ({ page }) => {
   await expect(page.getByText(message)).toBeVisible()
 })
 
-test('a title that gave way comes back', async ({ page }) => {
+test('a title that lost a conflict can be restored', async ({ page }) => {
   const id = main.notes.add({ body: 'dough', title: 'Sourdough, the version that works' })
   givePast(main, shoppingPast, renamed)
   await page.goto(main.open)
@@ -250,7 +246,7 @@ test('a title that gave way comes back', async ({ page }) => {
     .toEqual([{ call: 'notes/resolve', ask: { id, review: 'title', as: 'theirs' } }])
 })
 
-test('a real device: what was typed is in its history', async ({ page }) => {
+test('text typed on a real device appears in its history', async ({ page }) => {
   const devices = new Devices()
   try {
     const device = await devices.start('Laptop')
@@ -270,9 +266,7 @@ test('a real device: what was typed is in its history', async ({ page }) => {
   }
 })
 
-test('the slider reaches every version of a sitting that is longer than a page', async ({
-  page,
-}) => {
+test('the slider reaches every version of a group that is longer than a page', async ({ page }) => {
   main.notes.add({ body: 'Long' })
   const past = Array.from({ length: 2_200 }, (_, at) => ({
     age: at < 1_000 ? 90 : 5,

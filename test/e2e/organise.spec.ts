@@ -26,7 +26,7 @@ async function choose(page: Page, item: string): Promise<void> {
   await page.getByRole('menu').getByRole('menuitem', { name: item }).click()
 }
 
-test('a notebook is made before it holds a note, takes what is dropped on it, is renamed with those in it, and removed', async ({
+test('a notebook is created empty, accepts dropped notes, is renamed with its children, and is removed', async ({
   page,
 }) => {
   main.notes.add({ body: 'Plum cake' })
@@ -75,7 +75,7 @@ test('a notebook is made before it holds a note, takes what is dropped on it, is
   await expect(places(page).getByTitle('Kitchen/Soups')).toBeVisible()
 })
 
-test('several notes are picked, tagged, moved, pinned and thrown away as one, and come back as one', async ({
+test('several selected notes are tagged, moved, pinned, trashed and restored together', async ({
   page,
 }) => {
   for (const [age, body] of ['one', 'two', 'three', 'four'].entries()) main.notes.add({ body, age })
@@ -107,7 +107,7 @@ test('several notes are picked, tagged, moved, pinned and thrown away as one, an
     .toEqual([false, false, false, true])
 })
 
-test('a menu about several notes says so, and the trash gives back or deletes all that are picked', async ({
+test('the menu shows a multiple selection, and the trash restores or deletes all selected notes', async ({
   page,
 }) => {
   for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
@@ -137,7 +137,7 @@ test('a menu about several notes says so, and the trash gives back or deletes al
   await expect.poll(() => notes()).toHaveLength(1)
 })
 
-test('by keyboard: Shift and the arrows pick, and the menu key offers what the palette has', async ({
+test('by keyboard: Shift and the arrows select notes, and the menu key offers the palette’s commands', async ({
   page,
 }) => {
   for (const [age, body] of ['one', 'two', 'three'].entries()) main.notes.add({ body, age })
@@ -161,7 +161,7 @@ test('by keyboard: Shift and the arrows pick, and the menu key offers what the p
   await expect.poll(() => notes()[3]?.tags).toEqual(['Groceries', 'Other'])
 })
 
-test('the keys of undo take back what was done last: an act on notes, or letters once one types again', async ({
+test('the undo shortcut reverts the latest action, whether on notes or in the text', async ({
   page,
 }) => {
   for (const [age, body] of ['one', 'two'].entries()) main.notes.add({ body, age })

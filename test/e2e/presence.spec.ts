@@ -32,7 +32,7 @@ async function leftOf(page: Page): Promise<number> {
   return (await caret(page).boundingBox())?.x ?? Number.NaN
 }
 
-test('the cursor of another device stands in the text with its name, moves with the words, and goes', async ({
+test('a remote cursor shows its device name, moves with edits, and disappears', async ({
   page,
 }) => {
   const id = main.notes.add({ body: 'one two three' })
@@ -54,7 +54,7 @@ test('the cursor of another device stands in the text with its name, moves with 
   await expect(page.getByText('Open on Desktop')).toHaveCount(0)
 })
 
-test('what the window tells is its note and its cursor in the text that the device knows', async ({
+test('the window reports its note and its cursor position in the confirmed text', async ({
   page,
 }) => {
   const id = main.notes.add({ body: 'one two' })
@@ -77,7 +77,7 @@ test('what the window tells is its note and its cursor in the text that the devi
   expect(tellings().length - before).toBeLessThan(5)
 })
 
-test('one setting turns both off, the telling and the showing', async ({ page }) => {
+test('one setting turns off both sending and showing cursors', async ({ page }) => {
   const id = main.notes.add({ body: 'one two' })
   await page.goto(main.open)
   await text(page).click()

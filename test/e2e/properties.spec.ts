@@ -100,7 +100,10 @@ test('the text’s keys stay out of the panel, which folds', async ({ page, note
   )
 })
 
-test('invalid YAML stays source until it is mended and left', async ({ page, note }) => {
+test('invalid YAML stays as source until it is fixed and the cursor leaves it', async ({
+  page,
+  note,
+}) => {
   await note.open('---\nup: [one\n---\nNotes')
   await expect(page.locator('[data-problem]')).toHaveAttribute('data-problem', /isn’t valid YAML/)
   await page.locator('.cm-line', { hasText: 'up: [one' }).click()

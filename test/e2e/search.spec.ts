@@ -20,7 +20,7 @@ test.afterEach(async () => {
 
 const field = (page: Page) => page.getByRole('searchbox', { name: /^Search all notes/ })
 
-test('in a notebook the answer says what was searched, and what lies elsewhere is one click away', async ({
+test('a search in a notebook names its scope, and one click shows results elsewhere', async ({
   page,
 }) => {
   main.notes.add({ body: 'Plum cake', notebook: 'Kitchen', age: 1 })
@@ -52,7 +52,7 @@ test('Enter right behind the last letter opens the first note that is found', as
   await expect(page.getByRole('listbox')).toBeFocused()
 })
 
-test('all that was found can be scrolled to, and is counted', async ({ page }) => {
+test('all results are counted and reachable by scrolling', async ({ page }) => {
   for (let n = 1; n <= 450; n++) main.notes.add({ body: `Same ${n}`, age: n })
   await page.goto(main.open)
   await field(page).fill('same')
@@ -67,7 +67,7 @@ test('all that was found can be scrolled to, and is counted', async ({ page }) =
   }
 })
 
-test('an answer stays true while notes come and go, and half a condition asks for nothing', async ({
+test('results update as notes come and go, and an incomplete operator is ignored', async ({
   page,
 }) => {
   main.notes.add({ body: 'Plum cake' })

@@ -27,7 +27,7 @@ test('files are imported by choosing them, with a report that names what was ref
   expect([...main.notes.all.values()][0]?.text.toString()).toBe('# One\r\n')
 })
 
-test('export hands over a file', async ({ page }) => {
+test('export downloads a file', async ({ page }) => {
   main.notes.add({ body: 'hello' })
   await page.goto(main.open)
   await expect(page.locator('.cm-content')).toBeVisible()

@@ -109,7 +109,7 @@ async function agreedText(id: string, wanted: string): Promise<void> {
   })
 }
 
-test('two type in one paragraph through a leader’s death and a partition: no key is lost, cursors stay, undo takes one’s own', async ({
+test('two people type in one paragraph through a leader crash and a partition: no key is lost, cursors stay, undo is local', async ({
   browser,
 }) => {
   const id = await newNote('Typing: left <>, right <>.')
@@ -153,7 +153,7 @@ test('two type in one paragraph through a leader’s death and a partition: no k
   for (const page of [here, there]) await page.context().close()
 })
 
-test('two who type at one place, in emoji and composed words, keep every sign whole', async ({
+test('concurrent typing of emoji and composed words at one position splits no character', async ({
   browser,
 }) => {
   const id = await newNote('Signs:')

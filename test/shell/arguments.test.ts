@@ -4,7 +4,7 @@ import { noteInLink, noteLink } from '../../src-shared/ipc/note-link.ts'
 
 const id = '0123456789abcdef0123456789abcdef'
 
-test('a link to a note is found among whatever Chromium puts beside it', () => {
+test('a note link is found among Chromium’s arguments', () => {
   expect(wantedBy(['/opt/quire', '--original-process-start-time=1', noteLink(id)])).toEqual({
     note: id,
     isQuickNote: false,
@@ -14,7 +14,7 @@ test('a link to a note is found among whatever Chromium puts beside it', () => {
   expect(wantedBy(['--quick-note'])).toMatchObject({ note: null, isQuickNote: true })
 })
 
-test('a link is read as other programs rewrite it, and nothing else is one', () => {
+test('a note link is accepted as other programs rewrite it, and other arguments are not links', () => {
   for (const link of [
     `quire-note://${id}`,
     `QUIRE-NOTE:${id.toUpperCase()}`,

@@ -15,7 +15,7 @@ function answers(standing: Partial<ClosingFacts>): string | readonly string[] {
   return typeof closing === 'string' ? closing : closing.ways.map(([, answer]) => answer)
 }
 
-test('a device alone ends with its last window, one of a group asks once whether it runs on', () => {
+test('a lone device quits with its last window, and a group member asks once whether to keep running', () => {
   expect(answers({ others: 0 })).toBe('quit')
   expect(answers({})).toEqual(['quit', 'stay', 'hide'])
   expect(answers({ others: 0, hasKeys: true })).toEqual(['quit', 'stay', 'hide'])
@@ -23,14 +23,14 @@ test('a device alone ends with its last window, one of a group asks once whether
   expect(answers({ keepsRunning: 'no' })).toBe('quit')
 })
 
-test('where no tray would show the way back, the only window is never hidden', () => {
+test('without a tray the only window is never hidden', () => {
   const withoutTray = (['ask', 'yes', 'no'] as const).map((keepsRunning) =>
     answers({ keepsRunning, hasTray: false }),
   )
   expect(withoutTray).toEqual([['quit', 'stay', 'minimise'], 'minimise', 'quit'])
 })
 
-test('who quits while something is only here is asked, and can stay', () => {
+test('quitting with unsynced edits prompts and can be cancelled', () => {
   expect(answers({ keepsRunning: 'no', unsent })).toEqual(['quit', 'stay'])
   expect(answers({ unsent })).toEqual(['quit', 'stay', 'hide'])
   expect(answers({ keepsRunning: 'yes', unsent })).toBe('hide')

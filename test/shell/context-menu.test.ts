@@ -46,7 +46,7 @@ test('a misspelled word is corrected or learnt, and the text around it cut, copi
   expect(menu({ ...word, dictionarySuggestions: [] }).names[0]).toBe('No suggestions')
 })
 
-test('while spelling is not checked, a text offers to begin with it', () => {
+test('the menu offers to turn spell checking on while it is off', () => {
   const { names, click, did } = menu({ isEditable: true }, false)
   expect(names.slice(0, 2)).toEqual(['Check spelling…', 'separator'])
   click('Check spelling…')

@@ -145,7 +145,7 @@ test('details are copied, spelling is checked after a yes, and the tray says how
   expect(await shell.ended).toBe(0)
 })
 
-test('who closes a window whose words are not on the disk yet is told, and can wait or stay', async () => {
+test('closing a window with unsaved edits prompts, with options to wait or cancel', async () => {
   const shell = machine.start()
   await shell.opened()
   const hold = (notes: number) =>
@@ -169,7 +169,7 @@ test('who closes a window whose words are not on the disk yet is told, and can w
   expect(await shell.ended).toBe(0)
 })
 
-test('a window that needs longer to answer is asked about, until it does', async () => {
+test('a slow window triggers a prompt that lasts until it responds', async () => {
   const shell = machine.start()
   await shell.opened()
   await shell.run(({ stand }) =>

@@ -20,7 +20,7 @@ function newFolder(): string {
   return folder
 }
 
-test('what was chosen is there after a restart', () => {
+test('settings survive a restart', () => {
   const folder = newFolder()
   const note = '0123456789abcdef0123456789abcdef'
   const bounds = { x: 1, y: 2, width: 800, height: 600 }
@@ -29,7 +29,7 @@ test('what was chosen is there after a restart', () => {
   expect(new SettingsFile(folder).get()).toEqual({ ...usualSettings, keepsRunning: 'no', windows })
 })
 
-test('settings that cannot be read, or written, keep nobody from working', () => {
+test('unreadable or unwritable settings do not stop the app', () => {
   const folder = newFolder()
   writeFileSync(join(folder, 'desktop.json'), '{"spelling": tr')
   expect(new SettingsFile(folder).get()).toEqual(usualSettings)
@@ -39,7 +39,7 @@ test('settings that cannot be read, or written, keep nobody from working', () =>
   expect(nowhere.get().spelling).toBe(true)
 })
 
-test('Linux starts at login what stands in a desktop entry, whatever the folder is called', () => {
+test('on Linux the autostart entry works for any folder name', () => {
   const exec = (...command: string[]) => /^Exec=(.*)$/m.exec(autostartEntry(command))?.[1]
   expect(exec('/opt/Quire/quire', '--background')).toBe('"/opt/Quire/quire" "--background"')
   expect(exec('/home/a/100 % "$x"/q')).toBe(String.raw`"/home/a/100 %% \\"\\$x\\"/q"`)

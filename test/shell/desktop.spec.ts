@@ -50,7 +50,7 @@ test('from source the app keeps its notes where the installed one does, apart fr
   expect(readdirSync(machine.profile)).toEqual(expect.arrayContaining(['Default', 'desktop.json']))
 })
 
-test('a second click on the icon while Quire starts makes no second window, and nothing that lives on', async () => {
+test('a second launch during startup opens no second window and leaves no process', async () => {
   const first = machine.start()
   const isFirst = () => existsSync(join(machine.profile, 'first-instance'))
   await expect.poll(isFirst, { timeout: 0 }).toBe(true)
@@ -66,7 +66,7 @@ test('a second click on the icon while Quire starts makes no second window, and 
   expect(await first.ended).toBe(0)
 })
 
-test('a key ring that is gone always leaves a way in, and no note behind', async () => {
+test('a missing key ring always leaves a way to start without losing notes', async () => {
   const vault = (): string => {
     const text = readFileSync(join(machine.notes, 'identity/identity.json'), 'utf8')
     return JSON.parse(text).identity.key.vault
@@ -114,7 +114,7 @@ test('a key ring that is gone always leaves a way in, and no note behind', async
   expect(vault()).toBe('system-key-ring')
 })
 
-test('an error during the start is said, with a way to look into it, and holds nothing', async () => {
+test('a startup error is shown with a way to diagnose it, and leaves nothing locked', async () => {
   const broken = machine.start([], { ring: 1, refuses: 'tray' })
   expect(await broken.answer('Copy details')).toBe('Quire couldn’t start')
   await broken.answer('Open data folder')

@@ -54,13 +54,13 @@ test('a key ring seals, and opens what it sealed', async () => {
   expect(await vault.open(sealed, vault.name)).toEqual(secret)
 })
 
-test('a password that everybody knows is no key ring, and that is said', async () => {
+test('a backend with a well-known password is reported as no key ring', async () => {
   const { vault, caution } = await ringOf(new PaperRing(false))
   expect(vault.name).toBe(fileVault.name)
   expect(caution?.text).toContain('only your account can read')
 })
 
-test('elsewhere than on Linux there is one ring, whatever it seals with', async () => {
+test('outside Linux there is a single key ring, whatever its backend', async () => {
   for (const platform of ['darwin', 'win32']) {
     expect((await ringOf(new PaperRing(false), platform)).caution).toBe(null)
   }
@@ -86,7 +86,7 @@ async function starts(...rings: readonly PaperRing[]) {
   return { opened, by: key.vault }
 }
 
-test('a ring that comes takes the key in; one that is gone or locked keeps it, and gives it back when it is there again', async () => {
+test('the key moves into a new key ring, and is available again when a missing or locked ring returns', async () => {
   const [service, none] = [new PaperRing(true), new PaperRing(false)]
   expect(await starts(none, service)).toEqual({ opened: ['opens'], by: 'system-key-ring' })
   expect(await starts(service, none, service)).toEqual({
@@ -95,7 +95,7 @@ test('a ring that comes takes the key in; one that is gone or locked keeps it, a
   })
 })
 
-test('a key that an earlier version sealed for everybody to open is opened, and kept in the file', async () => {
+test('a key that an earlier version sealed with a well-known password is opened and kept in the file', async () => {
   const none = new PaperRing(false)
   const disk = new WatchedDisk()
   const early = {

@@ -27,7 +27,7 @@ test('on macOS, which passes no flag, a start at login is known as one', () => {
   expect(isOpenedAtLogin('linux')).toBe(false)
 })
 
-test('who switches the start at login off in the desktop’s own settings sees that in the menu', () => {
+test('turning off start at login in the desktop’s settings shows in the menu', () => {
   const entry = autostartEntry(['/opt/Quire/quire'])
   expect(isSwitchedOn(entry)).toBe(true)
   expect(isSwitchedOn(`${entry}Hidden=true\n`)).toBe(false)
@@ -45,7 +45,7 @@ test('an AppImage that was updated starts at login from its new file', () => {
   vi.unstubAllEnvs()
 })
 
-test('who keeps the notes in another folder finds those at login, and a start with the usual one changes nothing', () => {
+test('start at login uses a custom data folder, and a start with the default folder does not change that', () => {
   const { argv } = process
   openAtLogin('linux', false)
   process.argv = ['quire', '--no-sandbox', '--data-dir', 'my notes', 'quire://x', '--name=NAS']
@@ -59,7 +59,7 @@ test('who keeps the notes in another folder finds those at login, and a start wi
   process.argv = argv
 })
 
-test('started from a terminal that is an AppImage, the app does not take itself for that', () => {
+test('the app does not mistake an AppImage terminal that launched it for itself', () => {
   const terminal = { APPDIR: '/tmp/.mount_term', APPIMAGE: '/apps/Terminal.AppImage' }
   expect(ownProgram('/opt/Quire/quire', terminal)).toBe('/opt/Quire/quire')
   expect(ownProgram('/tmp/.mount_term/quire', terminal)).toBe('/apps/Terminal.AppImage')

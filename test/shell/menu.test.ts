@@ -45,7 +45,7 @@ test('every command of the window stands in the native menu once, by the same na
   }
 })
 
-test('choosing an item runs its command, and a switch turns', () => {
+test('choosing an item runs its command or toggles its switch', () => {
   const { all, did } = items('linux')
   const choose = (id: string, checked = false) =>
     all.find((item) => item.id === id)?.click?.({ checked } as never, undefined, undefined as never)
@@ -60,13 +60,13 @@ test('choosing an item runs its command, and a switch turns', () => {
   expect(all.find(({ id }) => id === 'switch.keepsRunning')?.checked).toBe(true)
 })
 
-test('keys that mean something while typing are shown and left to the page', () => {
+test('text-editing shortcuts are shown in the menu and left to the page', () => {
   const { all } = items('linux')
   expect(all.find(({ id }) => id === 'note.trash')?.registerAccelerator).toBe(false)
   expect(all.find(({ id }) => id === 'note.new')?.registerAccelerator).toBe(true)
 })
 
-test('macOS claims every key that its menu shows: those that mean something while typing are not shown', () => {
+test('on macOS text-editing shortcuts are left out of the menu, which would capture them', () => {
   const { all } = items('darwin')
   for (const command of commands) {
     const shown = all.find(({ id }) => id === command.id)?.accelerator ?? null

@@ -6,7 +6,7 @@ import {
   outsideAddress,
 } from '../../src-main/shell/navigation.ts'
 
-test('only the main frame of our own page may ask', () => {
+test('only the main frame of the app’s page may send requests', () => {
   expect(isOwnFrame({ url: 'quire://window/', parent: null })).toBe(true)
   expect(isOwnFrame({ url: 'quire://window/', parent: {} })).toBe(false)
   expect(isOwnFrame({ url: 'quire://other/', parent: null })).toBe(false)
@@ -81,7 +81,7 @@ test('no link starts a program, opens a file or reaches for a share', () => {
   }
 })
 
-test('addresses of ours name files of the built window, never a way out of it', () => {
+test('app addresses resolve only to files inside the built window', () => {
   expect(assetName('quire://window/')).toBe('index.html')
   expect(assetName('quire://window/assets/main-a1_B2.js')).toBe('assets/main-a1_B2.js')
   // The dots of a path are worked off by the URL itself and never lead above its root.

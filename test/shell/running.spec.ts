@@ -29,7 +29,7 @@ async function type(shell: Shell, text: string): Promise<void> {
   }, text)
 }
 
-test('who keeps Quire running opens the window again where it was, with its note', async () => {
+test('with Quire kept running, the window reopens at its position with its note', async () => {
   const shell = machine.start([], tray)
   await shell.opened()
   await type(shell, 'still open')
@@ -83,7 +83,7 @@ test('started at login Quire runs without a window, and a quick note leaves it s
   )
 })
 
-test('started at login where no tray is shown, the window waits minimised; a question comes in sight', async () => {
+test('started at login without a tray, the window is minimised, and a prompt brings it up', async () => {
   const shell = machine.start(['--background'])
   await shell.opened()
   const shown = await shell.until('the window is there', ({ BrowserWindow }) => {
@@ -102,7 +102,7 @@ test('started at login where no tray is shown, the window waits minimised; a que
   expect(await shell.ended).toBe(0)
 })
 
-test('a machine that shuts down waits for what was typed last, and nobody is asked', async () => {
+test('a system shutdown waits for the last edits to be saved, without a prompt', async () => {
   const shell = machine.start()
   await shell.opened()
   await type(shell, 'the last words')
@@ -138,7 +138,7 @@ test('a click on the icon while Quire ends starts it anew', async () => {
   expect(await shell.output).toBe('again: project --quick-note\n')
 })
 
-test('every failure is said: a folder that cannot be made, and an error that nobody awaited', async () => {
+test('a folder that cannot be created and an unhandled error are both reported', async () => {
   const file = join(machine.home, 'file')
   writeFileSync(file, '')
   const refused = machine.start(['--data-dir', join(file, 'notes')])
@@ -154,7 +154,7 @@ test('every failure is said: a folder that cannot be made, and an error that nob
   expect(await shell.ended).toBe(1)
 })
 
-test('a page that dies again and again is given up, and that is said', async () => {
+test('a page that crashes repeatedly is no longer reloaded, and that is reported', async () => {
   const shell = machine.start()
   await shell.opened()
   // More often than it takes, for a busy machine may need a minute for a few deaths.

@@ -28,7 +28,7 @@ test('a window comes back where it was left', () => {
   expect(windowOptions('p', bounds, true)).toMatchObject(bounds)
 })
 
-test('a place where no hand would reach the window is forgotten, and its size is kept', () => {
+test('an off-screen position is discarded, and the size is kept', () => {
   const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }]
   const size = { width: 800, height: 600 }
   const places = (x: number, y = 0) => placeOn(screens, { x, y, ...size })
@@ -38,7 +38,7 @@ test('a place where no hand would reach the window is forgotten, and its size is
   for (const y of [-600, -30, 1051]) expect(places(0, y)).toEqual(size)
 })
 
-test('what was remembered is read only when it is a placement', () => {
+test('an invalid stored placement is ignored', () => {
   const good = { ...usual, bounds: { x: 0, y: 0, width: 800, height: 600 }, maximised: true }
   expect(parsePlacement(good)).toEqual(good)
   const { bounds } = good
