@@ -490,7 +490,7 @@ test('electron is imported by the shell and by nobody else', () => {
   expect(importing).toEqual([])
 })
 
-test('a source file over 300 lines says at its top why it is one idea', () => {
+test('a source file over 300 lines explains at its top why it is not split', () => {
   const silent = sources.filter((file) => {
     const text = read(file)
     return text.split('\n').length > 301 && !text.trimStart().startsWith('/**')

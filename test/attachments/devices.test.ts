@@ -173,7 +173,7 @@ test('a damaged copy is fetched again, and the status sentence is updated', asyn
   expect(again.equals(png('sound'))).toBe(true)
 })
 
-test('a file that was deleted for ever and added again outlives the replay of its deletion', async () => {
+test('a file purged and added again survives the replay of its purge', async () => {
   const dir = await household.newDir()
   const before = await household.start('Again', dir)
   value(await before.files.put('a.png', [png('back')], wait))

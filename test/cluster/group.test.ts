@@ -102,7 +102,7 @@ test('a wrong code is rejected, three wrong tries invalidate it, and a right one
   expect(refusal(await ask(code ?? ''))).toMatchObject({ kind: 'code-expired' })
 })
 
-test('a newcomer with notes brings them along, or keeps its code', async () => {
+test('a joiner with notes brings them along, or declines and keeps its code', async () => {
   const a = await house.start('A')
   const b = await house.start('B')
   const { id: mine } = applied(await a.notes.create({ body: 'of A' }, wait))

@@ -59,7 +59,7 @@ test('the frozen group: C sleeps while D joins; C wakes and learns of D, D comes
   await until('D has it', async () => (await textOf(d, note)) === 'C and D go on')
 })
 
-test('the frozen group: C sleeps for ever, is removed, and D votes in its place at once', async () => {
+test('the frozen group: C never returns, is removed, and D votes in its place at once', async () => {
   const { a, b, d, idOfC } = await frozen()
   value(await b.group.remove(idOfC))
   expect(await roleOf(b, d.id)).toBe('voter')

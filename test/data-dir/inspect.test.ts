@@ -185,7 +185,7 @@ test('files of a newer version are not damage, and the advice is to update', asy
   }
 })
 
-test('what a killed process left behind is named, and is no damage', async () => {
+test('leftovers of a killed process are listed and are not damage', async () => {
   const disk = await used()
   const left = ['import-2.zip', 'api.json.tmp', 'settings.json.tmp', 'switch.json.tmp', 'lock.tmp']
   for (const name of left) disk.tamper(name, bytes('x'))

@@ -313,7 +313,7 @@ test('an invitation for another device is not taken', async () => {
   expect(kindOf(window)).toBe('failed')
 })
 
-test('a newcomer that cannot join says why, on both sides', async () => {
+test('a failed join reports its reason on both sides', async () => {
   const { window, code, pair, joinsBy } = scene()
   joinsBy(async () => fail('The disk is full.'))
   const met = await paired(pair(code))
@@ -397,7 +397,7 @@ test('garbage at the window ends the connection and leaves the code as it was', 
   await paired(pair(code))
 })
 
-test('a newcomer that says nothing is given up after five seconds', async () => {
+test('a silent joiner times out after five seconds', async () => {
   const clock = new HandClock()
   const [near] = linkPair()
   const attempt = pairWith({

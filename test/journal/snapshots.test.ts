@@ -295,7 +295,7 @@ test('a whole snapshot of the same index that is not the one the log names is no
   expect(await contentIn(journal)).toBe(null)
 })
 
-test('when no snapshot is left and the log does not reach back, the start is refused by name', async () => {
+test('without a snapshot and with an incomplete log, the start fails with a clear error', async () => {
   const disk = new LyingDisk()
   const first = await opened(disk, small)
   for (let n = 1; n <= 60; n++) await first.journal.save(hardState(1, n), entries(n, n))

@@ -135,7 +135,7 @@ test('concurrent dials are limited, and the rest are queued', async () => {
   expect(dials.length).toBe(2 * dialsInFlightMax)
 })
 
-test('hints are bounded: the oldest gives way', async () => {
+test('hints are bounded, and the oldest is dropped', async () => {
   const wanted: string[] = []
   const { dialler, dials, clock } = scene(wanted)
   for (let port = 1; port <= addressesMax + 1; port++) dialler.hint(`127.0.0.1:${port}`)

@@ -183,7 +183,7 @@ test('a former leader may forward proposals and reads under their senders’ ids
   }
 })
 
-test('a term is believed up to 2^20 above ours, and no entry is of a later term than its leader', () => {
+test('a term is accepted up to 2^20 above ours, and no entry may have a later term than its leader', () => {
   const beat = (term: number) =>
     judgeFrom2(newMessage('MsgHeartbeat', { from: peer, to: 1n, term }))
   expect(beat(ownTerm + termLeapMax)).toBe(null)

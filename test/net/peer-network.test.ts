@@ -51,7 +51,7 @@ test('messages arrive in order, and only where they were sent', async () => {
   expect(c.heard.messages).toEqual([])
 })
 
-test('[N4] both dial at once and again: one link survives, and nothing said is lost meanwhile', async () => {
+test('[N4] simultaneous dials leave one link and lose no message', async () => {
   for (let seed = 1; seed <= 8; seed++) {
     const clock = new HandClock()
     const a = await device('1', { clock, seed })

@@ -119,7 +119,7 @@ async function turns(count = 400): Promise<void> {
   for (let turn = 0; turn < count; turn++) await Promise.resolve()
 }
 
-test('[N7] a snapshot arrives whole, in chunks of 256 KiB, and both ends are told once', async () => {
+test('[N7] a snapshot arrives whole, in chunks of 256 KiB, and both ends are notified once', async () => {
   const size = 5 * snapshotChunkBytes + 17
   const { sender, receivers, bytes, settled, arrived, closed, clock, chunks } = scene(size)
   sender.offer()

@@ -70,7 +70,7 @@ test('an edit undone before it was sent does not come back', async () => {
   expect(shown(await restarted(desk, log), id)).toBe('one two')
 })
 
-test('a deletion for ever is not undone by a restart, and one of another device leaves nothing behind', async () => {
+test('a purge is not undone by a restart, and a remote purge leaves nothing behind', async () => {
   const { desk, log, id } = await deskWithNote('mine')
   const { id: theirs } = value(await desk.writes.create(note('theirs'), now))
   await turns()

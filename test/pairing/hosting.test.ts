@@ -62,7 +62,7 @@ test('a rejected joiner stays unchanged, and the code is used up', async () => {
   expect(again.ok).toBe(false)
 })
 
-test('a newcomer with notes is asked first whether they come along, and the code stays good', async () => {
+test('a joiner with notes is asked first whether to bring them, and the code stays valid', async () => {
   const [a] = (await house.group('A', 'B')) as [Device, Device]
   const n = await house.start('N')
   applied(await n.notes.create({ body: 'of N' }, wait))
@@ -212,7 +212,7 @@ test('two devices that each show a code to let the other in, and type the other 
   }
 })
 
-test('a code of a member that wrong tries have used up says so, and the next one is long, also after a restart', async () => {
+test('a member’s code used up by wrong tries is reported, and the next code is long, also after a restart', async () => {
   const dir = await house.newDir()
   const a = await house.start('A', dir)
   const [b, n] = [await house.start('B'), await house.start('N')]

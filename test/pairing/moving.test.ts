@@ -84,7 +84,7 @@ test('a device starts although a full disk does not let its joining go on', asyn
   expect(await readdir(join(dir, 'joining'))).toContain('invitation.json')
 })
 
-test('a file is kept although the new group once deleted the same content for ever', async () => {
+test('a file is kept although the new group once purged the same content', async () => {
   const dir = await house.newDir()
   const [a, b] = [await house.start('A', dir), await house.start('B')]
   value(await a.files.put('scan.txt', [toUtf8('the same')], wait))
@@ -137,7 +137,7 @@ async function backedUp(device: Device, dir: string): Promise<() => Promise<Devi
 }
 
 test.each([1, recentChangesMax + 1])(
-  'what was unsent in a backup, sent later and undone by %i edits is not made again',
+  'an edit unsent in a backup, later sent and undone by %i edits, is not applied again',
   async (edits) => {
     let { a, b, dirOfA, dirOfB } = await two()
     const { id } = applied(await b.notes.create({ body: 'list\n' }, wait))

@@ -98,7 +98,7 @@ for (const [step, isThere] of [
     ({ dataDir }) => existsSync(join(dataDir, 'switch.json')),
   ],
 ] satisfies [string, (device: HeadlessDevice) => boolean][]) {
-  test(`a newcomer that is killed when ${step} costs nobody a majority, and goes on when it is started again`, async () => {
+  test(`a joiner killed when ${step} costs the group no majority, and continues after a restart`, async () => {
     const [member, newcomer] = (await started('Laptop', 'NAS')) as [HeadlessDevice, HeadlessDevice]
     await write(newcomer, 'brought along')
     const { answer } = await add(member, newcomer)

@@ -153,7 +153,7 @@ test.for(fixtureReleases().filter((release) => release !== '7101224'))(
   },
 )
 
-test('converted devices that were used apart keep the versions and deletions of both when they are paired', async () => {
+test('converted devices that were used separately keep the versions and deletions of both when paired', async () => {
   const { Laptop, Desktop } = readFixture('7101224')
   const [laptop, desktop] = await Promise.all([
     start('Laptop', { stored: Laptop }),

@@ -36,7 +36,7 @@ function settledLeader(config = {}): Member {
 }
 
 describe('[B22] a leader that checks its quorum', () => {
-  test('goes on as long as one other of three is heard in every election timeout', () => {
+  test('stays leader while one other of three responds in every election timeout', () => {
     const leader = leaderOf({ config: checking })
     for (let round = 0; round < 5; round++) {
       leader.hear(round % 2 === 0 ? acknowledge(2n, 1) : beatAnswer(3n))
@@ -45,7 +45,7 @@ describe('[B22] a leader that checks its quorum', () => {
     }
   })
 
-  test('steps down when nobody was heard since the last check', () => {
+  test('steps down when nobody has responded since the last check', () => {
     const leader = leaderOf({ config: checking })
     leader.hear(acknowledge(2n, 1))
     leader.tick(electionTick)

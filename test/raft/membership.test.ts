@@ -264,7 +264,7 @@ test('[B74] a member that is promoted campaigns, one that is demoted does not', 
 })
 
 describe('[B75] a change that is applied', () => {
-  test('may commit what a smaller quorum has already, and tells so at once', () => {
+  test('may commit entries that the smaller quorum already has, and announces that at once', () => {
     const leader = leaderOf()
     leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.propose('x')

@@ -106,7 +106,7 @@ describe('[B60] the status', () => {
     expect(leader.node.status().progress.get(2n)?.match).toBe(1)
   })
 
-  test('does not say that a joint configuration leaves by itself', () => {
+  test('omits the auto-leave flag of a joint configuration', () => {
     const joint = { ...votersAlone(1n), votersOutgoing: [1n, 2n], autoLeave: true }
     const { configuration } = new Member({ confState: joint }).node.status()
     expect(configuration.voters).toEqual({ incoming: [1n], outgoing: [1n, 2n] })

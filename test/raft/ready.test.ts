@@ -238,7 +238,7 @@ describe('[B62] with asynchronous storage writes', () => {
     expect(member.commit).toBe(1)
   })
 
-  test('what is not yet written here is not applied here, wherever else it is', () => {
+  test('entries are not applied before they are written locally', () => {
     const member = new Member({ config })
     const entries = entriesOf(1, 1, 1)
     member.step(message('MsgApp', 2n, { to: 1n, term: 1, entries, commit: 2 }))

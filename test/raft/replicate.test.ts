@@ -275,7 +275,7 @@ test('[B40] an acknowledgement frees all appends up to it, and an old one none',
   expect(progressOf(leader, 2n).inflights.count).toBe(1)
 })
 
-test('[B40] what an acknowledgement lets go is sent at once, in full messages and without an empty one', () => {
+test('[B40] entries released by an acknowledgement are sent at once, in full messages and without an empty one', () => {
   const leader = replicating({ config: { maxInflightMsgs: 2, maxSizePerMsg: 0 } })
   for (const text of ['a', 'b', 'c', 'd']) leader.propose(text)
   // the first tells its commit index too, so nothing else needs to

@@ -242,7 +242,7 @@ test('[B67] after a delivered snapshot, probing resumes from its index on the ne
   ])
 })
 
-test('[B67] a message that did not get through says nothing of the snapshot under way', () => {
+test('[B67] an unreachable report does not affect a snapshot in progress', () => {
   const leader = compactedLeader()
   leader.hear(refusal(11))
   leader.node.reportUnreachable(2n)

@@ -37,7 +37,7 @@ test.each([
   ['another message between', [append(4), newMessage('MsgHeartbeat', between), append(5)]],
   ['a refusal', [answer(4), answer(5, true), answer(6)]],
   ['an acknowledgement of less', [answer(6), answer(4)]],
-])('%s keeps messages apart', (_what, sent) => {
+])('%s prevents batching', (_what, sent) => {
   expect(batched(sent)).toEqual(sent)
 })
 

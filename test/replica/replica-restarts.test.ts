@@ -45,7 +45,7 @@ test('seed 803204654: a snapshot that falls due during another is taken though n
   expect((await member.journal.openSnapshot())?.metadata.index).toBe(member.replica.applied)
 })
 
-test('a stop lets the disk finish what it has begun, and tells of no failure after it', async () => {
+test('a stop lets pending disk writes finish, and reports no failure afterwards', async () => {
   const world = new ReplicaWorld(1)
   const { replica, journal } = await world.elect(1)
   await world.run(commitFlushTicks + 1)
@@ -89,7 +89,7 @@ test('observers are notified when role, leader or log position changes', async (
   expect(world.member(3).changes).toBeGreaterThan(changes)
 })
 
-test('an applied index is told, and reads are answered, only when the machine has all of it', async () => {
+test('an applied index is reported, and reads are answered, only when the state machine has applied all of it', async () => {
   const world = new ReplicaWorld(1)
   const member = world.member(1)
   const { machine, replica } = member

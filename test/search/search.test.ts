@@ -84,7 +84,7 @@ test('an unaccented letter matches any accent, and a typed accent must match', a
   expect(await find('munchen zizkov')).toEqual(['d'])
 })
 
-test('accents between the letters of a word are passed over, in each block of them', async () => {
+test('combining accents inside a word are ignored, in every Unicode block of them', async () => {
   const marks = [
     ...'\u0300\u036f\u0483\u1ab0\u1dc0\u20d7\u2de0\ua66f\ua69e\ufe0f\ufe20',
     '\u0323\u0302',
@@ -150,7 +150,7 @@ test('the excerpt does not repeat the title', async () => {
   ])
 })
 
-test('a tag or a notebook by which a note is found is named, where nothing else says why', async () => {
+test('a matching tag or notebook is named when nothing else shows the match', async () => {
   const places = { tags: ['Home', 'sync'], notebook: 'Office/Desk' }
   const notes = [note('a', 'Router', 'settings for windows', places)]
   const excerpts = async (query: string) =>

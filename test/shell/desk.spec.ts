@@ -113,7 +113,7 @@ test('a link opens its note in the Quire that runs, a window shows a note of its
   ])
 })
 
-test('details are copied, spelling is checked after a yes, and the tray says how the notes stand', async () => {
+test('details are copied, spell checking starts after consent, and the tray shows the sync status', async () => {
   const shell = machine.start()
   await shell.opened()
   await shell.run(({ stand }) => stand.choose('app', 'status.details'))

@@ -230,11 +230,11 @@ test('seed 808100840: a deleted word of a purged note may be rescued twice, thou
   expect(history.faults([character, character], () => false)).toEqual([])
 })
 
-test('seed 809016359: states are compared at rest, also if the group moves on while a paused member wakes its texts', async () => {
+test('seed 809016359: states are compared when settled, also if the group advances while a paused member reloads its texts', async () => {
   expect((await runSeed(809016359)).violations).toEqual([])
 })
 
-test('seed 809052485: the only founder is not removed while a newcomer knows nobody else', async () => {
+test('seed 809052485: the only founder is not removed while a joiner knows no other member', async () => {
   expect((await runSeed(809052485)).violations).toEqual([])
 })
 

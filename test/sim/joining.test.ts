@@ -259,7 +259,7 @@ test('a new code that is typed while an earlier join takes over harms nothing (s
   expect(world.violations).toEqual([])
 })
 
-test('the copy of a newcomer makes no note safe before it has taken over (seed 801737147)', async () => {
+test('a joiner’s copy makes no note safe before the join completes (seed 801737147)', async () => {
   const { world, machines } = await twoMachines()
   const [host, newcomer] = machines
   const badges = async () =>
@@ -289,7 +289,7 @@ test('a device dialled by its own clone stays in its group (seed 801760000)', as
   expect(await membersAt(world, other)).toBe(2)
 })
 
-test('a device that left while it waited for a newcomer can be added again (seed 801761485)', async () => {
+test('a device that left while it waited for a joiner can be added again (seed 801761485)', async () => {
   const { world, machines } = await twoMachines()
   const [host, other] = machines
   const silent = world.add()

@@ -98,7 +98,7 @@ test('a snapshot restores to the same state, whatever is applied while it is rea
   expect(copy.machine.state.notes.size).toBe(2)
 })
 
-test('what changed since an index, laid over the snapshot before, is the whole state', async () => {
+test('an incremental snapshot on top of the previous one gives the whole state', async () => {
   const bench = new Bench()
   const long = create(4, 'x'.repeat(200_000))
   const parts = entriesOf(long)

@@ -47,7 +47,7 @@ test('devices with no common index are not compared', () => {
   expect(judgeHashes(of('1', at(5, 'a')), [of('2', at(6, 'b'))])).toEqual({ kind: 'alone' })
 })
 
-test('what is compared is the newest state that most have in common', () => {
+test('the newest state that most devices share is compared', () => {
   const own = of('1', at(128, 'a'), at(256, 'b'), at(300, 'c'))
   const both = [of('2', at(128, 'a'), at(256, 'b')), of('3', at(256, 'b'), at(300, 'c'))]
   expect(judgeHashes(own, both)).toEqual({ kind: 'agreed', index: 256, with: ['2', '3'] })

@@ -136,7 +136,7 @@ test('a full disk is tried again later, by itself, and loses nothing', async () 
 })
 
 test.each(['sync', 'syncDir', 'rename'])(
-  'a %s that fails for good is told once, and nothing is written after it',
+  'a %s that fails permanently is reported once, and nothing is written after it',
   async (verb) => {
     const disk = new WatchedDisk()
     const { store, clock, failures } = opened(disk)

@@ -268,7 +268,7 @@ test('a different state at the same index is written', async () => {
   expect(notes).toEqual([note(2, 8)])
 })
 
-test('what a full disk refused does not come back over something newer', async () => {
+test('a write rejected by a full disk does not later overwrite newer data', async () => {
   const disk = new WatchedDisk()
   const { store } = begun(disk)
   await store.flush()

@@ -72,7 +72,7 @@ test('long commands go to the thread a few at a time, and one flush writes them 
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('verifying the history of a long text rests whenever it has copied `unitsPerTurn`', async () => {
+test('verifying the history of a long text yields after copying `unitsPerTurn`', async () => {
   const { history } = openHistory(new LyingDisk())
   const author = new Author().begin('x'.repeat(unitsPerTurn / 4), history)
   for (let n = 0; n < 11; n++) author.edit(n, n + 1, 'y', history)
@@ -163,7 +163,7 @@ test.each([
   ['writes that are whole', 60, Number.POSITIVE_INFINITY],
   ['writes that are short', 120, 90],
 ])(
-  'a power cut at any moment of %s leaves a sound beginning, and the log gives the rest once more',
+  'a power cut at any moment of %s leaves a valid prefix, and replaying the log restores the rest',
   async (_, cuts, writeBytesMax) => {
     for (let cut = 1; cut < cuts; cut++) {
       const disk = new LyingDisk()

@@ -67,7 +67,7 @@ test('while a long merge is under way the note is written into, here and elsewhe
   expect(desk.documents.get(id)?.pending.commands ?? []).toEqual([])
 })
 
-test('a note that is deleted for ever while its merge is under way: its words become a note of their own', async () => {
+test('purging a note during its merge turns the local edits into a new note', async () => {
   const { desk, other, log, id, asked, write } = await apart()
   await write(desk, 'Ann', 'Ann today')
   await write(other, 'milk', 'fresh milk')

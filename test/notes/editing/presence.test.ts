@@ -188,7 +188,7 @@ test('presence with too many notes or cursors is rejected', async () => {
   }
 })
 
-test('what one device has open shows on the other with its name and cursor, leaves no trace in the log, and ends with the window', async () => {
+test('an open note shows on other devices with name and cursor, is not logged, and ends with the window', async () => {
   const [a, b] = await house.group('Laptop', 'Desktop')
   if (a === undefined || b === undefined) throw new Error('two')
   const { id } = applied(await a.notes.create({ body: 'one two' }, wait))

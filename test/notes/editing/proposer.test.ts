@@ -276,7 +276,7 @@ test(`at most ${flyingNotesMax} notes are in flight, and the next follows when o
   expect(desk.sent).toHaveLength(flyingNotesMax)
 })
 
-test('words for a note that another device deleted for ever become a note of their own', async () => {
+test('edits to a note that another device purged become a new note', async () => {
   const { desk, log, id } = await deskWithNote('shared')
   const other = await Desk.open('2')
   await other.learn(log)

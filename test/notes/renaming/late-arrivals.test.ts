@@ -63,7 +63,7 @@ test('a linked device that is slow to answer may use the old name again', async 
   expect(moved).toEqual([])
 })
 
-test('what a device wrote while its link was silent is moved', async () => {
+test('edits made while a device’s link was silent follow the rename', async () => {
   const { moved, file, pass, answer } = watching()
   await pass(500)
   file('late')

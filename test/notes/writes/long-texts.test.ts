@@ -119,7 +119,7 @@ test('writes to a long note take effect in the order of their arrival, also the 
   expect([text().slice(page.length), isTrashed()]).toEqual(['one two three', true])
 })
 
-test('a note that another device deletes for ever while a thread compares its text is not written to', async () => {
+test('a note purged elsewhere while a thread compares its text is not written to', async () => {
   const { desk, log, id } = await typedInto()
   const other = await Desk.open('2', undefined, log)
   const putting = desk.writes.putText(id, { baseRev: null, body: edited }, now)

@@ -124,7 +124,7 @@ test('any majority before a simple change and any after it share a voter', () =>
   )
 })
 
-test('[B23] a new member is probed at the end of the log and counts as just heard', () => {
+test('[B23] a new member is probed at the end of the log and counts as recently active', () => {
   const joined = must(changeSimply(basis(grown('v1')), changes('v2')))
   expect(joined.progress.get(2n)).toMatchObject({ match: 0, next: 10, recentActive: true })
 })

@@ -68,7 +68,7 @@ test('repeated parts are skipped, and a whole series that comes twice is a dupli
   expect(log.all([a, b, c])).toMatchObject({ result: { kind: 'duplicate' } })
 })
 
-test('where a part is missing nothing is applied, and the last part says so to its device', () => {
+test('a series with a missing part is not applied, and its last part reports that to the sender', () => {
   const log = new Entries()
   const [a, b, c] = entriesOf(long()) as [Uint8Array, Uint8Array, Uint8Array]
   expect(log.all([a, c])).toEqual({ kind: 'torn', client: one, noteId, seq: 1 })
@@ -161,7 +161,7 @@ test('a removed device takes its half-sent command with it, and its later parts 
   expect(log.all(entriesOf(create({ client: two })))).toMatchObject({ result: { kind: 'removed' } })
 })
 
-test('damage is skipped by everyone alike; an entry of a newer version changes nothing and is told apart', () => {
+test('a damaged entry is skipped by all members, and one of a newer version is reported and changes nothing', () => {
   const log = new Entries()
   log.all(entriesOf(create()))
   const before = digestHex(log.state.digest)

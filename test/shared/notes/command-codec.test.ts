@@ -152,7 +152,7 @@ test('a command longer than any buffer is refused before it leaves', () => {
   })
 })
 
-test('damaged bytes are refused, whatever they are, and a newer version is told apart', () => {
+test('damaged bytes are rejected, and a newer version is reported as newer', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const decoded = decodeEntry(bytes)
@@ -220,7 +220,7 @@ test('tuples that are not commands are refused', () => {
   for (const value of bad) expect(decodeEntry(entry(value)).ok, JSON.stringify(value)).toBe(false)
 })
 
-test('the longest change and the longest receipt fit into one command', () => {
+test('the longest change and the longest conflict record fit into one command', () => {
   const changes: Section[] = []
   while (changes.length < receiptLengthMax) changes.push([1], 1)
   const command = change({

@@ -117,7 +117,7 @@ test('renames from two sides make no conflict, and repeating one makes nothing a
   expect(right.log.note.title).toBe('Right')
 })
 
-test('deleting for ever on one device does not take the unsent words of another (joplin#883)', () => {
+test('a purge on one device does not delete another’s unsent edits (joplin#883)', () => {
   const [gone, kept] = shared('draft\n') as [Desk, Desk]
   kept.type('draft', ' with words nobody else has')
   gone.wish({ kind: 'purge' })

@@ -100,7 +100,7 @@ test('an own command is confirmed by the note, whether or not its answer was see
   expect(desk.text).toBe(log.note.body)
 })
 
-test('what was typed behind a command that is confirmed is still unsent, and composed on', () => {
+test('text typed after a confirmed command stays unsent, and later typing is composed with it', () => {
   const log = started()
   const desk = settled(log).type('.', 'a')
   for (const each of desk.send()) log.apply(each)

@@ -128,7 +128,7 @@ test('of two renames of one name the first wins, and a nested rename follows its
   expect([1, 2].map(log.notebook)).toEqual(['Job', 'Job/Attic'])
 })
 
-test('a tag rename merges tags, keeps the edit time, and waits for resting texts', () => {
+test('a tag rename merges tags, keeps the edit time, and waits for evicted texts', () => {
   const log = newLog()
   log.create('1', 1, 'Work', { tags: ['job', 'proj', 'proj/roof'] })
   const awake = log.note(1)

@@ -60,7 +60,7 @@ test('further remote changes are merged again from the common ancestor', () => {
   expect(log.note.body).toBe('Call Ann tomorrow\n')
 })
 
-test('what two devices bring back that a third had deleted is there once', () => {
+test('text deleted by one device and restored by two others appears once', () => {
   const { log, mine, theirs } = begun('Keep\nOld paragraph with words\n')
   const third = Desk.open(log, '1003')
   theirs.type('Keep\n', '', 'Old paragraph with words\n'.length).settle()
@@ -70,7 +70,7 @@ test('what two devices bring back that a third had deleted is there once', () =>
   expect(log.note.body).toBe('Keep\nOld paragraph with good words here\n')
 })
 
-test('what was sent behind a paste that is too long for the ring is there once', () => {
+test('an edit sent after a paste too long for the ring appears once', () => {
   const { log, mine } = begun('Call Ann\n')
   mine.type('Call', ' on').settle()
   const [paste] = mine.type('Ann\n', '-'.repeat(recentLengthMax + 1)).send()

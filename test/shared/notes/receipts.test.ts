@@ -119,7 +119,7 @@ test('edits found in the outbox after a restart count as offline edits', () => {
   expect(log.note.receipts).toMatchObject([{ base: 1, over: [2, 2], client: one }])
 })
 
-test('whole lines that both wrote alike while apart are kept once; others stay, and live ones stay twice', () => {
+test('identical lines written offline on both sides are kept once, different ones stay, and live ones stay twice', () => {
   const { log, mine, theirs } = begun()
   theirs.type('bread\n', 'salt\noil\n').settle()
   mine.type('bread\n', 'oil\nrice\n')
@@ -154,7 +154,7 @@ function changeWith(log: Log, seq: number, length = 1): NoteCommand {
   return change({ seq, base: rev, changes: replacing(text.length, 0, 0, '.'), receipt: kept })
 }
 
-test(`a note keeps the newest ${receiptsMax} receipts and ${receiptsLengthMax} units of their changes`, () => {
+test(`a note keeps the newest ${receiptsMax} conflict records and ${receiptsLengthMax} units of their changes`, () => {
   const log = new Log()
   log.apply(create())
   for (let seq = 2; seq <= receiptsMax + 1; seq++) log.apply(changeWith(log, seq))
@@ -174,7 +174,7 @@ test(`a note keeps the newest ${receiptsMax} receipts and ${receiptsLengthMax} u
   expect(long.note.receipts).toHaveLength(4)
 })
 
-test('a receipt out of order or over its limit is refused by every member alike', () => {
+test('a conflict record out of order or over its limit is rejected by every member', () => {
   const log = new Log()
   log.apply(create())
   const wrong = (receipt: object) =>
@@ -206,7 +206,7 @@ test('the chosen text and the end of the review are one change', () => {
   expect(log.note.receipts).toEqual([])
 })
 
-test('the first resolution wins; the later one is told so, its text goes, and what was typed since stays', () => {
+test('the first resolution wins, the later one is rejected and dropped, and later typing stays', () => {
   const { log, mine, theirs, receipt } = merged()
   const length = mine.text.length
   choose(mine, {
@@ -335,7 +335,7 @@ test('renaming one after the other, or twice before it leaves, loses no title (s
   expect(log.note.receipts).toMatchObject([{ kind: 'title', lost: 'B' }])
 })
 
-test('a note has one receipt of a title at most: the newest', () => {
+test('a note keeps only its newest title conflict', () => {
   const log = new Log()
   log.apply(create({ title: 'first' }))
   log.apply(command('note.title', { seq: 2, title: 'second', before: 'other' }))
@@ -354,7 +354,7 @@ test('conflict records are part of the note’s record and fingerprint', () => {
   expect(noteImprint({ ...log.note, receipts: [] })).not.toEqual(noteImprint(log.note))
 })
 
-test('a command that carries a receipt is a small entry still', () => {
+test('a command with a conflict record is still a small entry', () => {
   const { mine, theirs } = begun()
   theirs.type('milk', ' x2').settle()
   meet(mine.type('eggs\n', 'oat '))

@@ -12,7 +12,7 @@ function shownBy({ process }: Member): string {
   return [...ids, ...pending].map(text).join('\n')
 }
 
-test('killed at any moment and started without the others, a device shows every word that it was told is applied', async () => {
+test('a device killed at any moment and started alone shows every edit that was reported as applied', async () => {
   const world = await openStory({ deletePercent: 0 })
   for (let round = 0; round < 24; round++) {
     const member = world.dice.pick(world.all)

@@ -102,7 +102,7 @@ test('39 (etcd#18055): a snapshot that is due while the last is being written wa
   for (const { durable } of world.all) expect(durable.snapshot).toBeGreaterThan(0)
 })
 
-test('23 (etcd FAQ): a newcomer comes as a learner, so that a group with one member down still agrees', async () => {
+test('23 (etcd FAQ): a joiner is added as a learner, so a group with one member down still commits', async () => {
   const world = await openStory({ newcomers: 1 })
   const leader = await leaderOf(world)
   const [down] = others(world, leader)

@@ -82,7 +82,7 @@ test('30 (etcd#6368): a power cut at any disk call around a new segment or snaps
   await endWell(world)
 })
 
-test('36 (etcd-io/raft#31, #36): a long tail that nobody else has gives way, to entries and to a snapshot', async () => {
+test('36 (etcd-io/raft#31, #36): a long uncommitted tail is overwritten, by entries and by a snapshot', async () => {
   for (const trailingEntries of [5_000, 0]) {
     const world = await openStory({ snapshotEntries: 20, trailingEntries })
     const old = await leaderOf(world)

@@ -59,7 +59,7 @@ test('7 (etcd#20418, redisraft#19): the late answer to an earlier read does not 
   await endWell(world)
 })
 
-test('7 (etcd#21375, #21387): what confirms an earlier read says nothing of a later one', async () => {
+test('7 (etcd#21375, #21387): the confirmation of an earlier read does not confirm a later one', async () => {
   const world = await openStory()
   const old = await leaderOf(world)
   await writeThrough(world, old)

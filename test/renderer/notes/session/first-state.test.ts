@@ -64,7 +64,7 @@ test('a note that is deleted while its long text opens stays missing', async () 
 })
 
 test.each(['', 'new '])(
-  'a long early text gives way to the real one, with %j before it',
+  'a long early text is replaced by the real one, with %j before it',
   async (more) => {
     const authority = new Authority(long)
     const session = authority.session('window-1')
