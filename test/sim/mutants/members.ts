@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.ts'
 
 const judge = 'src-main/net/hello-verdict.ts'
-const copies = ['test/sim/scenarios/copies.test.ts']
+const copies = ['test/sim/scenarios/cloned-devices.test.ts']
 
 /** Bugs in who belongs to the group and who may speak in it. */
 export const memberMutants: readonly Mutant[] = [

@@ -115,7 +115,7 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/replica/snapshots.ts',
     from: 'const metadata: SnapshotMetadata = { index: applied, term: term.value, confState }',
     to: 'const older = storage.snapshotMetadata().confState\n    const metadata: SnapshotMetadata = { index: applied, term: term.value, confState: older.voters.length > 0 ? older : confState }',
-    tests: ['test/replica/snapshots.test.ts', 'test/replica/installing.test.ts'],
+    tests: ['test/replica/snapshots.test.ts', 'test/replica/snapshot-install.test.ts'],
   },
   {
     name: 'a snapshot says that it ends one entry earlier',
