@@ -465,7 +465,7 @@ function diskWords(
   if (failure === 'busy')
     return message(
       'attachment.busy',
-      'Another program was using “{name}”, so it was not added. Try again.',
+      'Another program was using “{name}”, so it wasn’t added. Try again.',
       { name },
     )
   if (failure === 'read-only')

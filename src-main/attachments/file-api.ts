@@ -283,10 +283,10 @@ function notHere({ path, on, addedOn }: FileFacts): Refused {
     on.length === 0
       ? message(
           'attachment.last-seen-on',
-          '“{path}” is not on this device yet. It was last seen on {device}.',
+          '“{path}” isn’t on this device yet. It was last seen on {device}.',
           { path, device: addedOn ?? '' },
         )
-      : message('attachment.only-on', '“{path}” is not on this device yet. It is on {devices}.', {
+      : message('attachment.only-on', '“{path}” isn’t on this device yet. It is on {devices}.', {
           path,
           devices: listOf(on),
         }),

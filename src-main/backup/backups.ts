@@ -156,7 +156,7 @@ export class Backups {
     const folder = resolve(given)
     if (isWithin(folder, this.#ports.dataDir)) {
       throw new BackupError(
-        message('backup.inside-data', 'Choose a backup folder outside Quire’s data directory.'),
+        message('backup.inside-data', 'Choose a backup folder outside Quire’s data folder.'),
       )
     }
     await mkdir(setOf(folder, this.#ports.install), { recursive: true, mode: 0o700 }).catch(

@@ -33,7 +33,7 @@ export function explained(error: unknown, folder: string): BackupError {
     return new BackupError(
       message(
         'backup.no-space',
-        'There isn’t enough space for a backup in {folder}, or for its trial restore on this device.',
+        'There isn’t enough space for a backup in {folder}, or for its test restore on this device.',
         { folder },
       ),
     )

@@ -44,7 +44,7 @@ export async function readManifest(path: string): Promise<Manifest> {
       const isAbsent = code === 'ENOENT' || code === 'ENOTDIR'
       throw new BackupError(
         isAbsent
-          ? message('backup.incomplete', '{path} is not a complete Quire backup.', { path })
+          ? message('backup.incomplete', '{path} isn’t a complete Quire backup.', { path })
           : message('backup.unreadable', '{path} can’t be read ({code}).', {
               path,
               code: String(code),

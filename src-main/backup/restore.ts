@@ -216,7 +216,7 @@ function textsOf(pending: readonly PendingNote[]): ReadonlyMap<string, unknown> 
 function expectSame(what: Message, restored: unknown, held: unknown): void {
   if (!isDeepStrictEqual(restored, held))
     throw new BackupError(
-      message('backup.trial-differs', 'A trial restore gave a different result for {what}.', {
+      message('backup.trial-differs', 'A test restore gave a different result for {what}.', {
         what,
       }),
     )

@@ -166,7 +166,12 @@ export class Group {
       if ('ok' in command) return command
       const entries = encodeCommand(command)
       if (!entries.ok)
-        return fail(userError('malformed', message('group.name-too-long', 'The name is too long.')))
+        return fail(
+          userError(
+            'malformed',
+            message('group.name-too-long', 'The name is too long. Use a shorter one.'),
+          ),
+        )
       if (!(await conditions.until(() => this.#ports.leaderId() !== null, transferMs))) break
       proposeEntry(entries.value[0])
       const isNews = (): boolean => {

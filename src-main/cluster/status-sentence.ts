@@ -123,7 +123,7 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
       ? null
       : message(
           'status.older-copy',
-          '{names} came back with an older copy of the notes and can no longer sync.',
+          '{names} reconnected with an older copy of the notes and can no longer sync.',
           { names: nameList(disowned) },
         ),
     offline.length === 0 ? null : offlineSentence(offline),

@@ -34,7 +34,7 @@ function votingSentence(members: readonly Voter[]): Message {
   const rest = areOnMost
     ? message(
         'voting.online-most',
-        '{names} {count, plural, one {votes because it is} other {vote because they are}} online the most.',
+        '{names} {count, plural, one {votes because it is} other {vote because they are}} online most often.',
         { ...named(others) },
       )
     : message('voting.voters', '{names} {count, plural, one {votes} other {vote}}.', {

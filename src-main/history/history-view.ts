@@ -158,5 +158,8 @@ const reviewFirst: Refused = userError(
 )
 const notHere: Refused = userError(
   'not-now',
-  message('history.offline', 'This version is only on another device, which is offline.'),
+  message(
+    'history.offline',
+    'This version is only on another device, which is offline. Try again when it is back.',
+  ),
 )

@@ -155,7 +155,10 @@ const notOurs = message(
 function silence(why: Silence): [PairingRefusedKind, Message] {
   switch (why) {
     case 'gone':
-      return ['failed', message('pairing.disconnected', 'The other device closed the connection.')]
+      return [
+        'failed',
+        message('pairing.disconnected', 'The other device closed the connection. Try again.'),
+      ]
     case 'timed-out':
       return ['timed-out', refusalMessages['timed-out']]
     case 'malformed':

@@ -11,8 +11,11 @@ export const refusalMessages: Record<PairingRefusedKind, Message> = {
   closed: message('pairing.closed', 'The other device is no longer showing a code.'),
   busy: message('pairing.busy', 'The other device is busy with another request. Try again.'),
   'not-allowed': message('pairing.not-allowed', 'That can’t be done from this device.'),
-  unreachable: message('pairing.unreachable', 'Couldn’t reach the other device.'),
-  'timed-out': message('pairing.timed-out', 'The other device didn’t respond in time.'),
+  unreachable: message(
+    'pairing.unreachable',
+    'Couldn’t reach the other device. Check that it’s on the same network.',
+  ),
+  'timed-out': message('pairing.timed-out', 'The other device didn’t respond in time. Try again.'),
   malformed: message(
     'pairing.incompatible',
     'The two devices aren’t compatible. Update Quire on both.',

@@ -166,7 +166,7 @@ function aboutCodePage({ used, isSure, choices }: CodePageGuess): Message {
     ? read
     : sentences(
         read,
-        message('import.code-page-guess', 'If they look wrong, choose another code page.'),
+        message('import.code-page-guess', 'If they look wrong, choose another encoding.'),
       )
 }
 

@@ -48,14 +48,14 @@ export const advices: Readonly<Record<JournalRefused['kind'], Message>> = {
   damaged: sentences(
     message(
       'log.advice-damaged',
-      'Do not delete anything. If you have other devices, remove this device there and add it again to get all your notes back.',
+      'Don’t delete anything. If you have other devices, remove this device there and add it again to get all your notes back.',
     ),
     alone,
   ),
   'behind-its-mark': sentences(
     message(
       'log.advice-behind',
-      'Part of the log is missing, as after restoring an older copy. In a group, add the device again under a new id to get all your notes back.',
+      'Part of the log is missing, as after restoring an older copy. In a group, add the device again as a new device to get all your notes back.',
     ),
     alone,
   ),

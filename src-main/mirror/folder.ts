@@ -183,7 +183,7 @@ export class MirrorFolder {
     if (found === null) await mkdir(join(this.root, dir))
     else if (!found.isDirectory())
       throw new MirrorError(
-        message('mirror.not-folder', '“{dir}” is not an ordinary folder.', { dir }),
+        message('mirror.not-folder', '“{dir}” is a file or a link, not a folder.', { dir }),
       )
   }
 

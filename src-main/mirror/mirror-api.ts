@@ -126,7 +126,7 @@ export class MirrorApi {
     if (folder !== null && folder === this.#mirror?.status.folder) return
     if (folder !== null && (isWithin(folder, dataDir) || isWithin(dataDir, folder))) {
       throw new MirrorError(
-        message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data directory.'),
+        message('mirror.inside-data', 'Choose a mirror folder outside Quire’s data folder.'),
       )
     }
     const settings =

@@ -167,7 +167,11 @@ export function messageOf(error: unknown, folder: Text): Text {
   if (error instanceof MirrorError) return causeOf(error)
   const { code } = error as NodeJS.ErrnoException
   if (code === 'ENOSPC' || code === 'EDQUOT')
-    return message('mirror.disk-full', 'The disk that holds {folder} is full.', { folder })
+    return message(
+      'mirror.disk-full',
+      'The disk containing {folder} is full. Free up some space.',
+      { folder },
+    )
   return message('mirror.failed', '{folder} can’t be updated: {cause}.', {
     folder,
     cause: causeOf(error),

@@ -14,7 +14,7 @@ export function notAnswered(host: string): Message {
 export function takenBack(host: string): Message {
   return message(
     'joining.cancelled',
-    '{host} couldn’t reach this device and cancelled adding it. Your notes are unchanged; show a new code to try again.',
+    '{host} couldn’t reach this device and canceled adding it. Your notes are unchanged; show a new code to try again.',
     { host },
   )
 }

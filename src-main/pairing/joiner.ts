@@ -272,7 +272,7 @@ export class Newcomer {
     if (!isAdding()) return this.#refusal()
     return message(
       'joining.both-adding',
-      '{name} is adding a device itself. Enter a code on only one of the two; the code is still valid.',
+      '{name} is also adding a device. Enter a code on only one of the two; the code is still valid.',
       { name: name() },
     )
   }
@@ -309,7 +309,7 @@ export class Newcomer {
     if (member.self.isRemoved || others.length === 0) return null
     return message(
       'joining.will-leave',
-      'If you use this code, this device leaves its group with {names} and takes its notes along.',
+      'If you use this code, this device leaves its group with {names} and brings its notes to the new one.',
       { names: nameList(others) },
     )
   }

@@ -39,7 +39,7 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
     ways: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
-      [hasTray ? t('Keep running') : t('Minimise and keep running'), away],
+      [hasTray ? t('Keep running') : t('Minimize and keep running'), away],
     ],
     usual: away,
     cancel: 'stay',

@@ -150,7 +150,7 @@ function windowMenu(isMac: boolean): Item {
   return {
     role: 'windowMenu',
     label: tIn('menu', 'Window'),
-    submenu: [{ role: 'minimize', label: t('Minimise') }, ...rest],
+    submenu: [{ role: 'minimize', label: t('Minimize') }, ...rest],
   }
 }
 
@@ -160,7 +160,7 @@ function helpMenu(isMac: boolean, acts: MenuActs): Item {
     label: tIn('menu', 'Help'),
     submenu: [
       { label: t('Open data folder'), click: () => acts.notesFolder() },
-      { label: t('Licences'), click: () => acts.licences() },
+      { label: t('Licenses'), click: () => acts.licences() },
       ...(isMac ? [] : [{ label: t('About Quire'), click: () => acts.about() }]),
     ],
   }

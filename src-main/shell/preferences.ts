@@ -139,7 +139,7 @@ export class Preferences {
     app.setAboutPanelOptions({
       applicationName: 'Quire',
       applicationVersion: appVersion,
-      copyright: t('© The Quire authors. MIT licence.'),
+      copyright: t('© The Quire authors. MIT license.'),
       iconPath: app.isPackaged ? besideArchive('icon.png') : join(built, 'icons/icon.png'),
     })
     const licences = app.isPackaged ? besideArchive('licences.txt') : join(built, 'licences.txt')

@@ -52,7 +52,7 @@ export function upgradeMessage({ others, isDamaged, lacksVersions }: UpgradeNoti
     !isAlone && lacksVersions
       ? message(
           'upgrade.direction',
-          'This device lacks some older versions: to keep them, show the code here and enter it on the other device.',
+          'Some older versions aren’t on this device. To keep them, show the code here and enter it on the other device.',
         )
       : null,
     isDamaged

@@ -75,7 +75,7 @@ export function Panes({ layout, sidebar, list, main, children }: PanesProps) {
       ) : null}
       <section
         className="pane main"
-        aria-label={t('Note or devices')}
+        aria-label={t('Main content')}
         data-pane="main"
         hidden={!shown.includes('main')}
         inert={isOver}

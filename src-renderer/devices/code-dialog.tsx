@@ -65,7 +65,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         <DialogActions>
           <Button onClick={onClose}>{t('Cancel')}</Button>
           <Button look="main" {...first} onClick={() => void add(true)}>
-            {t('Add with its notes')}
+            {t('Add and merge notes')}
           </Button>
         </DialogActions>
       </Dialog>

@@ -80,7 +80,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
         )}
         {member.role === 'learner' && !isLate ? (
           <IconButton
-            label={t('Let {name} vote', { name: member.name })}
+            label={t('Make {name} a voting device', { name: member.name })}
             blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}
             onClick={() => void letVote()}
           >

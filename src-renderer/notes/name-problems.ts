@@ -11,7 +11,7 @@ import {
 export function titleProblem(title: string): string | null {
   if (titleFault(title) === null) return null
   if (title.length > titleLengthMax) {
-    return t('Titles can have up to {max, number} characters.', { max: titleLengthMax })
+    return t('Titles can have at most {max, number} characters.', { max: titleLengthMax })
   }
   return title.trim() === '' ? t('Enter a name.') : invalidCharacters
 }
@@ -32,6 +32,6 @@ const invalidCharacters = t('Names can’t contain line breaks or control charac
 
 function nameProblem(name: string, max: number): string {
   if (name === '') return t('Enter a name.')
-  if (name.length > max) return t('Names can have up to {max, number} characters.', { max })
+  if (name.length > max) return t('Names can have at most {max, number} characters.', { max })
   return /^ | $/.test(name) ? t('Names can’t start or end with a space.') : invalidCharacters
 }

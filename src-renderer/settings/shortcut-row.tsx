@@ -131,7 +131,7 @@ function problemText(problem: Assignment, keys: string): string {
         ? t('Include ⌘, ⌃ or ⌥, or use a function key.')
         : t('Include Ctrl or Alt, or use a function key.')
     case 'fixed':
-      return t('{keys} is reserved for “{name}”. Try other keys.', {
+      return t('{keys} is reserved for “{name}”. Try a different shortcut.', {
         keys,
         name: problem.owner.label,
       })

@@ -82,7 +82,7 @@ function sectionsOf(status: Status): readonly Section[] {
       key: 'group',
       title: t('Group'),
       rows: [
-        [t('Cluster ID'), cluster.id],
+        [t('Group ID'), cluster.id],
         [t('Term'), String(cluster.term)],
         [
           t('Leader'),

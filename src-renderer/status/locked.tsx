@@ -24,7 +24,7 @@ export function Locked() {
         </p>
         <input
           className="locked-field"
-          aria-label={t('Link that Quire printed')}
+          aria-label={t('Quire’s startup link')}
           aria-invalid={problem !== null}
           aria-describedby={problem === null ? undefined : 'locked-problem'}
           placeholder="http://127.0.0.1:…/#token=…"

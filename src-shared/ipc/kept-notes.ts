@@ -16,13 +16,13 @@ export function keptNotesMessage(notes: readonly KeptNote[]): Message | null {
   return sentences(
     message(
       'note.not-deleted',
-      '{titles} {count, plural, one {was not deleted, because it was} other {were not deleted, because they were}} changed on another device.',
+      '{titles} {count, plural, one {wasn’t deleted because it was} other {weren’t deleted because they were}} changed on another device.',
       { titles, count },
     ),
     notes.every(({ trashed }) => trashed)
       ? message(
           'note.still-in-trash',
-          '{count, plural, one {It is} other {They are}} still in the Trash.',
+          '{count, plural, one {It is} other {They are}} still in Trash.',
           { count },
         )
       : null,

@@ -19,7 +19,7 @@ export function checkedName(path: string): Outcome<string, Message> {
   if (fullName === undefined || path.endsWith('/'))
     return fail(message('path.folder', 'It is a folder, not a file.'))
   if (names.includes('..'))
-    return fail(message('path.outside', 'Its path leads out of the folder (“..”).'))
+    return fail(message('path.outside', 'Its path points outside the folder (“..”).'))
   if (names.some((name) => utf8Length(name) > nameBytesMax)) {
     return fail(
       message('path.name-too-long', 'A name in its path is longer than {max} bytes.', {

@@ -119,7 +119,7 @@ test.each([
 
 test('a server that never responds is given up at the deadline', async () => {
   const { at } = await site(() => undefined)
-  await expect(download(at, { totalMsMax: 200 })).rejects.toThrow('it takes too long')
+  await expect(download(at, { totalMsMax: 200 })).rejects.toThrow('it took too long')
 })
 
 test('cancelling the read closes the connection', async () => {

@@ -111,7 +111,7 @@ test('doctor --repair leaves what it cannot prove to be torn as it is: 2', async
     const before = contentOf(path)
     const { status, said } = await doctor('--data-dir', path, '--repair')
     expect(status).toBe(2)
-    expect(said).toContain('under a new id')
+    expect(said).toContain('as a new device')
     expect(said).toContain('--export')
     expect(contentOf(path)).toEqual(before)
   }

@@ -90,7 +90,7 @@ test('an offline learner is not listed as awaited', () => {
   expect(leaderless(...three, old)).not.toContain('Recover')
   const restored = other('Desktop', { ...unknown, isDisowned: true })
   expect(leaderless(self, restored, other('NAS', unknown))).toBe(
-    `Desktop came back with an older copy of the notes and can no longer sync. NAS is offline. ${kept} when it is back.`,
+    `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${kept} when it is back.`,
   )
 })
 

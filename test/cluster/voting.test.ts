@@ -12,10 +12,10 @@ test('one sentence explains which devices vote and why', () => {
   const copies = [device('Old', 'learner', 20), device('Tablet', 'learner', 50)]
   const [desktop, laptop] = [device('Desktop', 'voter', 70), device('Laptop', 'voter', 60)]
   expect(said(device('NAS', 'voter', 168), desktop, laptop, ...copies)).toBe(
-    'NAS votes because it is always online. Desktop and Laptop vote because they are online the most.',
+    'NAS votes because it is always online. Desktop and Laptop vote because they are online most often.',
   )
   expect(said(desktop, laptop, device('Attic', 'voter', 51), ...copies)).toBe(
-    'Attic, Desktop and Laptop vote because they are online the most.',
+    'Attic, Desktop and Laptop vote because they are online most often.',
   )
   const [nas, pi] = [device('NAS', 'voter', 168), device('Pi', 'voter', 167)]
   expect(said(nas, pi, device('Server', 'voter', 168), ...copies)).toBe(

@@ -58,7 +58,7 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await button('Back').click()
   renameSync(join(root, 'daily'), join(root, 'unplugged'))
   await button('Verify').click()
-  await expect(dialog).toContainText('is not a complete Quire backup')
+  await expect(dialog).toContainText('isn’t a complete Quire backup')
   await page.keyboard.press('Escape')
 
   await page.keyboard.press('Control+k')

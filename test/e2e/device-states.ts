@@ -86,7 +86,7 @@ export const deviceStates: readonly State[] = [
       await page.getByRole('button', { name: 'Add…' }).click()
       await page.getByLabel('Pairing code').fill('481906')
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: 'Add with its notes' }).waitFor()
+      await page.getByRole('button', { name: 'Add and merge notes' }).waitFor()
     },
   },
   {
@@ -255,7 +255,7 @@ export const deviceStates: readonly State[] = [
       await page.getByRole('button', { name: 'Show a code', exact: true }).click()
       main.setPairing({
         detail:
-          'If you use this code, this device leaves its group with Desktop and ThinkPad and takes its notes along.',
+          'If you use this code, this device leaves its group with Desktop and ThinkPad and brings its notes to the new one.',
       })
       await page.getByText('Hide code').scrollIntoViewIfNeeded()
     },

@@ -138,7 +138,7 @@ test('a picture of the web is asked for by nobody but a person', async () => {
   await expect(here.getByText('Loading this image connects to pictures.invalid.')).toBeVisible()
   expect(asked.filter((url) => url.includes('pictures.invalid'))).toEqual([])
   const answering = here.waitForResponse(/web\?address=/)
-  await here.getByRole('button', { name: 'Show', exact: true }).click()
+  await here.getByRole('button', { name: 'Show image', exact: true }).click()
   expect((await answering).status(), 'the device has tried').toBe(409)
   await expect(here.getByText('Couldn’t load the image from pictures.invalid.')).toBeVisible({
     timeout: 60_000,

@@ -38,7 +38,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
   await expect(page.getByText('Not that code.')).toBeVisible()
   await page.keyboard.type('12345 67890') // as after a code was used up
   await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Add with its notes' }).click()
+  await page.getByRole('button', { name: 'Add and merge notes' }).click()
   await expect(page.getByRole('dialog').getByText('812 of 1,204 notes')).toBeVisible()
   main.setStatus({
     members: groups.catchingUp.members.map((member) => ({
@@ -74,9 +74,9 @@ test('with five devices it is said who votes and why, and a person can have it o
   await page.goto(main.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await expect(page.getByText('Desktop votes because it is always on')).toBeVisible()
-  await page.getByRole('button', { name: 'Let Pi in the cupboard vote' }).click()
+  await page.getByRole('button', { name: 'Make Pi in the cupboard a voting device' }).click()
   await expect.poll(() => main.heard).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
-  const asleep = page.getByRole('button', { name: 'Let Old laptop vote' })
+  const asleep = page.getByRole('button', { name: 'Make Old laptop a voting device' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
   const most = page.getByLabel('Number of voting devices')
   await most.selectOption('5')

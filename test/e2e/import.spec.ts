@@ -92,7 +92,7 @@ test('shows progress, and Cancel keeps what has arrived until it is undone', asy
     /^[\d,]{2,} of 2,000 items$/,
   )
   await press(page, 'Cancel')
-  await expect(page.getByRole('heading', { name: 'Import cancelled' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Import canceled' })).toBeVisible()
   await press(page, 'Undo import')
   await expect(page.getByRole('dialog')).toContainText('moved to Trash')
 })

@@ -10,7 +10,7 @@ test('the window says which notes were not deleted, until that is dismissed', as
     await expect(page.getByRole('option', { name: /Chapter/ })).toBeVisible()
     main.setStatus({ keptNotes: [{ id: 'ab'.repeat(16), title: 'Chapter', trashed: true }] })
     await expect(page.locator('.trouble')).toContainText(
-      '“Chapter” was not deleted, because it was changed on another device. It is still in the Trash.',
+      '“Chapter” wasn’t deleted because it was changed on another device. It is still in Trash.',
     )
     await page.getByRole('button', { name: 'OK', exact: true }).click()
     await expect(page.locator('.trouble')).toHaveCount(0)

@@ -154,7 +154,7 @@ test('when the leading device is killed, one types on, the sidebars say so, and 
   await expect(pageOf(leader).getByRole('heading', { name: 'Reconnect to Quire' })).toBeVisible({
     timeout: 20_000,
   })
-  await pageOf(leader).getByLabel('Link that Quire printed').fill(leader.open)
+  await pageOf(leader).getByLabel('Quire’s startup link').fill(leader.open)
   await pageOf(leader).keyboard.press('Enter')
   for (const device of [laptop, desktop, nas]) {
     await expect(text(pageOf(device))).toContainText('written meanwhile', { timeout: 20_000 })

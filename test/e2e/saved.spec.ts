@@ -147,7 +147,7 @@ test('the device is killed with words unconfirmed, and restarted: the page takes
   await device.end('SIGKILL')
   await device.start()
   expect(device.ready.api).toBe(api)
-  const field = page.getByLabel('Link that Quire printed')
+  const field = page.getByLabel('Quire’s startup link')
   await expect(field).toBeVisible({ timeout: 20_000 })
   await field.fill('http://127.0.0.1:1/#token=0123456789abcdef0123')
   await page.keyboard.press('Enter')

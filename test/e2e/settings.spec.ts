@@ -91,7 +91,9 @@ test('changed, removed and reset shortcuts apply in the window and the editor', 
   await record(page, 'Bold', 'j')
   await expect(page.getByRole('alert')).toContainText('Include Ctrl or Alt')
   await press(page, 'Control+c')
-  await expect(page.getByRole('alert')).toHaveText('Ctrl+C is reserved for “Copy”. Try other keys.')
+  await expect(page.getByRole('alert')).toHaveText(
+    'Ctrl+C is reserved for “Copy”. Try a different shortcut.',
+  )
   await press(page, 'Control+i')
   await expect(page.getByRole('alert')).toHaveText('Ctrl+I is already used by “Italic”.')
   await button(page, 'Reassign').click()

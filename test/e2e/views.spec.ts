@@ -121,7 +121,7 @@ test('the graph opens a clicked note, follows new links, and is also a list', as
   await button(page, 'List').click()
   await page.getByLabel('Filter the graph').fill('jam')
   await expect(page.locator('.graph-note')).toHaveText(['Jam'])
-  await button(page, '3 links of Jam').press('Enter')
+  await button(page, '3 links for Jam').press('Enter')
   await expectAccessible(page)
   await page
     .getByRole('list', { name: 'Jam: Linked from' })

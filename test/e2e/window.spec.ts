@@ -55,7 +55,7 @@ test('without a token the page asks for the address, and a pasted one opens it',
 }) => {
   main.notes.add({ body: 'hello' })
   await page.goto(main.open.replace(/#.*/, ''))
-  const field = page.getByLabel('Link that Quire printed')
+  const field = page.getByLabel('Quire’s startup link')
   await field.fill('nothing of use')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('alert')).toContainText('link is incomplete')

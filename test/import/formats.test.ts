@@ -73,7 +73,7 @@ test('an ENEX that is cut off anywhere gives its whole notes and says so', async
   for (let end = enex.indexOf('<note>'); end < enex.length - 2; end += 7) {
     const { notes, lines } = await read('Cut.enex', enex.slice(0, end))
     expect(notes).toHaveLength(enex.slice(0, end).split('</note>').length - 1)
-    expect(lines).toEqual([expect.stringMatching(/^refused Cut.enex: It is cut off/)])
+    expect(lines).toEqual([expect.stringMatching(/^refused Cut.enex: It is incomplete/)])
   }
 })
 
@@ -92,7 +92,7 @@ test('a JEX that is cut off anywhere gives its whole notes and says so', async (
   ] as const) {
     const { notes, lines } = await read('half.jex', jex.subarray(0, end))
     expect(notes.map(({ title }) => title)).toEqual(titles)
-    expect(lines.join()).toContain('half.jex: It is cut off')
+    expect(lines.join()).toContain('half.jex: It is incomplete')
     if (end > 3000) expect(lines.join()).toContain('refused scan.png')
   }
   expect((await read('whole.jex', jex)).lines).toEqual([])
@@ -133,7 +133,7 @@ test('archives are opened down to the limit, and a deeper one is named', async (
 test('an archive inside another that unpacks to very much needs confirmation', async () => {
   const bomb = gzipSync(Buffer.alloc(65 * 2 ** 20))
   await expect(read('a.zip', zipOf({ 'in.tgz': bomb }))).rejects.toThrow(
-    'unpacks to more than 64 MiB',
+    'expands to more than 64 MiB',
   )
 })
 
@@ -233,7 +233,7 @@ test('Simplenote: resolves links, and gives the whole notes of a file that is cu
   })
   const { notes, lines } = await read('notes.json', json.slice(0, -8))
   expect(notes.map(({ text }) => text)).toEqual(['One\n[x](Two%20}.md)', 'Two }'])
-  expect(lines).toEqual([expect.stringContaining('cut off')])
+  expect(lines).toEqual([expect.stringContaining('incomplete')])
 })
 
 test('Standard Notes: converts Super notes and nested tags, and names files and encryption', async () => {

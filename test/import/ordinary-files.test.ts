@@ -129,7 +129,10 @@ test('the report names an ambiguous date and the tags that were cut or left out'
   expect(shelf.note('more').tags).toHaveLength(tagsMax)
   expect(report.warnings).toMatchObject([
     { path: 'date.md', reason: expect.stringContaining('“created: 03/04/2020” is ambiguous') },
-    { path: 'more.md', reason: 'It has 101 tags, and a note can have 100. Left out: “t100”.' },
+    {
+      path: 'more.md',
+      reason: 'It has 101 tags, and a note can have at most 100. Left out: “t100”.',
+    },
     { path: 'long.md', reason: expect.stringContaining('Shortened') },
   ])
 })

@@ -107,9 +107,9 @@ test.each<[string, RawEntry, string]>([
   [
     'a symbolic link',
     { name: 'link.md', data: '/etc/passwd', mode: 0o120777 },
-    'a link or a device, not a file',
+    'a link or a special file',
   ],
-  ['a device', { name: 'device.md', mode: 0o020666 }, 'a device'],
+  ['a device', { name: 'device.md', mode: 0o020666 }, 'a special file'],
   [
     'encrypted',
     { name: 'secret.md', data: 'x'.repeat(13), claims: { size: 1 }, flags: 0x801 },
@@ -200,7 +200,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
   const larger = unaskedBytesMax + 2
   expect(await asked(zipOf(larger))).toMatchObject({
     kind: 'to-confirm',
-    message: 'This zip of 1 KiB unpacks to 64 MiB, which will be stored on every device.',
+    message: 'This 1 KiB zip expands to 64 MiB, which will be stored on every device.',
   })
   expect(await asked(zipOf(larger), true)).toBeNull()
   // Not more than may be expected of a zip of this size.

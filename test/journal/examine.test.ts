@@ -50,7 +50,7 @@ test('damage is named with file, offset, entry index and advice, and so is furth
   const [log, snapshot] = findings
   expect(log).toMatchObject({ severity: 'damaged', file: segment, entryIndex: expect.any(Number) })
   expect(log?.offset).toBeGreaterThan(0)
-  expect(log?.advice).toContain('Do not delete')
+  expect(log?.advice).toContain('Don’t delete')
   expect(snapshot?.file).toBe('snap/0000000000000003-0000000000000001')
 })
 

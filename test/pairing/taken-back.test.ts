@@ -55,7 +55,7 @@ test('a device that was added and says nothing for two minutes is taken out agai
   // Alone again the first device listens nowhere; with a third one it does.
   await house.pair(host, await house.start('Desktop'))
   await until('it learns of it', async () =>
-    /cancelled adding it/.test((await newcomer.pairing.state()).detail ?? ''),
+    /canceled adding it/.test((await newcomer.pairing.state()).detail ?? ''),
   )
   expect(await present(newcomer)).toEqual(['NAS'])
   expect(await textOf(newcomer, id)).toBe('written since')

@@ -173,7 +173,9 @@ test('a backup interrupted by a kill is never taken for complete', async () => {
   await laptop.start()
   expect((await send(laptop, 'GET', '/v1/backups')).backups).toEqual(before)
   const partial = join(dirname(backup.path), partials()[0])
-  await expect(deviceOf('Partial', '--restore', partial).start()).rejects.toThrow('not a complete')
+  await expect(deviceOf('Partial', '--restore', partial).start()).rejects.toThrow(
+    'isn’t a complete',
+  )
   expect((await backUp()).body).toMatchObject({ verified: true, files: 3 })
   expect(partials()).toEqual([])
 })

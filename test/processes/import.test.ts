@@ -127,7 +127,9 @@ test('the command line imports a file and prints the report', async () => {
   expect([await run('Cut.enex'), await run('none.enex')]).toEqual([0, 1])
   expect(lines).toEqual([
     'Evernote: 1 new note, 0 updated, 0 unchanged, 0 attachments',
-    expect.stringContaining('Couldn’t import Cut.enex: It is cut off in the note “T\ufffdwo”'),
+    expect.stringContaining(
+      'Couldn’t import Cut.enex: It is incomplete: it ends in the note “T\ufffdwo”',
+    ),
     expect.stringContaining('There is no file'),
   ])
 })

@@ -152,7 +152,7 @@ test('choosing the folder again doubles nothing, and the data directory is rejec
   await soon(status).toMatchObject({ isUpToDate: true })
   const before = [tree(), await count()]
   expect(await send('PUT', '/v1/mirror', { folder: null })).toEqual({ mirror: null })
-  expect((await send('PUT', '/v1/mirror', { folder: root })).detail).toContain('data directory')
+  expect((await send('PUT', '/v1/mirror', { folder: root })).detail).toContain('data folder')
   await send('PUT', '/v1/mirror', { folder })
   await soon(status).toMatchObject({ isUpToDate: true })
   expect([tree(), await count()]).toEqual(before)

@@ -85,7 +85,7 @@ test('of two devices one is restored from a backup: the other one says to recove
 
 test('a restored device knows after a restart that it was refused, and so does the device that refused it', async () => {
   const { first, last } = await restored('Laptop', 'Desktop')
-  const refusal = 'came back with an older copy'
+  const refusal = 'reconnected with an older copy'
   await until('it is refused', async () => (await statusOf(first)).sentence.includes(refusal))
   for (const each of [first, last]) await each.end('SIGTERM')
   await last.start()

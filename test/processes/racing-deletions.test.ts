@@ -171,7 +171,7 @@ for (const isMixed of [false, true]) {
         'Restored',
         'Retagged',
       ])
-      expect(notice).toContain('were not deleted')
+      expect(notice).toContain('weren’t deleted')
       expect((await c.call('DELETE', '/v1/status/notice')).body).toMatchObject({
         notice: null,
         keptNotes: [],

@@ -84,7 +84,7 @@ test('who closes the last window while something is only here can stay, and the 
 
   // No tray shows the way back here: the window stays where it can be seen.
   await close()
-  await shell.answer('Minimise and keep running')
+  await shell.answer('Minimize and keep running')
   await shell.until('it is minimised', ({ BrowserWindow }) =>
     BrowserWindow.getAllWindows()[0]?.isMinimized(),
   )

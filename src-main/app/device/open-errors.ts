@@ -61,7 +61,7 @@ export function newer(file: string): DeviceRefused {
 export function unusable(dataDir: string, error: unknown): DeviceRefused {
   return userError(
     'disk',
-    message('start.unusable', 'The data directory {dataDir} cannot be used: {cause}.', {
+    message('start.unusable', 'The data directory {dataDir} can’t be used: {cause}.', {
       dataDir,
       cause: causeOf(error),
     }),

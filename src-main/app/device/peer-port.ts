@@ -40,7 +40,7 @@ export async function withPort(
   return fail(
     userError(
       'listen',
-      message('start.listen', 'This device cannot listen on {host}: {cause}.', {
+      message('start.listen', 'This device can’t listen on {host}: {cause}.', {
         host: host ?? message('start.any-address', 'any address'),
         cause: why,
       }),

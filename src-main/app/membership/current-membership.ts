@@ -192,7 +192,7 @@ export class CurrentMembership {
       await how.bring(before)
       // Or the notes would stay behind in the old membership.
       if (joining.courier.isStopped)
-        throw new TextError(message('joining.stopped', 'The new group stopped accepting notes.'))
+        throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))
     } catch (error) {
       if (joining !== this.entering?.member) await joining.lifecycle.close() // a founding is given up
       throw error

@@ -125,9 +125,7 @@ async function awaitEntry(
 ): Promise<Outcome<null, Text>> {
   const { host } = kept
   const isOver = () => kept.isHeard || isHeard(joining) || isTakenBack(joining)
-  const leftOff = fail(
-    message('joining.abandoned', 'Joining the group of {host} was cancelled.', { host }),
-  )
+  const leftOff = fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
   while (!(await joining.conditions.until(isOver, enteringLookMs))) {
     if (joining.self.isClosed) return leftOff
   }

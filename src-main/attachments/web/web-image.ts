@@ -169,12 +169,12 @@ async function responseTo(
     // A request also emits errors after its response has begun; unheard, they would end the process. The body's reader gets them too.
     sent.on('error', () => undefined)
     sent.on('timeout', () =>
-      sent.destroy(new TextError(message('web-image.silent', 'it does not respond'))),
+      sent.destroy(new TextError(message('web-image.silent', 'it didn’t respond'))),
     )
     const [response] = await once(sent, 'response')
     return response
   } catch (error) {
-    throw deadline.aborted ? new TextError(message('web-image.slow', 'it takes too long')) : error
+    throw deadline.aborted ? new TextError(message('web-image.slow', 'it took too long')) : error
   }
 }
 
@@ -190,7 +190,10 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
     }
   } catch {
     return refused(
-      message('web-image.interrupted', 'The download stalled or the connection was lost.'),
+      message(
+        'web-image.interrupted',
+        'The download stalled or the connection was lost. Try again.',
+      ),
     )
   }
   const type = typeOf(head.subarray(0, kindBytes))

@@ -155,7 +155,10 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
     return finding(
       what,
       'bad',
-      sentences(message('doctor.discovery-no-network', 'Not possible without a network.'), ...why),
+      sentences(
+        message('doctor.discovery-no-network', 'Connect to a network to find devices.'),
+        ...why,
+      ),
     )
   }
   if (why.length > 0)
@@ -312,11 +315,7 @@ function disk({ trouble, notices }: DoctorFacts): Finding {
   const what = message('doctor.storage', 'Storage on this device')
   if (trouble !== null) return finding(what, 'bad', trouble)
   if (notices.length > 0) return finding(what, 'warn', notices.join(' '))
-  return finding(
-    what,
-    'good',
-    message('doctor.storage-good', 'Everything can be read and written.'),
-  )
+  return finding(what, 'good', message('doctor.storage-good', 'No problems found.'))
 }
 
 function duration(seconds: number): Message {

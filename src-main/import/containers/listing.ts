@@ -10,10 +10,7 @@ export interface ListedEntry extends SourceEntry {
   readonly fault?: Reason | undefined
 }
 
-export const notAFile: Reason = message(
-  'import.not-a-file',
-  'It is a link or a device, not a file.',
-)
+export const notAFile: Reason = message('import.not-a-file', 'It is a link or a special file.')
 
 /** Nothing is imported. */
 export class ImportRefused extends TextError {

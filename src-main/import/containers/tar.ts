@@ -10,7 +10,7 @@ import { type ByteRange, chunksOf } from './scratch.ts'
 
 export const cutOff = message(
   'import.archive-cut-off',
-  'It is cut off or damaged, so only the first part was imported. Export it again for the rest.',
+  'It is incomplete or damaged, so only the first part was imported. Export it again for the rest.',
 )
 
 /** Lists a tar file. Rejects with `Unreadable` at the place where it is cut off or damaged. */
@@ -32,7 +32,7 @@ export async function* listTar(range: ByteRange): AsyncGenerator<ListedEntry> {
     const fault = !isFile
       ? notAFile
       : end > range.size
-        ? message('import.cut-off', 'It is cut off.')
+        ? message('import.cut-off', 'It is incomplete.')
         : undefined
     const path = name.replace(/^\.\//, '') + (type === 'directory' ? '/' : '')
     entries.push({ ...storedEntry(path, range.slice(start, end), time), fault })

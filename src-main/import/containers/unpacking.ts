@@ -112,7 +112,7 @@ export class Unpacking {
       else if (depth >= nestingMax) {
         const reason = message(
           'import.nested',
-          'It is nested more than {max} archives deep. Unpack it, and import what is inside.',
+          'It is nested more than {max} archives deep. Extract it and import its contents.',
           { max: nestingMax },
         )
         this.refused.push(refusal(path, reason))
@@ -207,12 +207,12 @@ export class Unpacking {
       isPartial
         ? message(
             'import.zip-grows-beyond',
-            'This zip of {packed, number} KiB unpacks to more than {unpacked, number} MiB, which will be stored on every device.',
+            'This {packed, number} KiB zip expands to more than {unpacked, number} MiB, which will be stored on every device.',
             { packed, unpacked },
           )
         : message(
             'import.zip-grows',
-            'This zip of {packed, number} KiB unpacks to {unpacked, number} MiB, which will be stored on every device.',
+            'This {packed, number} KiB zip expands to {unpacked, number} MiB, which will be stored on every device.',
             { packed, unpacked },
           ),
     )

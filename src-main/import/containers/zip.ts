@@ -130,7 +130,7 @@ function faultOf(entry: Entry, name: string, isUnix: boolean): Reason | undefine
   const kind = entry.externalFileAttributes >>> 28
   if (isUnix && kind !== 0 && kind !== regularFile) return notAFile
   if (entry.isEncrypted())
-    return message('zip.encrypted', 'It is encrypted. Unpack the zip with its password first.')
+    return message('zip.encrypted', 'It is encrypted. Extract the zip with its password first.')
   return entry.canDecodeFileData()
     ? undefined
     : message('zip.method', 'Its compression method is not supported.')

@@ -78,8 +78,10 @@ export async function* readEnex(
   if (builder.isComplete) return
   const title = builder.note?.fields.get('title')
   const cut = title
-    ? message('import.cut-off-in', 'It is cut off in the note {title}.', { title: listed([title]) })
-    : message('import.cut-off', 'It is cut off.')
+    ? message('import.cut-off-in', 'It is incomplete: it ends in the note {title}.', {
+        title: listed([title]),
+      })
+    : message('import.cut-off', 'It is incomplete.')
   throw new Unreadable(
     sentences(
       cut,

@@ -121,7 +121,7 @@ async function* readItem(entry: SourceEntry, source: ImportSource): Reporting<It
   if (properties.type_ === undefined) {
     yield refusal(
       entry.path,
-      message('import.joplin-unknown', 'It is cut off, or not a Joplin item.'),
+      message('import.joplin-unknown', 'It is incomplete or isn’t a Joplin item.'),
     )
     return null
   }

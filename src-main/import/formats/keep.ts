@@ -77,7 +77,7 @@ export const keep: Importer = {
         'Google Keep',
         message(
           'import.keep-colours',
-          'Colours and collaborators are not imported. They were set on {notes}.',
+          'Colors and collaborators aren’t imported. They were set on {notes}.',
           { notes: listed(decorated) },
         ),
       )

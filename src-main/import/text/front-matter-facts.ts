@@ -214,7 +214,7 @@ export function validTags(written: readonly string[], warnings: Reason[]): reado
     warnings.push(
       message(
         'import.tags-dropped',
-        'It has {count} tags, and a note can have {max}. Left out: {tags}.',
+        'It has {count} tags, and a note can have at most {max}. Left out: {tags}.',
         { count: tags.length, max: tagsMax, tags: listed(tags.slice(tagsMax)) },
       ),
     )

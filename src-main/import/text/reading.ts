@@ -136,7 +136,10 @@ export async function* readJson(
     part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
   yield refusal(
     entry.path,
-    sentences(message('import.bad-json', 'It is cut off or damaged: it is not valid JSON.'), rest),
+    sentences(
+      message('import.bad-json', 'It is incomplete or damaged: it isn’t valid JSON.'),
+      rest,
+    ),
   )
   return part
 }

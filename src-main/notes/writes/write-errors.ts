@@ -14,7 +14,7 @@ export const notPurged: Refused = userError(
   'changed-meanwhile',
   message(
     'note.changed-elsewhere',
-    'The note was not deleted, because it was changed on another device.',
+    'The note wasn’t deleted because it was changed on another device.',
   ),
 )
 

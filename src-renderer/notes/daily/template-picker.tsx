@@ -42,7 +42,7 @@ export function TemplateDialogs() {
   }
   const fault = ({ length }: string): string | null =>
     length > titleLengthMax
-      ? t('Titles can have up to {max, number} characters.', { max: titleLengthMax })
+      ? t('Titles can have at most {max, number} characters.', { max: titleLengthMax })
       : null
   const words = {
     title: t('New note from a template'),

@@ -52,7 +52,7 @@ export class WebPictureWidget extends WidgetType {
     const { link, alt } = this.#found
     const offer = card(alt === '' ? t('Web image') : alt, words)
     offer.append(
-      button(t('Show'), () => {
+      button(t('Show image'), () => {
         this.#ports.store.wanted.add(link)
         this.#show(box, view)
       }),

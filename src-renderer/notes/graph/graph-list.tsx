@@ -84,7 +84,7 @@ function Row({ model, node, isCentre }: RowProps) {
           <button
             type="button"
             className="open-button graph-links"
-            aria-label={t('{count, plural, one {# link} other {# links}} of {title}', {
+            aria-label={t('{count, plural, one {# link} other {# links}} for {title}', {
               count: degreeOf(node),
               title,
             })}

@@ -37,11 +37,11 @@ export function lossSentence(
   const before = dateAndTime(sitting.oldest.at)
   return kept.at === null
     ? t(
-        '{count, plural, one {# version} other {# versions}} of “{title}” from before {before} will be deleted from all your devices.',
+        '{count, plural, one {# version} other {# versions}} of “{title}” saved before {before} will be deleted from all your devices.',
         { count, title, before },
       )
     : t(
-        '{count, plural, one {# version} other {# versions}} of “{title}” from between {since} and {before} will be deleted from all your devices.',
+        '{count, plural, one {# version} other {# versions}} of “{title}” saved between {since} and {before} will be deleted from all your devices.',
         { count, title, before, since: dateAndTime(kept.at) },
       )
 }

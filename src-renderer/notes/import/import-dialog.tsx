@@ -161,7 +161,7 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
     ) : null
   return (
     <Result
-      title={report.isCancelled ? t('Import cancelled') : t('Import complete')}
+      title={report.isCancelled ? t('Import canceled') : t('Import complete')}
       action={undo}
       onClose={imports.cancel}
     >

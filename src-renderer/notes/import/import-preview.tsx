@@ -124,7 +124,7 @@ function CodePage({
       {guess.isSure
         ? t('File name encoding')
         : t(
-            'This zip doesn’t say what language its file names are in. Choose the one that looks right:',
+            'Quire can’t tell how this zip’s file names are encoded. Choose the option that looks right:',
           )}
       <select value={guess.used} onChange={(event) => onChoose(event.currentTarget.value)}>
         {guess.choices.map(({ name, label, sample }) => (

@@ -247,7 +247,7 @@ function foundNothing(
   if (found.elsewhere > 0) {
     return [
       t('No results for “{query}” in “{place}”', { query, place: titleOf(filter) }),
-      t('There are results in other notes.'),
+      t('Other notes match your search.'),
     ]
   }
   return [

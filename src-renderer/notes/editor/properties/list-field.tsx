@@ -45,7 +45,7 @@ export function ListField({ view, property, edit }: FieldProps) {
     <input
       key="edited"
       className="property-input property-item-input"
-      aria-label={t('Item of {property}', { property: property.name })}
+      aria-label={t('Item in {property}', { property: property.name })}
       defaultValue={edited.text}
       ref={(field) => field?.focus()}
       onBlur={({ currentTarget: { value } }) => {

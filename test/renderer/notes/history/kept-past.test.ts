@@ -39,8 +39,8 @@ test('only what is older than the chosen one can be forgotten, exactly', () => {
 test('the question names how much is lost, of which note, from when to when, and where', () => {
   const said = lossSentence({ title: 'Market' }, { sitting: sittingAt(6), kept: since })
   expect(said).toMatch(
-    /^2 versions of “Market” from between .*Mar.* and .*Nov.* will be deleted from all your devices/,
+    /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
   const one = lossSentence({ title: '' }, { sitting: sittingAt(5), kept: { ...since, at: null } })
-  expect(one).toMatch(/^1 version of “Empty note” from before .*Nov.* will be deleted/)
+  expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
 })
