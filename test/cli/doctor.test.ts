@@ -44,7 +44,7 @@ async function doctor(...args: string[]): Promise<{ status: number; said: string
   return { status: code, said: text.trimEnd() }
 }
 
-test('the command says what it found and exits with it', async () => {
+test('doctor prints its findings and exits with the matching code', async () => {
   const path = await closed()
   writeFileSync(join(path, 'settings.json'), '{')
   const script = join(import.meta.dirname, '../../src-main/launch/doctor.ts')
@@ -61,7 +61,7 @@ function contentOf(path: string): Map<string, Buffer> {
   return new Map(files.map((name) => [name, readFileSync(join(path, name))]))
 }
 
-test('doctor calls a directory that was closed cleanly sound: 0', async () => {
+test('doctor exits with 0 for a cleanly closed directory', async () => {
   const { status, said } = await doctor('--data-dir', await closed())
   expect(said).toContain('No problems found')
   expect(status).toBe(0)
@@ -117,7 +117,7 @@ test('doctor --repair leaves what it cannot prove to be torn as it is: 2', async
   }
 })
 
-test('doctor names what is damaged outside the log as well, and what the next start does', async () => {
+test('doctor reports damage outside the log, and what the next start will do', async () => {
   const path = await closed()
   writeFileSync(join(path, 'settings.json'), '{')
   const damaged = await doctor('--data-dir', path)
@@ -131,7 +131,7 @@ test('doctor names what is damaged outside the log as well, and what the next st
   expect(littered.status).toBe(1)
 })
 
-test('doctor --repair makes no new log where one membership was about to take the place of another', async () => {
+test('doctor --repair creates no log during an interrupted membership switch', async () => {
   const path = await closed()
   rmSync(join(path, 'wal'), { recursive: true })
   writeFileSync(join(path, 'switch.json'), '{"version":1}')
@@ -142,7 +142,7 @@ test('doctor --repair makes no new log where one membership was about to take th
   expect(contentOf(path)).toEqual(before)
 })
 
-test('doctor writes the notes that can be read to a zip, and over nothing', async () => {
+test('doctor exports the readable notes to a zip and overwrites no file', async () => {
   const path = await closed()
   const zip = join(root, `${made}.zip`)
   const { status, said } = await doctor('--data-dir', path, '--export', zip)
@@ -156,7 +156,7 @@ test('doctor writes the notes that can be read to a zip, and over nothing', asyn
   expect(readFileSync(zip)).toEqual(written)
 })
 
-test('doctor examines nothing that is in use or not there: 3', async () => {
+test('doctor exits with 3 for a directory that is in use or missing', async () => {
   const path = await closed()
   const locked = await lockDirectory(path)
   const { status, said } = await doctor('--data-dir', path)
@@ -180,7 +180,7 @@ test('doctor examines nothing that is in use or not there: 3', async () => {
   }
 })
 
-test('a relative path is meant from where npm was called', async () => {
+test('a relative path is resolved from the directory where npm was run', async () => {
   const name = basename(await closed())
   const { code, stdout } = await quire(['doctor', '--data-dir', name, '--json'], { cwd: root })
   expect([code, JSON.parse(stdout)]).toMatchObject([0, { verdict: 'sound' }])

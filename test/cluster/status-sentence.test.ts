@@ -126,7 +126,7 @@ test('a learner counts as a holder of the notes', () => {
   expect(sentence(group([self, other('NAS'), copy('Old')]))).toBe('All notes are on all 3 devices.')
 })
 
-test('nothing is said of files that a device may lack', () => {
+test('the status makes no claim about files that a device may lack', () => {
   const view = { ...group([self, other('NAS')]), isFileInDoubt: true }
   expect(sentence(view)).toBe('The text of all notes is on all 2 devices.')
 })
@@ -141,7 +141,7 @@ test('a failure takes priority over every other status', () => {
   expect(sentence(group([self], { trouble: 'The disk is full.' }))).toBe('The disk is full.')
 })
 
-test('a removed device says by whom, what stays and what never arrived', () => {
+test('a removed device shows who removed it, what is kept and what was never synced', () => {
   expect(sentence(group([self], { removed: { by: 'Laptop', hasLeft: true } }))).toBe(
     'This device left its group. You can still read its notes.',
   )

@@ -94,7 +94,7 @@ test('a picture that is pasted on one device is seen on the other', async () => 
   await there.keyboard.press('Escape')
 })
 
-test('the edge of a picture sets its width, for everybody, and one undo takes it back', async () => {
+test('dragging an image’s edge sets its width on all devices, and one undo reverts it', async () => {
   const picture = here.getByRole('img', { name: 'tomato soup.png' })
   const edge = here.getByRole('slider', { name: 'Image width' })
   const box = await edge.boundingBox()
@@ -115,7 +115,7 @@ test('the edge of a picture sets its width, for everybody, and one undo takes it
   await expect(picture).toBeVisible()
 })
 
-test('another picture takes the place of one', async () => {
+test('an image can be replaced by another', async () => {
   await here.getByRole('img', { name: 'tomato soup.png' }).click()
   const dialog = here.getByRole('dialog', { name: 'tomato soup.png' })
   const buffer = Buffer.from(
@@ -130,7 +130,7 @@ test('another picture takes the place of one', async () => {
   await expect(there.getByRole('img', { name: 'tomato soup.png' })).toBeVisible({ timeout: 60_000 })
 })
 
-test('a picture of the web is asked for by nobody but a person', async () => {
+test('a web image is loaded only when the user asks for it', async () => {
   const asked: string[] = []
   context.on('request', (request) => asked.push(request.url()))
   await text(here).press('Control+End')
@@ -146,7 +146,7 @@ test('a picture of the web is asked for by nobody but a person', async () => {
   expect(asked.map((url) => new URL(url).host)).not.toContain('pictures.invalid')
 })
 
-test('what is no picture is a card that can be saved, and what is nowhere is named', async () => {
+test('a non-image file shows as a card that can be saved, and a missing file is named', async () => {
   await bring(here, 'drop', 'report.bin', 'application/octet-stream')
   await expect(here.getByRole('button', { name: 'Save report.bin' })).toBeVisible({
     timeout: 60_000,
@@ -182,7 +182,7 @@ test('all files are listed, and one that is deleted comes back', async () => {
   expect(complaints).toEqual([])
 })
 
-test('with a note that goes for ever its files may go as well, and they stay if it does', async () => {
+test('purging a note can purge its files too, and they stay if the note stays', async () => {
   const choose = async (command: string): Promise<void> => {
     await here.keyboard.press('Control+k')
     await here.keyboard.type(command)

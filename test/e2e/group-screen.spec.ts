@@ -14,7 +14,7 @@ test.beforeEach(async () => {
 
 test.afterEach(() => main.close())
 
-test('a device is added by its code; a wrong one is said to be, and notes of its own are asked about', async ({
+test('adding a device by code reports a wrong code and asks about its existing notes', async ({
   page,
 }) => {
   main.notes.add({ body: 'hello' })
@@ -51,9 +51,7 @@ test('a device is added by its code; a wrong one is said to be, and notes of its
   expect(asked.at(-1)).toEqual({ address: '127.0.0.1:47111', code: '1234567890', bring: true })
 })
 
-test('the fourth of four devices is a copy with everything on it, and never late', async ({
-  page,
-}) => {
+test('a fourth device is shown as a non-voting copy that is up to date', async ({ page }) => {
   main.notes.add({ body: 'hello' })
   main.setStatus(groups.fourDevices)
   await page.goto(main.open)
@@ -66,7 +64,7 @@ test('the fourth of four devices is a copy with everything on it, and never late
   await expect(lead).toHaveAttribute('title', /starts voting when another device is removed/)
 })
 
-test('with five devices it is said who votes and why, and a person can have it otherwise', async ({
+test('with five devices the screen explains who votes, and the user can change it', async ({
   page,
 }) => {
   main.notes.add({ body: 'hello' })
@@ -87,7 +85,7 @@ test('with five devices it is said who votes and why, and a person can have it o
   await expect(most).toBeDisabled()
 })
 
-test('a key that lies open is said once: not over what is wrong, and never again once it was read', async ({
+test('the unencrypted-key warning yields to errors and stays away once dismissed', async ({
   page,
 }) => {
   main.setStatus({ caution: 'This system has no key ring.', trouble: 'The disk is full.' })

@@ -95,7 +95,7 @@ test('two more devices are added by their codes, and hold the notes', async () =
   )
 })
 
-test('what one writes shows on the others while one types', async () => {
+test('typing on one device shows live on the others', async () => {
   await text(pageOf(laptop)).focus()
   await pageOf(laptop).keyboard.press('Control+End')
   await pageOf(laptop).keyboard.type(' and eggs')
@@ -104,7 +104,7 @@ test('what one writes shows on the others while one types', async () => {
   await expect(pageOf(desktop).getByText(/Being edited (on Laptop|elsewhere)/)).toBeVisible()
 })
 
-test('two who type at once in one place both keep their words', async () => {
+test('two people typing at the same position both keep their text', async () => {
   for (const device of [laptop, desktop]) {
     await text(pageOf(device)).focus()
     await pageOf(device).keyboard.press('Control+End')
@@ -128,7 +128,7 @@ test('two who type at once in one place both keep their words', async () => {
   )
 })
 
-test('when the leading device is killed, one types on, the sidebars say so, and it is healed in time', async () => {
+test('killing the leader does not stop typing, shows in the sidebars, and the group recovers', async () => {
   const { cluster, members } = await laptop.status()
   const name = members.find((member) => member.id === cluster.leaderId)?.name
   const leader = [laptop, desktop, nas].find((device) => device.name === name)
@@ -225,7 +225,7 @@ test('the removed device says so, shows its notes still, is erased, and comes ba
   await expect(there.getByRole('option', { name: /Shopping/ })).toBeVisible()
 })
 
-test('one of two is out of reach: removing it leads to recovering, and what was typed meanwhile is kept', async () => {
+test('removing the unreachable one of two devices leads to Recover and keeps edits made meanwhile', async () => {
   const here = pageOf(laptop)
   await here.getByRole('button', { name: 'Manage devices' }).click()
   await here.getByRole('button', { name: 'Remove NAS…' }).click()

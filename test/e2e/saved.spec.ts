@@ -95,7 +95,7 @@ test('fifteen seconds of typing on healthy devices: the sentence changes at most
   }).toPass({ timeout: 100_000 })
 })
 
-test('the process hangs while one types: said within three seconds, asked on closing, back after a reload, once', async ({
+test('a hung process is reported within three seconds, closing prompts, and a reload restores the edits once', async ({
   page,
 }) => {
   const id = await openNote(page, 'Hanging')
@@ -136,7 +136,7 @@ test('the sidebar and the badge drop “Not saved yet” together', async ({ pag
   expect(await watching.jsonValue()).toEqual([])
 })
 
-test('the device is killed with words unconfirmed, and restarted: the page takes the new address in its tab and sends them', async ({
+test('after a kill and restart, opening the new address in the tab resends unconfirmed edits', async ({
   page,
 }) => {
   const id = await openNote(page, 'Killed')
@@ -159,7 +159,7 @@ test('the device is killed with words unconfirmed, and restarted: the page takes
   await expect(badge(page)).toHaveText('On all 3 devices', { timeout: 15_000 })
 })
 
-test('the device had the words and was killed before it could say so: a reload brings them once', async ({
+test('edits saved but not acknowledged before a kill appear once after a reload', async ({
   page,
 }) => {
   let isMute = false
@@ -187,10 +187,7 @@ test('the device had the words and was killed before it could say so: a reload b
   await until('it is there once', async () => (await bodyOf(id)) === 'More.\n\nNot Twice told')
 })
 
-test('the tab was duplicated while its words were not confirmed: both bring them, and they are there once', async ({
-  page,
-  context,
-}) => {
+test('unconfirmed edits resent by a duplicated tab are applied once', async ({ page, context }) => {
   const id = await openNote(page, 'Copied')
   device.signal('SIGSTOP')
   await page.keyboard.type(' words')
@@ -214,9 +211,7 @@ test('the tab was duplicated while its words were not confirmed: both bring them
   expect(await bodyOf(id)).toBe('Copied words!')
 })
 
-test('a page that was never a note, typed before a process that hangs, becomes one note', async ({
-  page,
-}) => {
+test('a draft typed while the process hangs becomes exactly one note', async ({ page }) => {
   await openNote(page, 'Another')
   await page.keyboard.press('Alt+n')
   await expect(text(page)).toHaveText('Start writing.')
@@ -233,7 +228,7 @@ test('a page that was never a note, typed before a process that hangs, becomes o
   )
 })
 
-test('words of one device do not go to another at the same address, and find the way back', async ({
+test('unconfirmed edits are not sent to another device at the same address, and reach their own later', async ({
   page,
 }) => {
   const id = await openNote(page, 'Faithful')
@@ -285,7 +280,7 @@ test('the page is reloaded in the middle of a composed word: what was composed u
   await expect.poll(() => bodyOf(id)).toBe('Composed:にほへん')
 })
 
-test('the note is deleted for ever elsewhere while one types: it is said, and the words are kept once', async ({
+test('purging a note elsewhere during typing shows a notice and keeps the text once', async ({
   page,
 }) => {
   const other = group.device(1)
@@ -309,7 +304,7 @@ test('the note is deleted for ever elsewhere while one types: it is said, and th
   expect(await titles()).toEqual(['Doomed and saved'])
 })
 
-test('the disk is full while one types: said with the cause, asked on closing, and all is there once when it has space', async ({
+test('a full disk during typing is reported, closing prompts, and the edits are saved once when there is space', async ({
   page,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), 'quire-full-'))

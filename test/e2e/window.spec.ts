@@ -64,9 +64,7 @@ test('without a token the page asks for the address, and a pasted one opens it',
   await expect(page.getByRole('option', { name: 'hello' })).toBeVisible()
 })
 
-test('what another device writes shows while one types, and the cursor stays with its words', async ({
-  page,
-}) => {
+test('remote edits show during typing, and the cursor stays with its text', async ({ page }) => {
   const id = main.notes.add({ body: 'one two' })
   await page.goto(main.open)
   await text(page).click()
@@ -95,7 +93,7 @@ test('undo takes back what was typed here, and nothing of what others wrote', as
   await expect.poll(() => noteText()).toBe('theirs base mine')
 })
 
-test('keystrokes of a lost connection are kept, said to be kept, and sent on return', async ({
+test('keystrokes typed while disconnected are kept, reported as kept, and sent on reconnecting', async ({
   page,
 }) => {
   const id = main.notes.add({ body: 'before' })
@@ -117,9 +115,7 @@ test('keystrokes of a lost connection are kept, said to be kept, and sent on ret
   await expect(page.getByText('Lost connection to Quire')).toBeHidden()
 })
 
-test('a title that is typed while the connection is lost is kept, and given on return', async ({
-  page,
-}) => {
+test('a title typed while disconnected is kept and sent on reconnecting', async ({ page }) => {
   const id = main.notes.add({ body: 'text', title: 'Before' })
   await page.goto(main.open)
   await expect(text(page)).toHaveText('text')
@@ -213,7 +209,7 @@ test('everything by keyboard: write, find, switch, pin, tag, trash, undo, restor
   expect(complaints).toEqual([])
 })
 
-test('the commands find notes too, by a few letters of what they are called', async ({ page }) => {
+test('the command palette finds notes by part of their title', async ({ page }) => {
   for (const note of someNotes) main.notes.add(note)
   await page.goto(main.open)
   await expect(page.getByRole('option').first()).toBeVisible()
@@ -229,7 +225,7 @@ test('the commands find notes too, by a few letters of what they are called', as
   expect(complaints).toEqual([])
 })
 
-test('F6 goes round the panes', async ({ page }) => {
+test('F6 cycles through the panes', async ({ page }) => {
   for (const note of someNotes) main.notes.add(note)
   await page.goto(main.open)
   await text(page).click()
@@ -378,7 +374,7 @@ test('two megabytes: typing stays local and arrives', async ({ page }) => {
   await expect.poll(() => noteText()?.slice(0, 11)).toBe('Fast. Words')
 })
 
-test('nothing that a note, a tag, a title or a device is called is ever run', async ({ page }) => {
+test('markup in a note, a tag, a title or a device name is never executed', async ({ page }) => {
   const payloads = [
     '<img src=x onerror="window.hit=1">',
     '<script>window.hit=1</script>',
@@ -439,7 +435,7 @@ test('panes, widths, theme and the open note are as they were left', async ({ pa
   expect((await page.locator('[data-pane="list"]').boundingBox())?.width).toBe(316)
 })
 
-test('in the desktop app the same page speaks through the preload bridge, and hears the native menu', async ({
+test('in the desktop app the page uses the preload bridge and receives native menu commands', async ({
   page,
 }) => {
   main.notes.add({ body: 'over the bridge' })

@@ -207,7 +207,7 @@ test('a highly compressed zip is imported only after confirmation', async () => 
   expect(await asked(zipOf(larger, Math.ceil(larger / (unaskedGrowthMax - 1))))).toBeNull()
 })
 
-test('what is taken from a zip in a folder is what was counted', async () => {
+test('the entries imported from a zip in a folder match those counted', async () => {
   const taken = async (source: string, entries: readonly RawEntry[]) => {
     const paths: string[] = []
     const zip = { name, source, bytes: inPieces(rawZip(entries)) }

@@ -39,7 +39,7 @@ async function scene() {
 const present = async (device: Awaited<ReturnType<typeof scene>>['host']) =>
   (await device.status()).members.filter(({ removed }) => !removed).map(({ name }) => name)
 
-test('a device that was added and says nothing for two minutes is taken out again, and keeps its own group when it learns of that', async () => {
+test('a joiner that is silent for two minutes is removed, and keeps its own group when it learns that', async () => {
   const { clock, host, disk, newcomer, add } = await scene()
   const adding = add()
   await until('it is added', async () => (await present(host)).length === 2)

@@ -76,7 +76,7 @@ test('a backup is verified and listed, stores attachments once, and holds no key
   expect(existsSync(join(laptop.dataDir, 'backup-trial'))).toBe(false)
 })
 
-test('--restore starts a new group with ids, trash, history, receipts, files and pending edits', async () => {
+test('--restore starts a new group with ids, trash, history, conflicts, files and pending edits', async () => {
   const restored = await deviceOf('Restored', '--restore', backup.path).start()
   await until(
     'its outbox',

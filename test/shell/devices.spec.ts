@@ -61,7 +61,7 @@ async function paired(): Promise<Shell> {
   return shell
 }
 
-test('who closes the last window while something is only here can stay, and the window is still there', async () => {
+test('closing the last window with unsynced edits can be cancelled, and the window stays', async () => {
   const shell = await paired()
   other.process.kill('SIGKILL')
   await shell.run(async ({ stand }) => {

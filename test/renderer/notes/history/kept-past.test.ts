@@ -19,7 +19,7 @@ function sittingAt(rev: number): Sitting {
   return { newest, oldest, versions: [newest, { rev: rev + 1, ...facts }, oldest], devices: ['1'] }
 }
 
-test('what is kept is one line, and where versions were forgotten it says since when', () => {
+test('retained history is summarised in one line, with the date since which it is kept', () => {
   expect(keptSentence(everything)).toBe('All versions are kept on all your devices.')
   expect(keptSentence(since)).toMatch(/^All versions since .*Mar.* are kept on all your/)
   expect(keptSentence({ ...since, at: '2026-11-20T12:00:00.000Z' })).toMatch(/Nov.*\d\d:\d\d/)
@@ -27,7 +27,7 @@ test('what is kept is one line, and where versions were forgotten it says since 
   expect(keptSentence(null)).toBe('')
 })
 
-test('only what is older than the chosen one can be forgotten, exactly', () => {
+test('only versions older than the selected one can be deleted', () => {
   expect(forgettingBlocked(sittingAt(5), since, null)).toBeNull()
   expect(forgettingBlocked(sittingAt(4), since, null)).toMatch(/no older versions/)
   expect(forgettingBlocked(sittingAt(1), everything, null)).toMatch(/no older versions/)
@@ -36,7 +36,7 @@ test('only what is older than the chosen one can be forgotten, exactly', () => {
   expect(forgettingBlocked(sittingAt(5), since, 'Updating')).toBe('Updating')
 })
 
-test('the question names how much is lost, of which note, from when to when, and where', () => {
+test('the confirmation names the number of versions, the note, the dates and the devices', () => {
   const said = lossSentence({ title: 'Market' }, { sitting: sittingAt(6), kept: since })
   expect(said).toMatch(
     /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
