@@ -1,3 +1,4 @@
+import { compareUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { withinBytes } from '../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../src-shared/links/note-names.ts'
@@ -12,6 +13,7 @@ import {
 } from '../../src-shared/notes/file-names.ts'
 import { type FieldMap, withField } from '../../src-shared/notes/replicated/field-map.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
+import { folded } from '../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../src-shared/notes/title.ts'
 import { checkedPath } from './markdown-file.ts'
 
@@ -92,7 +94,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   }
   for (const folder of folders) taken.add(folder)
   for (const { wanted, note } of late) paths.push({ path: taken.numbered(wanted), note })
-  return paths.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
+  return paths.sort((a, b) => compareUnits(a.path, b.path))
 }
 
 /** The original path; null if the note was not imported or has moved to another notebook. */
@@ -142,11 +144,7 @@ type Dated = { readonly note: NamedNote; readonly since: string }
 
 function bySeniority(a: Dated, b: Dated): number {
   if (a.since !== b.since) return a.since < b.since ? -1 : 1
-  return compared(a.note.id, b.note.id)
-}
-
-function compared(a: NoteId, b: NoteId): number {
-  return a < b ? -1 : a > b ? 1 : 0
+  return compareUnits(a.note.id, b.note.id)
 }
 
 export function foldersOf(path: string): string[] {
@@ -175,8 +173,4 @@ class Taken {
       return path
     }
   }
-}
-
-function folded(path: string): string {
-  return path.normalize('NFC').toLowerCase()
 }

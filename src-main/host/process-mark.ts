@@ -12,13 +12,3 @@ export async function processMark(pid: number): Promise<string | null> {
     return null
   }
 }
-
-export function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (cause) {
-    // EPERM: the process exists but belongs to another user.
-    return (cause as NodeJS.ErrnoException).code === 'EPERM'
-  }
-}

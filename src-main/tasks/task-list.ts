@@ -1,4 +1,6 @@
 /** The open tasks of all notes. */
+
+import { compareUnits } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { isTemplate } from '../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
@@ -40,18 +42,16 @@ export class TaskList {
     this.#cache = cache
     // Not by the time of the last edit, which a tick changes.
     groups.sort(
-      ({ note: a }, { note: b }) => compare(b.createdAt, a.createdAt) || compare(a.id, b.id),
+      ({ note: a }, { note: b }) =>
+        compareUnits(b.createdAt, a.createdAt) || compareUnits(a.id, b.id),
     )
     const tasks = groups.flatMap(({ note, tasks: own }) =>
       own.map((task): ListedTask => ({ noteId: note.id, noteTitle: note.title, ...task })),
     )
-    if (by === 'due') tasks.sort((a, b) => compare(a.due ?? afterAllDates, b.due ?? afterAllDates))
+    if (by === 'due')
+      tasks.sort((a, b) => compareUnits(a.due ?? afterAllDates, b.due ?? afterAllDates))
     return { tasks: tasks.slice(0, limit), total: tasks.length }
   }
 }
 
 const afterAllDates = 'z'
-
-function compare(a: string, b: string): number {
-  return Number(a > b) - Number(a < b)
-}

@@ -3,10 +3,8 @@ import { useStore } from '../ui/store.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks/backlinks.tsx'
 import { useNotes } from './notes.ts'
 import { TextFigures } from './outline/text-figures.tsx'
-import type { NoteSession } from './session/session.ts'
 
 interface NoteFooterProps {
-  readonly session: NoteSession
   /** Undefined for a draft. */
   readonly note: NoteSummary | undefined
 }

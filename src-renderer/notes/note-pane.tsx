@@ -99,7 +99,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
         <NoteSide session={session} />
       </div>
       {note === undefined ? null : <ReviewStrip key={note.id} {...{ note, closed, nameOf }} />}
-      <NoteFooter session={session} note={note} />
+      <NoteFooter note={note} />
     </>
   )
 }

@@ -188,14 +188,6 @@ export interface SearchAnswer {
   readonly isComplete: boolean
 }
 
-export interface ImportFile {
-  readonly path: string
-  /** Base64 of the file's bytes. */
-  readonly bytes: string
-  /** The file's modification time, used if the note states no dates. ISO 8601 UTC. */
-  readonly modifiedAt?: string | undefined
-}
-
 export interface ImportReport {
   /** Number of created or changed notes. */
   readonly imported: number
@@ -218,15 +210,6 @@ export interface ImportReport {
     /** Notes from the other app's trash. They are not counted in `imported`. */
     readonly trashed?: readonly string[]
   }
-}
-
-/** One chunk of an upload that is too large for one call. */
-export interface FilePiece {
-  /** Byte offset of the chunk. */
-  readonly from: number
-  /** Base64. */
-  readonly bytes: string
-  readonly isLast: boolean
 }
 
 /** Identifies an import, which may span several calls. */

@@ -6,11 +6,12 @@ import type { NoteId } from '../base/ids.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { fileNameOf } from '../markdown/paths.ts'
 import { folded } from '../notes/scope.ts'
 import { destinationSource, labelSource, pathLink, reaches, spelled } from './link-spelling.ts'
 import type { LinkBase, LinkName, NameTable } from './name-table.ts'
 import { linkNameOf } from './note-links.ts'
-import { lastSegment, type NoteNames, splitEnding } from './note-names.ts'
+import { type NoteNames, splitEnding } from './note-names.ts'
 
 /** The parts of a link that a repair may change, as source text. */
 export type Written = readonly [form: LinkName['form'], path: string, label: string | null]
@@ -149,7 +150,7 @@ function respelled({ link, name, written }: Site, { old, note, view, quoted }: R
   const isBare = folded(name.name).endsWith(folded(old.name))
   const ending = isBare ? '' : splitEnding(name.name).ending
   const file = spelled(form, note.name) + ending
-  const folderOf = (path: string) => path.slice(0, path.length - lastSegment(path).length)
+  const folderOf = (path: string) => path.slice(0, path.length - fileNameOf(path).length)
   const isRight = (path: string) => reaches(view.names, view.from, { form, name: path }, note)
   // A slash in the old name was no folder.
   const hasFolder = !old.name.includes('/')

@@ -1,11 +1,10 @@
 /** Finds the note that a link means. The rules are in README.md. */
 import type { NoteId } from '../base/ids.ts'
 import { noteInLink } from '../ipc/note-link.ts'
-import { pathRanking } from '../markdown/paths.ts'
+import { fileNameOf, pathRanking } from '../markdown/paths.ts'
 import { folded } from '../notes/scope.ts'
 import {
   fileSpelling,
-  lastSegment,
   type NoteNames,
   type NotePath,
   splitEnding,
@@ -55,7 +54,7 @@ export function keysOf(note: NoteNames): ReadonlySet<string> {
 
 /** The last segment without endings and numbers, so that all spellings of a name share one key. */
 function keyOf(path: string): string {
-  return lastSegment(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
+  return fileNameOf(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
 }
 
 export class NameTable {
@@ -83,7 +82,7 @@ export class NameTable {
     this.delete(note.id)
     this.#notes.set(note.id, note)
     for (const entry of entriesOf(note)) {
-      const key = lastSegment(entry.path)
+      const key = fileNameOf(entry.path)
       this.#entries.set(key, (this.#entries.get(key) ?? []).concat(entry))
     }
   }
@@ -93,7 +92,7 @@ export class NameTable {
     if (note === undefined) return
     this.#notes.delete(id)
     for (const { path } of entriesOf(note)) {
-      const key = lastSegment(path)
+      const key = fileNameOf(path)
       const others = this.#entries.get(key)?.filter((entry) => entry.note !== note) ?? []
       if (others.length === 0) this.#entries.delete(key)
       else this.#entries.set(key, others)
@@ -131,7 +130,7 @@ export class NameTable {
 
   #find(from: LinkBase, form: LinkName['form'], name: string): Entry | null {
     const spellings = [name, `${name}.md`]
-      .map((path) => ({ path, entries: this.#named(lastSegment(path)) }))
+      .map((path) => ({ path, entries: this.#named(fileNameOf(path)) }))
       .filter(({ entries }) => entries.length > 0)
     const [only] = spellings
     if (only === undefined) return null
@@ -154,7 +153,7 @@ export class NameTable {
   }
 
   #sharing(path: string): readonly NoteNames[] {
-    const entries = this.#named(lastSegment(path))
+    const entries = this.#named(fileNameOf(path))
     return entries
       .filter((entry) => entry.kind === 'name' && entry.path === path)
       .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))

@@ -5,6 +5,7 @@
 import type { NoteId } from '../base/ids.ts'
 import { isWallTime } from '../base/json.ts'
 import { sourceOf } from '../files/file.ts'
+import { fileNameOf } from '../markdown/paths.ts'
 import { shownFields } from '../notes/fields.ts'
 import { notebookOfPath, noteEndings } from '../notes/file-names.ts'
 import { type FieldMap, type FieldSetting, withField } from '../notes/replicated/field-map.ts'
@@ -56,7 +57,7 @@ const none: readonly never[] = []
 
 export function namesOf(note: NamedFacts, aliases: readonly string[] = none): NoteNames {
   const { id, origin, fields, title, createdAt } = note
-  const file = origin === null ? null : splitEnding(lastSegment(origin.path))
+  const file = origin === null ? null : splitEnding(fileNameOf(origin.path))
   const isFileNamed = file !== null && fields[renamedField] !== true
   const path = { folder: shownFields(fields).notebook ?? '', name: isFileNamed ? file.stem : title }
   const formerNames = formerNamesIn(fields)
@@ -82,10 +83,6 @@ export function pathOf({ folder, name }: NotePath): string {
 
 export function isSamePath(one: NotePath, other: NotePath): boolean {
   return one.folder === other.folder && one.name === other.name
-}
-
-export function lastSegment(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 export function splitEnding(file: string): { readonly stem: string; readonly ending: string } {
@@ -132,7 +129,7 @@ export function remembering(
 export function namedSince(fields: FieldMap, file: string, since: string): FieldMap {
   const path = {
     folder: shownFields(fields).notebook ?? '',
-    name: splitEnding(lastSegment(file)).stem,
+    name: splitEnding(fileNameOf(file)).stem,
   }
   return remembering(fields, [{ ...path, since }]).reduce(withField, fields)
 }

@@ -1,4 +1,6 @@
 /** How a link's path finds a note or a file. The README states the rule. */
+
+import { compareUnits } from '../base/compare.ts'
 import { folded } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
@@ -70,14 +72,8 @@ interface Entry<T> extends Placed<T> {
 }
 
 export class PathIndex<T> {
-  /** By the key of the file name; each list in order of preference. */
+  /** By the key of the file name; each list in order of preference. In one place, the item added first wins. */
   readonly #byName = new Map<string, Entry<T>[]>()
-  readonly #compare: (a: T, b: T) => number
-
-  /** `compare` orders items in the same place. Without it, the one that was added first wins. */
-  constructor(compare: (a: T, b: T) => number = () => 0) {
-    this.#compare = compare
-  }
 
   add({ source, path }: Place, item: T): void {
     const entry = { source, path, item, key: nameKey(path) }
@@ -94,16 +90,6 @@ export class PathIndex<T> {
       else high = middle
     }
     entries.splice(low, 0, entry)
-  }
-
-  delete({ source, path }: Place, item: T): void {
-    const name = nameKey(fileNameOf(path))
-    const entries = this.#byName.get(name) ?? []
-    const index = entries.findIndex(
-      (entry) => entry.item === item && entry.path === path && entry.source === source,
-    )
-    if (index >= 0) entries.splice(index, 1)
-    if (entries.length === 0) this.#byName.delete(name)
   }
 
   /** Everything with this file name, shortest path first. */
@@ -131,15 +117,10 @@ export class PathIndex<T> {
   #order(a: Entry<T>, b: Entry<T>): number {
     return (
       a.path.length - b.path.length ||
-      byUnits(a.path, b.path) ||
-      byUnits(a.source, b.source) ||
-      this.#compare(a.item, b.item)
+      compareUnits(a.path, b.path) ||
+      compareUnits(a.source, b.source)
     )
   }
-}
-
-function byUnits(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }
 
 function choose<T>(

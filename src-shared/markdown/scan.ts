@@ -1,24 +1,14 @@
 import { linksOf, type MarkdownLink } from './links.ts'
 import { type Parse, parseOnce } from './parse.ts'
-import { plainTextOf } from './plain-text.ts'
-import {
-  type BlockId,
-  blockIdsOf,
-  type Heading,
-  headingsOf,
-  type Task,
-  tasksOf,
-} from './structure.ts'
+import { type Heading, headingsOf, type Task, tasksOf } from './structure.ts'
 import { type InlineTag, tagsOf } from './tags.ts'
 
-/** All that a text holds. Each part is computed when it is first read. Keep the parts, not the scan: it holds the tree. */
+/** What indexes read from a text. Each part is computed when it is first read. Keep the parts, not the scan: it holds the tree. */
 export interface MarkdownScan {
   readonly links: readonly MarkdownLink[]
   readonly tags: readonly InlineTag[]
   readonly headings: readonly Heading[]
-  readonly blockIds: readonly BlockId[]
   readonly tasks: readonly Task[]
-  readonly plainText: string
 }
 
 /** Parses the text at most once, and not at all if it cannot hold what is read. */
@@ -47,16 +37,8 @@ class Scan implements MarkdownScan {
     return this.#part(headingsOf)
   }
 
-  get blockIds(): readonly BlockId[] {
-    return this.#part(blockIdsOf)
-  }
-
   get tasks(): readonly Task[] {
     return this.#part(tasksOf)
-  }
-
-  get plainText(): string {
-    return this.#part(plainTextOf)
   }
 
   #part<T>(compute: (text: string, parse: Parse) => T): T {

@@ -5,7 +5,6 @@ import { awakeUnitsMax, idleMs, lookMs } from '../../src-main/state/text-evictio
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { digestHex } from '../../src-shared/notes/replicated/digest.ts'
 import {
-  deepDigest,
   finishReading,
   readRecord,
   snapshotReader,
@@ -14,6 +13,7 @@ import { awakeNote, freeze } from '../../src-shared/notes/replicated/state.ts'
 import { at, RestingBench } from '../app/support/resting.ts'
 import { setting } from '../shared/notes/commands.ts'
 import { noteId } from '../store/examples.ts'
+import { deepDigest } from '../support/deep-digest.ts'
 
 const client = '7'
 const said = (number: number) => ({ noteId: noteId(number), client, at })

@@ -7,7 +7,8 @@ import type { Disk } from '../../disk/disk.ts'
 import { filesShownIn } from '../../export/export-files.ts'
 import { exportedNotes, outlinesOf } from '../../export/note-outlines.ts'
 import { zipOfNotes } from '../../export/write-zip.ts'
-import type { ImportedFile, Importing, UploadFrom } from '../../import/apply/import.ts'
+import type { Importing, UploadFrom } from '../../import/apply/import.ts'
+import type { SourceFile } from '../../import/importer.ts'
 import type { Refused } from '../../requests/errors.ts'
 import type { UploadPiece } from '../../requests/uploads.ts'
 import { Uploads } from '../../requests/uploads.ts'
@@ -92,7 +93,7 @@ export class TransferApi {
 
   async importFiles(
     run: ImportRun,
-    files: readonly ImportedFile[],
+    files: readonly SourceFile[],
     by?: WindowId,
   ): Promise<Outcome<ImportReport, Refused>> {
     return (await this.importing()).files(run, files, by)

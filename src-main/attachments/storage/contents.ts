@@ -150,10 +150,6 @@ export class Contents {
     }
   }
 
-  async has(hash: string): Promise<boolean> {
-    return (await this.#list()).has(hash)
-  }
-
   /** The live set, not a copy. */
   hashes(): Promise<ReadonlySet<string>> {
     return this.#list()

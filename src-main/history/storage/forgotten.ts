@@ -1,4 +1,6 @@
 /** Trims a note's history file when a command forgets its older versions. */
+
+import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Kept, Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
@@ -10,7 +12,7 @@ import {
   versionIn,
 } from './frames.ts'
 import { pastOf, textAt } from './note-history.ts'
-import { after, beginning, raisesRev, type Walk } from './walk.ts'
+import { after, beginning, type Walk } from './walk.ts'
 
 /** Enough bytes to hold a file's first frame, if that is a `kept` or `gap` frame. */
 export const firstFrameBytes = 512

@@ -1,4 +1,6 @@
 /** Queries on a note's history: the author and the text of each revision. */
+
+import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import { keptFrom } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
@@ -11,7 +13,6 @@ import {
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Author, Authors } from './authors.ts'
 import type { HistoryFrame, StepFrame } from './frames.ts'
-import { raisesRev } from './walk.ts'
 
 export interface PastVersion extends Author {
   readonly rev: number

@@ -1,6 +1,7 @@
 /** Reading a history from its beginning: every command is checked against the chain as it goes by. */
+
+import { raisesRev } from '../../../src-shared/notes/editing/queue.ts'
 import { chainAfter, chainStart } from '../../../src-shared/notes/replicated/chain.ts'
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { type HistoryFrame, type HistoryMark, readFrame, type StepFrame } from './frames.ts'
 
 /** A reader's state after some frames. */
@@ -75,8 +76,4 @@ function afterStep(walk: Walk, { index, term, command }: StepFrame): Walk | null
     isComplete: walk.isComplete,
     changesSinceText: changesSinceText + (isChange ? 1 : 0),
   }
-}
-
-export function raisesRev(command: NoteCommand): boolean {
-  return command.kind === 'note.create' || command.kind === 'note.change'
 }

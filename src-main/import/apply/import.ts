@@ -13,7 +13,7 @@ import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { Disk } from '../../disk/disk.ts'
 import type { Refused } from '../../requests/errors.ts'
 import { Scratch } from '../containers/scratch.ts'
-import type { ImportItem } from '../importer.ts'
+import type { ImportItem, SourceFile } from '../importer.ts'
 import { type OpenedImport, openImport, spool } from '../open-import.ts'
 import { AttachmentIntake } from './attachment-importer.ts'
 import type { ImportParts } from './existing-notes.ts'
@@ -22,13 +22,6 @@ import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo } from './import-undo.ts'
 import { type IntakePorts, NoteIntake } from './note-importer.ts'
 import { type ImportControl, StagedImports } from './staged-imports.ts'
-
-export interface ImportedFile {
-  readonly path: string
-  readonly bytes: Uint8Array
-  /** The file's own time, ISO 8601 UTC. */
-  readonly modifiedAt?: string | undefined
-}
 
 export interface ZipFrom {
   /** The zip's file name, or "". */
@@ -122,7 +115,7 @@ export class Importing {
   /** Imports Markdown files and attachments at once, without a preview. */
   async files(
     run: ImportRun,
-    files: readonly ImportedFile[],
+    files: readonly SourceFile[],
     by?: WindowId,
   ): Promise<Outcome<ImportReport, Refused>> {
     const intake = await this.#intakeOf(run, by)

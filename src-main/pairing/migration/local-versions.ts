@@ -2,8 +2,9 @@
 import { diff } from '../../../src-shared/notes/editing/diff.ts'
 import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
+import { resolvedBy } from '../../../src-shared/notes/editing/resolving.ts'
 import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
-import type { MergedFrom, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note, Receipt } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Author, Authors } from '../../history/storage/authors.ts'
@@ -46,7 +47,7 @@ export interface OwnSources {
 export function ownNote({ note, frames, pending, draft, named }: OwnSources): OwnNote {
   const applied = frames.filter((frame) => frame.kind === 'step')
   const unsent = pending?.commands ?? []
-  const resolved = new Set(unsent.map(receiptResolvedBy))
+  const resolved = new Set(unsent.map(resolvedBy))
   const receipts = (note?.receipts ?? []).filter(({ index }) => !resolved.has(index))
   const past = note === null ? null : pastOf(note, frames)
   const versions = past === null ? [] : appliedVersions(past, receipts, named)
@@ -88,12 +89,6 @@ export function textOfVersions(versions: readonly OwnVersion[]): string {
     '',
     versions.map(({ changes }) => changes),
   )
-}
-
-/** The log index of the receipt whose review this command ends. */
-export function receiptResolvedBy(command: NoteCommand): number | undefined {
-  if (command.kind === 'note.resolve') return command.receipt
-  return command.kind === 'note.change' ? command.resolves?.receipt : undefined
 }
 
 /** Where versions are missing or forgotten, the next known one follows as a difference. */

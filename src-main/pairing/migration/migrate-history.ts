@@ -1,6 +1,7 @@
 /** Brings single notes to another group with their versions. migrate-notes.ts decides which notes are brought. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteDraft } from '../../../src-shared/notes/editing/draft.ts'
+import { resolvedBy } from '../../../src-shared/notes/editing/resolving.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { awakeNote } from '../../../src-shared/notes/replicated/state.ts'
@@ -8,7 +9,7 @@ import { type Author, authorField } from '../../history/storage/authors.ts'
 import { pastWith } from '../../history/storage/note-history.ts'
 import type { KnownToGroup } from './known-to-group.ts'
 import type { LastState } from './last-state.ts'
-import { type OwnNote, ownNote, receiptResolvedBy } from './local-versions.ts'
+import { type OwnNote, ownNote } from './local-versions.ts'
 import type { NewGroup } from './new-group.ts'
 import { commonVersion, replaySince, replayWhole } from './replay.ts'
 
@@ -83,8 +84,8 @@ function factsOf(command: NoteCommand, isOpenThere: (receipt: number) => boolean
     case 'note.set':
       return command.field === authorField ? [] : [command]
     default: {
-      const receipt = receiptResolvedBy(command)
-      if (receipt === undefined || !isOpenThere(receipt)) return []
+      const receipt = resolvedBy(command)
+      if (receipt === null || !isOpenThere(receipt)) return []
       const { noteId, client, seq, at } = command
       const as = command.kind === 'note.resolve' ? command.as : 'done'
       return [{ kind: 'note.resolve', noteId, client, seq, at, receipt, as }]

@@ -13,7 +13,7 @@ import { KnownToGroup } from './known-to-group.ts'
 import type { OldGroup } from './last-state.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import { bringFiles } from './migrate-attachments.ts'
-import { type BroughtNote, bringDiverged, bringWhole } from './migrate-history.ts'
+import { type BroughtNote, bringDiverged, bringWhole, type Sides } from './migrate-history.ts'
 import { bringPurges, setLacking, wasBrought } from './migrate-metadata.ts'
 import type { NewGroup } from './new-group.ts'
 
@@ -108,11 +108,6 @@ async function bringAsNew(sides: Sides, draft: BroughtNote): Promise<void> {
   if (!machine.state.notes.has(id) && (await bringWhole(sides, draft))) return
   await texts.wake(id)
   await documents.bring(id, { title, body, tags, fields: {}, origin, at }, trashed)
-}
-
-interface Sides {
-  readonly from: LastState
-  readonly to: NewGroup
 }
 
 interface Move extends Sides {

@@ -1,14 +1,9 @@
 import { type Extension, RangeSetBuilder, StateEffect, StateField } from '@codemirror/state'
-import {
-  Decoration,
-  type DecorationSet,
-  EditorView,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
 import { matchesInMarkdown, matchesOf } from '../../../src-shared/notes/search-matches.ts'
+import { visibleDecorations } from './visible-decorations.ts'
 
 /** Highlights the terms of the list's search in the open note. */
 export function foundMarks(): Extension {
@@ -37,18 +32,9 @@ function firstMatch(words: readonly RegExp[], text: string): Span | undefined {
 
 const mark = Decoration.mark({ class: 'found-mark' })
 
-const marks = ViewPlugin.fromClass(
-  class {
-    decorations: DecorationSet
-    constructor(view: EditorView) {
-      this.decorations = decorate(view)
-    }
-    update({ docChanged, viewportChanged, startState, state, view }: ViewUpdate): void {
-      const isOther = startState.field(patterns) !== state.field(patterns)
-      if (docChanged || viewportChanged || isOther) this.decorations = decorate(view)
-    }
-  },
-  { decorations: (plugin) => plugin.decorations },
+const marks = visibleDecorations(
+  decorate,
+  ({ startState, state }) => startState.field(patterns) !== state.field(patterns),
 )
 
 function decorate({ state, visibleRanges }: EditorView): DecorationSet {

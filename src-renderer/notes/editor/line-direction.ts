@@ -1,11 +1,6 @@
 import { type Extension, RangeSetBuilder } from '@codemirror/state'
-import {
-  Decoration,
-  type DecorationSet,
-  EditorView,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { visibleDecorations } from './visible-decorations.ts'
 
 /** Lays out each line right to left if it starts in a right-to-left script. */
 export function lineDirections(): Extension {
@@ -24,18 +19,7 @@ export function isRightToLeft(text: string): boolean {
   return rightToLeft.test(text.replace(lettersInMarks, ''))
 }
 
-const directions = ViewPlugin.fromClass(
-  class {
-    decorations: DecorationSet
-    constructor(view: EditorView) {
-      this.decorations = decorate(view)
-    }
-    update({ docChanged, viewportChanged, view }: ViewUpdate): void {
-      if (docChanged || viewportChanged) this.decorations = decorate(view)
-    }
-  },
-  { decorations: (plugin) => plugin.decorations },
-)
+const directions = visibleDecorations(decorate)
 
 function decorate({ state, visibleRanges }: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>()

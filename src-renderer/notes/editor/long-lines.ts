@@ -1,11 +1,6 @@
 import { type Extension, RangeSetBuilder } from '@codemirror/state'
-import {
-  Decoration,
-  type DecorationSet,
-  EditorView,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { visibleDecorations } from './visible-decorations.ts'
 
 /** A word of this many UTF-16 units is assumed to be machine-generated. */
 export const wordUnitsMax = 256
@@ -16,18 +11,7 @@ const longWord = new RegExp(`\\S{${wordUnitsMax}}`)
  * wrapped row, which takes seconds for ten thousand letters.
  */
 export const longLines: Extension = [
-  ViewPlugin.fromClass(
-    class {
-      decorations: DecorationSet
-      constructor(view: EditorView) {
-        this.decorations = decorate(view)
-      }
-      update(update: ViewUpdate): void {
-        if (update.docChanged || update.viewportChanged) this.decorations = decorate(update.view)
-      }
-    },
-    { decorations: (plugin) => plugin.decorations },
-  ),
+  visibleDecorations(decorate),
   EditorView.baseTheme({
     '.cm-line.cm-longWords': {
       fontKerning: 'none',

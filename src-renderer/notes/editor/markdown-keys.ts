@@ -3,6 +3,7 @@ import { syntaxTree } from '@codemirror/language'
 import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
 import type { KeyBinding } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { listKeys, nest, onParsedText, unnest } from './list-keys.ts'
 
 /**
@@ -84,11 +85,6 @@ function wordsIn({ doc }: EditorState, range: Span): readonly Span[] {
 /** Several lines of a paragraph may share one pair of marks. */
 function distinct(marks: readonly Span[]): readonly Span[] {
   return [...new Map(marks.map((each) => [each.from, each])).values()]
-}
-
-interface Span {
-  readonly from: number
-  readonly to: number
 }
 
 const marked: Readonly<Record<string, string>> = {

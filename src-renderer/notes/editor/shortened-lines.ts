@@ -9,6 +9,7 @@ import {
 } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 
 /**
  * Collapses very long lines to their start and the text around each cursor. The browser lays out a line in one step, which takes
@@ -29,16 +30,11 @@ const marginUnits = 256
 /** Maximum number of visible pieces; the oldest collapse again. */
 const piecesMax = 12
 
-interface Range {
-  readonly from: number
-  readonly to: number
-}
-
 interface Shown {
   /** Lines that are longer than `shownWholeMax`, in order. */
-  readonly lines: readonly Range[]
+  readonly lines: readonly Span[]
   /** The visible ranges of these lines, besides their starts; newest last. */
-  readonly pieces: readonly Range[]
+  readonly pieces: readonly Span[]
   readonly decorations: DecorationSet
 }
 
@@ -59,12 +55,12 @@ const shown = StateField.define<Shown>({
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
 
-function mapped({ from, to }: Range, changes: Transaction['changes']): Range {
+function mapped({ from, to }: Span, changes: Transaction['changes']): Span {
   return { from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) }
 }
 
 /** A range around `at`, clamped to its line. */
-function within(lines: readonly Range[], at: number, [before, behind]: [number, number]): Range {
+function within(lines: readonly Span[], at: number, [before, behind]: [number, number]): Span {
   const { from, to } = lines.find((line) => line.from <= at && at <= line.to) ?? {
     from: at,
     to: at,
@@ -73,7 +69,7 @@ function within(lines: readonly Range[], at: number, [before, behind]: [number, 
 }
 
 /** A line never spans two nodes of the text's tree, so short nodes can be skipped. */
-function* longLinesOf(text: Text, offset: number): Generator<Range> {
+function* longLinesOf(text: Text, offset: number): Generator<Span> {
   if (text.length <= shownWholeMax) return
   if (text.children === null) return yield* longLines(text.toString(), offset)
   let at = offset
@@ -84,8 +80,8 @@ function* longLinesOf(text: Text, offset: number): Generator<Range> {
 }
 
 /** Advances by up to `shownWholeMax` at a time, so short lines are not visited one by one. */
-function longLines(text: string, offset: number): readonly Range[] {
-  const found: Range[] = []
+function longLines(text: string, offset: number): readonly Span[] {
+  const found: Span[] = []
   for (let at = 0; at + shownWholeMax < text.length; ) {
     const end = text.lastIndexOf('\n', at + shownWholeMax)
     if (end >= at) at = end + 1
@@ -99,7 +95,7 @@ function longLines(text: string, offset: number): readonly Range[] {
   return found
 }
 
-function linesAfter(before: readonly Range[], { changes, newDoc }: Transaction): readonly Range[] {
+function linesAfter(before: readonly Span[], { changes, newDoc }: Transaction): readonly Span[] {
   let lines = before.map((line) => mapped(line, changes))
   changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
     const [{ from }, { to }] = [newDoc.lineAt(fromB), newDoc.lineAt(toB)]
@@ -109,7 +105,7 @@ function linesAfter(before: readonly Range[], { changes, newDoc }: Transaction):
   return lines.sort((one, other) => one.from - other.from)
 }
 
-function shownIn(state: EditorState, lines: readonly Range[], known: readonly Range[]): Shown {
+function shownIn(state: EditorState, lines: readonly Span[], known: readonly Span[]): Shown {
   const pieces = [...known]
   for (const { head } of state.selection.ranges) {
     const line = lines.find(({ from, to }) => from <= head && head <= to)
@@ -128,15 +124,15 @@ function shownIn(state: EditorState, lines: readonly Range[], known: readonly Ra
   return { lines, pieces: kept, decorations: builder.finish() }
 }
 
-function isWellIn(piece: Range, at: number, line: Range): boolean {
+function isWellIn(piece: Span, at: number, line: Span): boolean {
   const isAfter = at - marginUnits >= piece.from || piece.from <= line.from
   const isBefore = at + marginUnits <= piece.to || piece.to >= line.to
   return piece.from <= at && at <= piece.to && isAfter && isBefore
 }
 
 /** The hidden ranges of a line. Gaps too short to be worth a placeholder stay visible. */
-function gapsIn({ from, to }: Range, pieces: readonly Range[]): readonly Range[] {
-  const gaps: Range[] = []
+function gapsIn({ from, to }: Span, pieces: readonly Span[]): readonly Span[] {
+  const gaps: Span[] = []
   let at = from + aroundUnits
   const end = { from: to, to }
   for (const piece of [...pieces, end].sort((one, other) => one.from - other.from)) {

@@ -7,9 +7,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
-import { lastSegment } from '../../../src-shared/links/note-names.ts'
-import { joinedPath } from '../../../src-shared/markdown/paths.ts'
-
+import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { inWords, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
@@ -48,7 +46,7 @@ export function createFollowing(
     const here = (from === null ? null : summary(from)?.notebook) ?? ''
     const isRelative = /^\.\.?\//.test(name) || !name.includes('/')
     const path = joinedPath(isRelative ? here : '', name.replace(/\.md$/i, ''))
-    const [title, notebook] = [lastSegment(path ?? '').trim(), notebookOfPath(path ?? '')]
+    const [title, notebook] = [fileNameOf(path ?? '').trim(), notebookOfPath(path ?? '')]
     if (path === null) return t('Couldn’t create the note: its path is outside your notebooks.')
     const problem = titleProblem(title) ?? notebookProblem(notebook)
     if (problem !== null) return t('Couldn’t create the note. {reason}', { reason: problem })

@@ -1,3 +1,4 @@
+import { compareUnits } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/contract.ts'
 import { isAsked, isFound, readQuery } from '../../../src-shared/notes/query.ts'
@@ -177,16 +178,12 @@ export function shelvesOf(places: Places, empty: readonly string[]): readonly No
     .sort((a, b) => byParts(a.notebook.split('/'), b.notebook.split('/')))
 }
 
-function byCodes(a: string, b: string): number {
-  return Number(a > b) - Number(a < b)
-}
-
 function byParts(one: readonly string[], other: readonly string[]): number {
   for (const [at, part] of one.entries()) {
     const against = other[at]
     if (against === undefined) return 1
     // Names that differ only in accents are two rows, each with its own children.
-    const order = byName(part, against) || byCodes(folded(part), folded(against))
+    const order = byName(part, against) || compareUnits(folded(part), folded(against))
     if (order !== 0) return order
   }
   return one.length - other.length

@@ -1,7 +1,7 @@
 /**
  * An incremental hash of the state: the sum, in 32-bit words, of one SHA-256 per record. Addition is commutative, so an apply
  * subtracts the old record's hash and adds the new one. Devices at the same index can compare digests. A note's chain hash is
- * used in place of its text, which may have megabytes. `deepDigest` (snapshot-codec.ts) hashes the texts too.
+ * used in place of its text, which may have megabytes.
  */
 
 import { toHex } from '../../base/bytes.ts'

@@ -23,7 +23,7 @@ export function readNote(fields: Fields, body: string): Note | null {
   const origin = originFrom(fields.origin)
   const seqs = readSeqs(fields.seqs)
   const recent = readRecent(fields.recent, rev)
-  const receipts = readReceipts(fields.receipts)
+  const receipts = listOf(fields.receipts, readReceipt)
   if (receipts === null) return null
   const noteFields = readFieldMap(fields.fields)
   const kept = fields.kept === undefined ? undefined : readKept(fields.kept, rev)
@@ -74,12 +74,6 @@ function readRecent(value: unknown, rev: number): readonly AppliedChange[] | nul
   const recent = value.map(readChange)
   const isRing = recent.every((change, at) => change?.rev === rev - recent.length + 1 + at)
   return isRing ? (recent as AppliedChange[]) : null
-}
-
-function readReceipts(value: unknown): readonly Receipt[] | null {
-  if (!Array.isArray(value)) return null
-  const receipts = value.map(readReceipt)
-  return receipts.every((receipt) => receipt !== null) ? receipts : null
 }
 
 function readReceipt(value: unknown): Receipt | null {
@@ -146,4 +140,10 @@ export function readSeries(fields: Fields, raw: Uint8Array): Series | null {
 
 function isId(value: unknown, isOne: (text: string) => boolean): value is string {
   return typeof value === 'string' && isOne(value)
+}
+
+export function listOf<T>(value: unknown, read: (item: unknown) => T | null): readonly T[] | null {
+  if (!Array.isArray(value)) return null
+  const list = value.map(read)
+  return list.every((item) => item !== null) ? list : null
 }

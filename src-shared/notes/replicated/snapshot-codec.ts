@@ -17,9 +17,9 @@ import type { MemberEntry } from '../../members/member.ts'
 import { sortedMembers } from '../../members/table.ts'
 import { awake } from '../resting.ts'
 import { originToTuple } from './command-tuple.ts'
-import { addToDigest, digestFromHex, digestHex, newDigest } from './digest.ts'
+import { digestFromHex, digestHex } from './digest.ts'
 import type { Note, Series } from './note.ts'
-import { readMember, readNote, readPurged, readSeries } from './record-fields.ts'
+import { listOf, readMember, readNote, readPurged, readSeries } from './record-fields.ts'
 import { renameFromTuple, renameToTuple } from './renaming.ts'
 import { isDigestHex } from './sha256.ts'
 import {
@@ -218,13 +218,6 @@ function noteOf(header: Fields, raw: Uint8Array): Note | null {
   return body === null ? null : readNote(header, body)
 }
 
-/** A hash over everything, texts included; costs as much as writing a snapshot. */
-export function deepDigest(state: FrozenNotesState): string {
-  const digest = newDigest()
-  for (const { bytes } of encodeState(state)) addToDigest(digest, bytes)
-  return digestHex(digest)
-}
-
 type Fields = Readonly<Record<string, unknown>>
 
 /** Adds the record to the state. Returns its key, or null if it is malformed. */
@@ -278,12 +271,6 @@ function take(
       return `files/${shelfOf(first)}`
     }
   }
-}
-
-function listOf<T>(value: unknown, read: (item: unknown) => T | null): readonly T[] | null {
-  if (!Array.isArray(value)) return null
-  const list = value.map(read)
-  return list.every((item) => item !== null) ? list : null
 }
 
 function keyed(kind: RecordKind, key: string, header: object, raw?: Uint8Array): KeyedRecord {

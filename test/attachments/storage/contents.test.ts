@@ -107,9 +107,9 @@ test('[P3] corrupt content is never served and is quarantined', async () => {
   const content = await added(open(disk).contents, 'hello')
   disk.tamper(`files/${content.hash}`, new TextEncoder().encode('hallo'))
   const { contents, lines } = open(disk)
-  expect(await contents.has(content.hash)).toBe(true)
+  expect((await contents.hashes()).has(content.hash)).toBe(true)
   expect(await contents.read(content.hash, 0, 5)).toBeNull()
-  expect(await contents.has(content.hash)).toBe(false)
+  expect((await contents.hashes()).has(content.hash)).toBe(false)
   expect(lines).toEqual([expect.stringContaining('damaged')])
   expect([...disk.files().keys()]).toEqual([`files/damaged/${content.hash}`])
 })
@@ -123,7 +123,7 @@ test('[P4] no content is accepted after a failed fsync', async () => {
   expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
   disk.fault = () => null
   expect(await contents.add('a', pieces('a'))).toMatchObject(broken)
-  expect(await contents.has(hashOf('a'))).toBe(false)
+  expect((await contents.hashes()).has(hashOf('a'))).toBe(false)
   expect(await contents.arriving(hashOf('a'), 1)).toBeNull()
   expect(await all(contents, before)).toBe('before')
 })
@@ -153,7 +153,7 @@ test('a fetch from another device resumes where it stopped and is verified by ha
   expect(second.at).toBe(6)
   await second.take(pieces('wOrld')[0] as Uint8Array)
   expect(await second.finish()).toBe(false)
-  expect([second.at, await contents.has(hash)]).toEqual([0, false])
+  expect([second.at, (await contents.hashes()).has(hash)]).toEqual([0, false])
   await second.take(pieces('hello world')[0] as Uint8Array)
   expect([second.isWhole, await second.finish()]).toEqual([true, true])
   expect(text(await contents.read(hash, 0, 11))).toBe('hello world')
@@ -181,10 +181,10 @@ test('content is not removed while it is being named', async () => {
   const { contents } = open(new LyingDisk())
   const { hash } = await added(contents, 'hello')
   await contents.remove(hash)
-  expect(await contents.has(hash)).toBe(true)
+  expect((await contents.hashes()).has(hash)).toBe(true)
   contents.named(hash)
   await contents.remove(hash)
-  expect(await contents.has(hash)).toBe(false)
+  expect((await contents.hashes()).has(hash)).toBe(false)
 })
 
 test('reading content during its removal returns all or nothing, and is no disk failure', async () => {
@@ -213,7 +213,7 @@ test('an addition that failed does not keep an equal content from being removed'
   disk.fault = ({ verb }) => (verb === 'rename' ? { kind: 'fail', failure: 'full' } : null)
   expect((await contents.add('again.txt', pieces('hello'))).ok).toBe(false)
   await contents.remove(hash)
-  expect(await contents.has(hash)).toBe(false)
+  expect((await contents.hashes()).has(hash)).toBe(false)
 })
 
 test('content corrupted at run time is detected by the next verification', async () => {

@@ -68,12 +68,13 @@ test('tags may hold any script and emoji, and end at punctuation', () => {
 })
 
 test('a scan gives every part', () => {
-  const { links, tags, headings, blockIds, tasks, plainText } =
-    scanMarkdown('# A\n- [ ] [[b]] #c ^d')
+  const text = '# A\n- [ ] [[b]] #c ^d'
+  const { links, tags, headings, tasks } = scanMarkdown(text)
+  const blockIds = blockIdsOf(text)
   expect([links[0]?.path, tags[0]?.name, headings[0]?.text, blockIds[0]?.id, tasks.length]).toEqual(
     ['b', 'c', 'A', 'd', 1],
   )
-  expect(plainText).toBe('A\nb #c ')
+  expect(plainTextOf(text)).toBe('A\nb #c ')
 })
 
 test('a text that cannot hold the thing is not parsed', () => {

@@ -5,13 +5,13 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { notebookLengthMax, takenLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Taken } from '../../../src-shared/notes/replicated/note.ts'
 import {
-  deepDigest,
   encodeState,
   finishReading,
   readRecord,
   snapshotReader,
 } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { freeze } from '../../../src-shared/notes/replicated/state.ts'
+import { deepDigest } from '../../support/deep-digest.ts'
 import { command, create, Log } from './commands.ts'
 
 const taken: Taken = { source: 'vault', text: textHash('hello'), rev: 1 }

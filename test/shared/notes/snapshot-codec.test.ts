@@ -7,7 +7,6 @@ import { encodeCommand } from '../../../src-shared/notes/replicated/command-code
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
 import { entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
-  deepDigest,
   encodeFiles,
   encodeHead,
   encodeNote,
@@ -26,6 +25,7 @@ import {
   putMembers,
   recount,
 } from '../../../src-shared/notes/replicated/state.ts'
+import { deepDigest } from '../../support/deep-digest.ts'
 import { text } from './arbitraries.ts'
 import { change, command, create, Log, noteId, one, originAt, setting, two } from './commands.ts'
 

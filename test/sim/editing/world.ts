@@ -1,7 +1,7 @@
 import { digestHex } from '../../../src-shared/notes/replicated/digest.ts'
-import { deepDigest } from '../../../src-shared/notes/replicated/snapshot-codec.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { awakeNote, freeze, newState } from '../../../src-shared/notes/replicated/state.ts'
+import { deepDigest } from '../../support/deep-digest.ts'
 import { Device, type Snapshot } from './device.ts'
 import { Dice } from './dice.ts'
 import { Merges } from './merges.ts'

@@ -10,7 +10,6 @@ import {
 } from '../../../../src-shared/markdown/links.ts'
 import type { NoteLink } from './link-ports.ts'
 
-const linkNodes = new Set(['WikiLink', 'WikiEmbed', 'Link', 'Image'])
 const definitions = new WeakMap<Tree, Definitions>()
 
 /** Null if the node is no link, as `[sic]` without a definition. */
@@ -24,12 +23,4 @@ export function linkOf(state: EditorState, node: SyntaxNode): MarkdownLink | nul
 
 export function asNoteLink({ kind, path, heading, block }: MarkdownLink): NoteLink {
   return { form: kind === 'wiki' ? 'wiki' : 'markdown', name: path, heading, block }
-}
-
-/** The link that begins at or contains this position, unless it is external. */
-export function noteLinkAt(state: EditorState, at: number): NoteLink | null {
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, 1)
-  while (node !== null && !linkNodes.has(node.name)) node = node.parent
-  const link = node === null ? null : linkOf(state, node)
-  return link === null || link.isExternal || link.isLoose ? null : asNoteLink(link)
 }
