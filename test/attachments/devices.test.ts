@@ -115,6 +115,11 @@ test('a joining device brings its images, and each note still shows the right on
       const [file] = await factsOf(group, found.id)
       return file === undefined ? null : bytesAt(group, file.path)
     })
+  // The note arrives version by version, and the last one links to the image's new name.
+  await until('the note is committed', async () => {
+    const found = (await group.notes.all()).find(({ title }) => title.startsWith('mine'))
+    return found !== undefined && found.rev > 1
+  })
   expect((await shown('theirs')).equals(png('theirs'))).toBe(true)
   expect((await shown('mine')).equals(png('mine'))).toBe(true)
 })
