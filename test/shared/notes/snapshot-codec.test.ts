@@ -87,7 +87,7 @@ test('[S2] a state comes back equal, down to the digest, and makes the same byte
   )
 })
 
-test('a table that says how many may vote comes back whole', () => {
+test('a member table with a voter limit round-trips', () => {
   const state = fullState()
   const desk = state.members.get(one)
   if (desk === undefined) throw new Error('it is there')
