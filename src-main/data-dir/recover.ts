@@ -229,7 +229,7 @@ function fileError(file: string, cause: string): Message {
   return message('start.file', 'Couldn’t open {file}: {cause}.', { file, cause })
 }
 
-function newerFile(file: string): RecoverRefused {
+export function newerFile(file: string): RecoverRefused {
   return userError(
     'newer',
     message(

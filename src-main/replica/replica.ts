@@ -185,11 +185,8 @@ export class Replica {
     this.#node.learnCommitted(term, index, reporterTerm)
   }
 
-  proposeConfChange(
-    change: ConfChangeV2,
-    signal?: AbortSignal,
-  ): Promise<Outcome<void, NodeRefused>> {
-    return this.#node.proposeConfChange(change, signal)
+  proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeRefused>> {
+    return this.#node.proposeConfChange(change)
   }
 
   /** See Reads.read. */

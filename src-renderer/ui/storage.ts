@@ -8,3 +8,13 @@ export function tryToStore(storage: Pick<Storage, 'setItem'>, key: string, value
     throw error
   }
 }
+
+/** Empty if the value is missing or corrupt. */
+export function storedArray(storage: Pick<Storage, 'getItem'>, key: string): readonly unknown[] {
+  try {
+    const items: unknown = JSON.parse(storage.getItem(key) ?? '[]')
+    return Array.isArray(items) ? items : []
+  } catch {
+    return []
+  }
+}

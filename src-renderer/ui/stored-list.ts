@@ -1,4 +1,4 @@
-import { tryToStore } from './storage.ts'
+import { storedArray, tryToStore } from './storage.ts'
 import { createStore, type Readable } from './store.ts'
 
 export interface StoredList<T> extends Readable<readonly T[]> {
@@ -10,14 +10,7 @@ export function createStoredList<T>(
   key: string,
   isItem: (value: unknown) => value is T,
 ): StoredList<T> {
-  const read = (): readonly T[] => {
-    try {
-      const items: unknown = JSON.parse(localStorage.getItem(key) ?? '[]')
-      return Array.isArray(items) ? items.filter(isItem) : []
-    } catch {
-      return [] // corrupt value: start again
-    }
-  }
+  const read = (): readonly T[] => storedArray(globalThis.localStorage, key).filter(isItem)
   const store = createStore(read())
   addEventListener('storage', (event) => {
     if (event.key === key) store.set(read())

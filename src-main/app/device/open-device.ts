@@ -12,7 +12,7 @@ import { restoreInto } from '../../backup/restore.ts'
 import { convertDirectory } from '../../data-dir/convert.ts'
 import { type DeviceSettings, readSettings, writeSettings } from '../../data-dir/device-settings.ts'
 import { setAside, settleLayout } from '../../data-dir/layout.ts'
-import { notesDir } from '../../data-dir/recover.ts'
+import { newerFile, notesDir } from '../../data-dir/recover.ts'
 import { clearLitter } from '../../data-dir/stale-files.ts'
 import type { HostDisk } from '../../disk/disk.ts'
 import { DiskFailed } from '../../disk/disk.ts'
@@ -45,14 +45,7 @@ import type { Log } from '../../replica/ports.ts'
 import { readListFile } from '../../store/list-file.ts'
 import { threads } from '../../threads/threads.ts'
 import { Device } from './device.ts'
-import {
-  type DeviceRefused,
-  identityRefusal,
-  inUse,
-  newer,
-  partMissing,
-  unusable,
-} from './open-errors.ts'
+import { type DeviceRefused, identityRefusal, inUse, partMissing, unusable } from './open-errors.ts'
 import type { ListenAddress } from './peer-port.ts'
 import { withPort } from './peer-port.ts'
 
@@ -226,7 +219,7 @@ async function settingsOf(
   const read = await readSettings(disk)
   if (!read.ok) {
     const { kind, file } = read.error
-    if (kind === 'newer') return fail(newer(file))
+    if (kind === 'newer') return fail(newerFile(file))
     return fail(
       userError(
         'damaged',

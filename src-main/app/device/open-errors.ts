@@ -2,6 +2,7 @@
 
 import { causeOf, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { newerFile } from '../../data-dir/recover.ts'
 import type { IdentityRefused } from '../../identity/identity.ts'
 
 /**
@@ -15,7 +16,7 @@ export interface DeviceRefused extends Translatable<'message'> {
 }
 
 export function identityRefusal({ kind, file, message: cause }: IdentityRefused): DeviceRefused {
-  if (kind === 'newer') return newer(file)
+  if (kind === 'newer') return newerFile(file)
   return userError(
     kind,
     message('start.identity', 'Couldn’t open {file}: {cause}.', { file, cause }),
@@ -44,17 +45,6 @@ export function inUse(dataDir: string, pid: number | null): DeviceRefused {
           dataDir,
           pid,
         }),
-  )
-}
-
-export function newer(file: string): DeviceRefused {
-  return userError(
-    'newer',
-    message(
-      'start.newer',
-      '{file} was written by a newer version of Quire. Update Quire on this device.',
-      { file },
-    ),
   )
 }
 

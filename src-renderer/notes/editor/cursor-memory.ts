@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { tryToStore } from '../../ui/storage.ts'
+import { storedArray, tryToStore } from '../../ui/storage.ts'
 
 /** Cursor and scroll position of a note. Stored locally, never replicated. */
 export interface KeptPlace {
@@ -26,10 +26,5 @@ export function keepPlace(id: NoteId, place: KeptPlace, storage: Storage = local
 type Kept = readonly [NoteId, KeptPlace]
 
 function read(storage: Storage): readonly Kept[] {
-  try {
-    const kept: unknown = JSON.parse(storage.getItem(key) ?? '[]')
-    return Array.isArray(kept) ? kept : []
-  } catch {
-    return [] // corrupt value: losing the positions is harmless
-  }
+  return storedArray(storage, key) as readonly Kept[]
 }

@@ -5,7 +5,7 @@ import { type FieldName, fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { type NameChange, renamedName } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
-import { tryToStore } from '../../ui/storage.ts'
+import { storedArray, tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
 import type { NotesStore } from '../notes-store.ts'
 import type { BrowseStore } from './browse-store.ts'
@@ -238,10 +238,5 @@ function untagging({ add, remove }: TagsEdit, before: readonly string[]): TagsEd
 }
 
 function remembered(): readonly string[] {
-  try {
-    const names: unknown = JSON.parse(localStorage.getItem(key) ?? '[]')
-    return Array.isArray(names) ? names.filter((name) => typeof name === 'string') : []
-  } catch {
-    return [] // corrupt value: assume no empty notebooks
-  }
+  return storedArray(globalThis.localStorage, key).filter((name) => typeof name === 'string')
 }
