@@ -9,6 +9,8 @@ import { join, resolve } from 'node:path'
 import { startGroup } from '../support/headless-device.ts'
 import { filesWritten, importVault, vaultNotes, vaultZip } from './speed/vault.ts'
 
+/** With this variable, every start of Node first parses certificates, which would flatter the ratios. */
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined }
 const rounds = 21
 const queries = ['install the package', 'note 4711', 'quixotic zebra', 'the']
 
@@ -16,8 +18,9 @@ export async function benchCli(print: (line: object) => void): Promise<void> {
   const copy = mkdtempSync(join(tmpdir(), 'quire-bench-cli-'))
   const { device, close } = await startGroup(['Laptop'])
   try {
-    for (const name of ['quire.cjs', 'cli/main.cjs']) {
-      cpSync(resolve(import.meta.dirname, '../../dist', name), join(copy, name))
+    const options = { recursive: true, filter: (path: string) => !path.endsWith('.cache') }
+    for (const name of ['quire.cjs', 'cli']) {
+      cpSync(resolve(import.meta.dirname, '../../dist', name), join(copy, name), options)
     }
     await importVault(device(0), await vaultZip())
     await filesWritten(device(0))
@@ -47,7 +50,7 @@ export async function benchCli(print: (line: object) => void): Promise<void> {
 
 function timed(args: readonly string[]): number {
   const started = performance.now()
-  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', env })
   if (status !== 0) throw new Error(`${args.join(' ')}: ${stderr}`)
   return performance.now() - started
 }

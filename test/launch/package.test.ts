@@ -84,6 +84,10 @@ afterAll(() => {
 
 test('the package has no dependencies, and --version loads no bundle', async () => {
   expect(readdirSync(installed)).not.toContain('node_modules')
+  // Every command pays for this file, and for the locale data that Intl loads.
+  const commands = readFileSync(join(installed, 'dist/cli/main.cjs'), 'utf8')
+  expect(commands.length).toBeLessThan(200_000)
+  expect(commands.includes('new Intl.')).toBe(false)
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   expect(await sh('quire --version')).toBe(`${version}\n`)
   expect(await sh(`cp "${installed}/dist/quire.cjs" alone.cjs; node alone.cjs --version`)).toBe(

@@ -1,13 +1,7 @@
-import { createReadStream } from 'node:fs'
-import { access, constants, stat } from 'node:fs/promises'
-import { basename, resolve } from 'node:path'
 import { Readable } from 'node:stream'
 import type { ImportReport, Status } from '../../../src-shared/ipc/contract.ts'
-import { exportName } from '../../../src-shared/notes/file-path.ts'
-import { isArchiveName } from '../../import/archive-names.ts'
-import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import { type ApiClient, ApiError, readJson } from '../../serve/api-client.ts'
-import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { type Command, CommandError, type Context } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import type { ImportSource } from '../folder-archive.ts'
 import { counted, formatBytes, printableField } from '../printable.ts'
@@ -42,21 +36,8 @@ export const importNotes: Command<ImportOptions> = {
   },
 }
 
-export async function openSource({ cwd }: Context, given: string): Promise<ImportSource> {
-  if (given === '') throw usageError('Name the file or folder to import.')
-  const path = resolve(cwd, given)
-  const found = await stat(path).catch(() => null)
-  if (found === null) throw new CommandError(`There is no file or folder ${path}.`)
-  await access(path, constants.R_OK).catch(() => {
-    throw new CommandError(`You don’t have permission to read ${path}.`)
-  })
-  if (found.isDirectory()) return (await import('../folder-archive.ts')).packFolder(path)
-  if (!found.isFile()) throw new CommandError(`${path} isn’t a file or a folder.`)
-  const name = basename(path)
-  // The same name as in the window, so that either recognizes what the other has imported.
-  const source = isArchiveName(name) ? exportName(name) : ''
-  const read = (): Readable => createReadStream(path)
-  return { name, source, size: found.size, notes: null, refused: [], read }
+export async function openSource({ cwd }: Context, path: string): Promise<ImportSource> {
+  return (await import('../import-source.ts')).openSource(cwd, path)
 }
 
 export function upload(
@@ -65,7 +46,6 @@ export function upload(
   from: ImportSource,
   { source = from.source, codePage = '', yes = false }: ImportOptions,
 ): Promise<ImportReport> {
-  if (from.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
   const query = new URLSearchParams({ name: from.name, source, codePage, confirmed: String(yes) })
   return withProgress(out.streams.stderr, 'Reading', async (progress) => {
     const before = await countNotes(api)
