@@ -4,7 +4,7 @@ import { translate } from '../../src-shared/i18n/message.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../src-shared/ipc/kept-notes.ts'
 import { Button } from '../ui/button.tsx'
-import { type Readable, useStore } from '../ui/store.ts'
+import { type Readable, useSelected, useStore } from '../ui/store.ts'
 import { useStatusModel } from './status-store.ts'
 import './trouble-strip.css'
 
@@ -23,14 +23,15 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const model = useStatusModel()
   const status = useStore(model.status)
   const connection = useStore(model.connection)
-  const waiting = useStore(unsent)
   const isLost = connection.kind === 'lost'
+  // The count changes twice with every key, and matters only without a connection.
+  const hasUnsent = useSelected(unsent, (count) => isLost && count > 0)
   const stranger = useStore(strangers)
   const loss = status && fieldText(status, 'loss')
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
   const kept = keptNotes && translate(keptNotes)
   const words = isLost
-    ? lostWords(waiting)
+    ? lostWords(hasUnsent)
     : ((status && fieldText(status, 'trouble')) ??
       loss ??
       kept ??
@@ -77,8 +78,8 @@ function strangerWords(device: string): string {
   )
 }
 
-function lostWords(waiting: number): string {
-  return waiting === 0
+function lostWords(hasUnsent: boolean): string {
+  return !hasUnsent
     ? t('Lost connection to Quire. All your edits were saved.')
     : t(
         'Lost connection to Quire. Keep this window open; your latest edits will be saved when it reconnects.',
