@@ -1,14 +1,14 @@
 import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import { useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
-import { t } from '../../src-shared/i18n/translate.ts'
+import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
 import { relativeTimeInWords, useNow } from '../ui/time.ts'
 import { useDevices } from './devices-store.ts'
 
 const signs = {
-  good: { Sign: CircleCheck, word: t('OK') },
+  good: { Sign: CircleCheck, word: tIn('result', 'OK') },
   warn: { Sign: CircleAlert, word: t('Warning') },
   bad: { Sign: CircleX, word: t('Problem') },
 } as const
