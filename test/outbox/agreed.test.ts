@@ -66,7 +66,7 @@ test('an edit undone before it was sent does not come back', async () => {
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
   await desk.commit(log)
-  expect(desk.courier.sizes.commands).toBe(0)
+  expect(desk.proposer.sizes.commands).toBe(0)
   expect(shown(await restarted(desk, log), id)).toBe('one two')
 })
 

@@ -186,7 +186,7 @@ test.each([
     const pending = async () => {
       world.start(leader)
       await world.until(() => leader.process?.isOpen === true, 5_000)
-      return [...world.process(leader.id).courier.pending]
+      return [...world.process(leader.id).proposer.pending]
         .map(({ document }) => document.text)
         .join()
     }

@@ -61,7 +61,7 @@ export interface Process
     Membership,
     | 'machine'
     | 'replica'
-    | 'courier'
+    | 'proposer'
     | 'documents'
     | 'texts'
     | 'roster'
@@ -153,9 +153,9 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
   }
   if (profile.churn === 'bare') app.changes.settleRoles = () => undefined
   look = () => tellTrouble(app, options)
-  const { machine, replica, courier, documents, texts, roster, group, attachments } = app
+  const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
-    ...{ machine, replica, courier, documents, texts, roster, group, attachments },
+    ...{ machine, replica, proposer, documents, texts, roster, group, attachments },
     ...{ storage, store, outbox },
     ticker: app.ticker,
     contact: app.contact,

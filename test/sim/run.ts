@@ -151,7 +151,7 @@ function isQuiet(world: World): boolean {
     if (standing === 'refused' && world.profile.kind === 'anything') return true
     if (process?.isOpen !== true || process.machine.index !== commit) return false
     const isSaid =
-      process.courier.sizes.commands === 0 && process.attachments.naming.pending.length === 0
+      process.proposer.sizes.commands === 0 && process.attachments.naming.pending.length === 0
     return process.leader === BigInt(leader.id) && isSaid
   })
 }
@@ -235,7 +235,7 @@ function imageOf({ process }: Member): string {
 
 function describe(member: Member): string {
   const { id, standing, isLeader, term, process, believed } = member
-  const { machine, courier, leader } = process ?? {}
-  const words = courier?.sizes.commands
+  const { machine, proposer, leader } = process ?? {}
+  const words = proposer?.sizes.commands
   return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${words} conf ${inWords(member.confState())}`
 }

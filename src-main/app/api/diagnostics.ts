@@ -8,7 +8,7 @@ import type { Membership } from '../membership/membership.ts'
 
 /** The first facts needed for troubleshooting. */
 export function diagnosticsOf(member: Membership): Diagnostics {
-  const { machine, comparison, courier, files } = member
+  const { machine, comparison, proposer, files } = member
   const { index } = machine
   const { storage, store } = files
   const [first, last] = [storage.firstIndex(), storage.lastIndex()]
@@ -29,7 +29,7 @@ export function diagnosticsOf(member: Membership): Diagnostics {
       behind: Math.max(0, index - stored),
       ...(storeFailure === null ? {} : textField('failure', storeFailureMessage(storeFailure))),
     },
-    outbox: courier.sizes,
+    outbox: proposer.sizes,
     stateHash: { index, hash: digestHex(machine.state.digest), compared: comparison.last },
   }
 }

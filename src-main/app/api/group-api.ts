@@ -70,7 +70,7 @@ export class GroupApi {
       targetId: id,
       leaderId: member.self.leaderId,
       heldNowhereElse: isSelf ? member.progress.heldOnlyHere() : 0,
-      pending: isSelf ? member.courier.sizes.commands : 0,
+      pending: isSelf ? member.proposer.sizes.commands : 0,
       filesNowhereElse: member.attachments.onlyOn(id),
     })
   }
@@ -157,7 +157,7 @@ export class GroupApi {
 
   #view(member: Membership) {
     const { isApart } = this.#ports.neighbourhood
-    return groupView({ member, isApart }, member.courier.sizes.commands)
+    return groupView({ member, isApart }, member.proposer.sizes.commands)
   }
 }
 

@@ -37,7 +37,7 @@ export interface StatusAbout {
 export function statusOf(about: StatusAbout): Status {
   const { member, name, version, caution, loss } = about
   const basic = member.replica.basicStatus()
-  const { commands, oldest } = member.courier.sizes
+  const { commands, oldest } = member.proposer.sizes
   const trouble = troubleText(member.self.trouble)
   const diagnostics = diagnosticsOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
@@ -78,7 +78,7 @@ function steadyOf(about: GroupAbout): SteadyStatus {
   const { member } = about
   const { steady, progress } = member
   const isWaiting = steady.waiting > 0
-  const view = groupView(about, member.self.isRemoved ? member.courier.sizes.commands : 0)
+  const view = groupView(about, member.self.isRemoved ? member.proposer.sizes.commands : 0)
   const members = view.members.map((each) => {
     const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, steady.index)
     return { ...each, holdsAll }

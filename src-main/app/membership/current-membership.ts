@@ -191,7 +191,7 @@ export class CurrentMembership {
     try {
       await how.bring(before)
       // Or the notes would stay behind in the old membership.
-      if (joining.courier.isStopped)
+      if (joining.proposer.isStopped)
         throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))
     } catch (error) {
       if (joining !== this.entering?.member) await joining.lifecycle.close() // a founding is given up

@@ -6,7 +6,7 @@ import { KeptNotes } from '../../notes/editing/kept-notes.ts'
 import { longMerges } from '../../notes/editing/long-merges.ts'
 import { PresenceExchange } from '../../notes/editing/presence.ts'
 import { ProposalGate } from '../../notes/editing/proposal-gate.ts'
-import { Courier } from '../../notes/editing/proposer.ts'
+import { Proposer } from '../../notes/editing/proposer.ts'
 import { memberProgress } from '../../notes/renaming/member-progress.ts'
 import { Renames } from '../../notes/renaming/renames.ts'
 import type { WritesPorts } from '../../notes/writes/writes.ts'
@@ -16,7 +16,7 @@ import type { ReplicationParts } from './replication-parts.ts'
 
 /** The parts that hold this device's edits, and propose them to the group. */
 export interface EditingParts extends ReplicationParts {
-  readonly courier: Courier
+  readonly proposer: Proposer
   readonly documents: Documents
   readonly presence: PresenceExchange
   readonly texts: RestingTexts
@@ -48,19 +48,19 @@ export function createEditingParts(
   const refusal = () => self.refusal()
   const isClosed = () => self.isClosed
   const catchUp = async () => (await replica.read(catchUpTicks)).ok
-  const courier: Courier = new Courier({
+  const proposer: Proposer = new Proposer({
     ...{ outbox: files.outbox, clock, offload, failed: halt },
     propose: (entry) => replica.propose(entry),
     gate: new ProposalGate({ state, catchUp, isRenaming: () => renames.isRenaming }),
     blocked: (why) => {
       parts.blocked('outbox', why)
-      events.notes(courier.noteIds)
+      events.notes(proposer.noteIds)
     },
     idle: (open) => documents.letGo(open),
   })
   const documents: Documents = new Documents(
     {
-      ...{ client: selfId, state, courier, contact: parts.contact, clock, random },
+      ...{ client: selfId, state, proposer, contact: parts.contact, clock, random },
       longMerges: longMerges(offload),
       stepped: events.stepped,
       changed: (id) => {
@@ -100,7 +100,7 @@ export function createEditingParts(
     isLed: () => self.mayPropose && !self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void replica.propose(entry),
-    released: () => courier.proposeHeld(),
+    released: () => proposer.proposeHeld(),
   })
   const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
   const source: NoteSource = {
@@ -112,5 +112,5 @@ export function createEditingParts(
     pending: (id) => documents.get(id)?.pending,
     whole: (note) => texts.whole(note),
   }
-  return { ...parts, courier, documents, presence, texts, renames, keptNotes, source, writes }
+  return { ...parts, proposer, documents, presence, texts, renames, keptNotes, source, writes }
 }

@@ -31,7 +31,7 @@ export function createFeatureParts(parts: EditingParts): FeatureParts {
     clock,
     byIndex,
     applied: () => machine.index,
-    pending: () => parts.courier.pending,
+    pending: () => parts.proposer.pending,
     notes: (ids) => events.notes(ids),
     status: () => events.status(),
   })

@@ -79,10 +79,10 @@ export class Leadership {
 
   /** Edits are proposed only while there is a leader and the local state is not in doubt. */
   #updateMayPropose(isNewLeader = false): void {
-    const { self, comparison, courier } = this.#parts
+    const { self, comparison, proposer } = this.#parts
     const isSure = comparison.isFirstDone || this.#parts.isAlone()
     const mayPropose = self.leaderId !== null && isSure && !isDifference(self.trouble)
-    if (mayPropose !== self.mayPropose || isNewLeader) courier.led(mayPropose)
+    if (mayPropose !== self.mayPropose || isNewLeader) proposer.led(mayPropose)
     self.mayPropose = mayPropose
   }
 }

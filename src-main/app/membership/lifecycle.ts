@@ -54,7 +54,7 @@ export class Lifecycle {
     parts.view.searchIndex.start()
     parts.firstRows.start()
     await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
-    if (self.isRemoved) parts.courier.stop()
+    if (self.isRemoved) parts.proposer.stop()
     if (self.isSilent) return
     const disowned = await readDisowned(options.disk)
     if (disowned !== null) return this.disown(disowned)
@@ -70,7 +70,7 @@ export class Lifecycle {
 
   /** Before system sleep: flushes edits and transfers leadership. */
   async sleeping(): Promise<void> {
-    await this.#parts.documents.flush().catch(() => undefined) // the courier has reported the error
+    await this.#parts.documents.flush().catch(() => undefined) // the proposer has reported the error
     await this.#leadership.handOver()
   }
 
@@ -85,7 +85,7 @@ export class Lifecycle {
   async close(): Promise<void> {
     const parts = this.#parts
     if (parts.self.isClosed) return
-    await parts.documents.flush().catch(() => undefined) // the courier has reported the error
+    await parts.documents.flush().catch(() => undefined) // the proposer has reported the error
     await this.#leadership.handOver()
     parts.self.isClosed = true
     this.#fallSilent()
@@ -166,10 +166,10 @@ export class Lifecycle {
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   async #standStill(): Promise<void> {
-    const { self, options, files, courier, documents, attachments } = this.#parts
+    const { self, options, files, proposer, documents, attachments } = this.#parts
     self.health.stop(forgetful)
     self.isSilent = true
-    courier.stop()
+    proposer.stop()
     documents.resume(files.pending)
     await attachments.naming.open() // Recover and joining bring the pending names along.
     options.log.error(`app: ${forgetful.message}`)
@@ -181,12 +181,12 @@ export class Lifecycle {
    * remaining members may not know of the commit yet, and may lack a quorum without this device [E8].
    */
   #markRemoved(removal: Removal): void {
-    const { self, options, courier, conditions } = this.#parts
+    const { self, options, proposer, conditions } = this.#parts
     if (self.removal === null) {
       self.removal = removal
       options.log.warn(`app: removed from the group at ${removal.index}`)
     }
-    courier.stop()
+    proposer.stop()
     options.events.status()
     conditions.check()
   }
@@ -198,11 +198,11 @@ export class Lifecycle {
   }
 
   #fallSilent(): void {
-    const { self, options, ticker, recount, texts, courier, conditions } = this.#parts
+    const { self, options, ticker, recount, texts, proposer, conditions } = this.#parts
     ticker.stop()
     recount.close()
     texts.stop()
-    courier.stop()
+    proposer.stop()
     if (self.isClosed) return
     conditions.check()
     this.#disconnect().catch((error: unknown) => options.log.error(`app: closing: ${error}`))

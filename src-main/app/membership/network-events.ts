@@ -35,7 +35,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     },
     onUnreachable: (id) => {
       member.replica.reportUnreachable(BigInt(id))
-      if (id === member.self.leaderId) member.courier.lost()
+      if (id === member.self.leaderId) member.proposer.lost()
     },
     onStatus: (from, table) => {
       member.ticker.told(table.heartbeatMs ?? 0, from === member.self.leaderId)

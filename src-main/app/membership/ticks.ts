@@ -34,7 +34,7 @@ export function createTicks(member: Parts): Ticks {
     member.agreement.tick(member.self.leaderId !== null, () => member.others())
     replica.setElectionTick(electionTick(member, pace))
     replica.tick()
-    member.courier.tick()
+    member.proposer.tick()
     member.renames.tick()
     member.attachments.tick()
     formatNotice.tick()
@@ -60,9 +60,9 @@ export function createTicks(member: Parts): Ticks {
   }
 }
 
-function hasNothingWaiting({ self, courier, attachments, renames }: Parts): boolean {
+function hasNothingWaiting({ self, proposer, attachments, renames }: Parts): boolean {
   const { leaderId, trouble } = self
-  const pending = courier.sizes.commands + attachments.naming.pending.length
+  const pending = proposer.sizes.commands + attachments.naming.pending.length
   return leaderId !== null && trouble === null && pending === 0 && !renames.isRenaming
 }
 

@@ -41,7 +41,7 @@ export class DiskRetry {
     this.#told(null)
   }
 
-  /** Resolves when the blockage ends, or the courier stops. */
+  /** Resolves when the blockage ends, or the proposer stops. */
   over(): Promise<void> {
     if (!this.isOn) return Promise.resolve()
     return new Promise((resolve) => this.#waiting.add(resolve))

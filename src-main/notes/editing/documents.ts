@@ -1,6 +1,6 @@
 /**
  * The notes being edited on this device: one document each, shared by all editors. Every change has three steps: the pure model
- * applies it, the windows are notified, and the courier saves and sends it.
+ * applies it, the windows are notified, and the proposer saves and sends it.
  *
  * Over 300 lines: these are all the ways in which this device changes a note. log-follower.ts takes what the group changes.
  */
@@ -102,7 +102,7 @@ export class Documents {
   /** The disk refuses writes, and the note's latest edits are only in memory. */
   isUnsaved(id: NoteId): boolean {
     const open = this.#notes.byId.get(id)
-    return open !== undefined && this.#ports.courier.isUnsaved(open)
+    return open !== undefined && this.#ports.proposer.isUnsaved(open)
   }
 
   *withPending(): Iterable<Document> {
@@ -155,10 +155,10 @@ export class Documents {
     return ok({ version: open.document.version })
   }
 
-  /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the courier stops. */
+  /** Resolves when the note's edits so far are durable; rejects if the disk breaks or the proposer stops. */
   async kept(id: NoteId): Promise<void> {
     const open = this.#notes.byId.get(id)
-    if (open !== undefined) await this.#ports.courier.kept(open)
+    if (open !== undefined) await this.#ports.proposer.kept(open)
   }
 
   /** Null: the steps since `version` are unknown, and the window must reopen the note. */
@@ -194,7 +194,7 @@ export class Documents {
    * becomes a new note. Resolves when it is durable.
    */
   async bring(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
-    const { client, state, courier } = this.#ports
+    const { client, state, proposer } = this.#ports
     const known = this.#notes.agreed(noteId)
     const opening = { noteId, client, version: this.#notes.nextVersion() }
     // A merge can leave more tags than a new note may have.
@@ -203,7 +203,7 @@ export class Documents {
     if (state().purged.has(noteId)) {
       const rescued = bury(created.value)
       const open = rescued === null ? null : this.#notes.rescue(rescued)
-      if (open !== null) await courier.save(open)
+      if (open !== null) await proposer.save(open)
       return
     }
     const trashed =
@@ -213,7 +213,7 @@ export class Documents {
     const open = this.#notes.add(document, { ...pending, commands: [] })
     open.durable = null
     this.#ports.changed(noteId)
-    await courier.save(open)
+    await proposer.save(open)
   }
 
   /**
@@ -230,7 +230,7 @@ export class Documents {
 
   /** Takes a whole queue of commands for a note that is not open. Resolves when it is durable. */
   enqueue(pending: PendingNote): Promise<void> {
-    const { client, courier } = this.#ports
+    const { client, proposer } = this.#ports
     const { noteId } = pending
     const opening = {
       noteId,
@@ -245,13 +245,13 @@ export class Documents {
     open.document = this.#notes.withoutOutdated(open)
     open.durable = null
     this.#ports.changed(noteId)
-    return courier.save(open)
+    return proposer.save(open)
   }
 
   /** Takes a local edit. Resolves when it is durable; rejects if the write fails. */
   edit(open: OpenNote, document: Document): Promise<void> {
     this.#notes.take(open, document)
-    return this.#ports.courier.save(open)
+    return this.#ports.proposer.save(open)
   }
 
   letGo(open: OpenNote): void {
@@ -262,7 +262,7 @@ export class Documents {
 
   /** Resolves when all edits are durable; rejects if a write fails. */
   async flush(): Promise<void> {
-    const saving = [...this.#notes.byId.values()].map((open) => this.#ports.courier.save(open))
+    const saving = [...this.#notes.byId.values()].map((open) => this.#ports.proposer.save(open))
     await Promise.all(saving)
   }
 
@@ -304,16 +304,16 @@ export class Documents {
 
   /** Sends the first keystroke at once and batches the next ones. Saving is never delayed. */
   #gather(open: OpenNote): void {
-    const { clock, courier } = this.#ports
+    const { clock, proposer } = this.#ports
     const wait = open.savedAt + burstMs - clock.now()
     const isBurst = open.stopBurst !== null || wait > 0
     if (isBurst) open.stopBurst ??= clock.after(wait, () => this.#flushBurst(open))
-    const saving = isBurst ? courier.keep(open) : courier.save(open)
-    saving.catch(() => undefined) // the courier has reported the error
+    const saving = isBurst ? proposer.keep(open) : proposer.save(open)
+    saving.catch(() => undefined) // the proposer has reported the error
   }
 
   #flushBurst(open: OpenNote): void {
     if (open.stopBurst === null) return
-    this.#ports.courier.save(open).catch(() => undefined) // the courier has reported the error
+    this.#ports.proposer.save(open).catch(() => undefined) // the proposer has reported the error
   }
 }

@@ -29,7 +29,7 @@ export interface OpenNote {
   handed: PendingNote
   /** Resolves when `handed` is durable; rejects if the write fails. */
   saving: Promise<void>
-  /** Monotonic times of the last `Courier.save` and the last proposal. */
+  /** Monotonic times of the last `Proposer.save` and the last proposal. */
   savedAt: number
   proposedAt: number
   /** When the pending commands up to each seq were made; ascending in seq and time. */

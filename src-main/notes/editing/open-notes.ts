@@ -16,13 +16,13 @@ import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
 import type { OpenNote } from './open-note.ts'
 import { isIdle, newlyOpen, noteWhenMade, settleWaiters } from './open-note.ts'
-import type { Courier } from './proposer.ts'
+import type { Proposer } from './proposer.ts'
 
 export interface DocumentsPorts {
   readonly client: DeviceId
   /** The applied state; read-only. */
   readonly state: () => NotesState
-  readonly courier: Courier
+  readonly proposer: Proposer
   readonly contact: GroupContact
   readonly clock: Clock
   readonly random: Random
@@ -124,7 +124,7 @@ export class OpenNotes {
 
   moved(open: OpenNote, document: Document): void {
     this.take(open, document)
-    this.#ports.courier.moved(open)
+    this.#ports.proposer.moved(open)
   }
 
   /** Handles a purged note. If another device purged it, the text of pending edits becomes a new note. */
@@ -153,7 +153,7 @@ export class OpenNotes {
     const open = this.add(document, { ...pending, commands: [] })
     open.durable = null
     this.#ports.changed(noteId)
-    this.#ports.courier.moved(open)
+    this.#ports.proposer.moved(open)
     return open
   }
 }

@@ -13,7 +13,7 @@ import { DiskRetry } from './disk-retry.ts'
 import { isIdle, type OpenNote } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
 
-export interface CourierPorts {
+export interface ProposerPorts {
   readonly outbox: Outbox
   readonly clock: Clock
   readonly offload: Offload
@@ -39,7 +39,7 @@ export const resendMsMax = 20_000
 /** Agreed commands leave the outbox with the next keystroke's write. Only a pause this long is worth an fsync of its own. */
 export const typingPauseMs = 500
 
-/** The courier was stopped while the disk was still full. */
+/** The proposer was stopped while the disk was still full. */
 export class Stopped extends Error {
   override readonly name = 'Stopped'
 }
@@ -48,8 +48,8 @@ export class Stopped extends Error {
  * Writes a note's pending commands durably to the outbox, then proposes them until they are applied. No other module may send a
  * note's command from this device.
  */
-export class Courier {
-  readonly #ports: CourierPorts
+export class Proposer {
+  readonly #ports: ProposerPorts
   /** Notes with commands pending. */
   readonly #pending = new Map<NoteId, OpenNote>()
   /** Bytes in flight, by note. */
@@ -65,7 +65,7 @@ export class Courier {
   readonly #diskRetry: DiskRetry
   #isStopped = false
 
-  constructor(ports: CourierPorts) {
+  constructor(ports: ProposerPorts) {
     this.#ports = ports
     this.#encoder = new CommandEncoder(ports.offload, ports.failed)
     this.#diskRetry = new DiskRetry(ports.clock, (why) => ports.blocked(why))
@@ -126,7 +126,7 @@ export class Courier {
     return open.saving
   }
 
-  /** Resolves when the current queue is durable, however long the disk is full. Rejects if the disk breaks or the courier stops. */
+  /** Resolves when the current queue is durable, however long the disk is full. Rejects if the disk breaks or the proposer stops. */
   async kept(open: OpenNote): Promise<void> {
     for (let { saving } = open; ; { saving } = open) {
       try {

@@ -183,7 +183,7 @@ export class Writes {
       await documents.edit(open, document)
     } catch {
       open.waiters.delete(waiting.waiter)
-      return fail(notSaved) // the courier has reported the error
+      return fail(notSaved) // the proposer has reported the error
     }
     const fate = await waiting.fate(wait.ms)
     open.waiters.delete(waiting.waiter)

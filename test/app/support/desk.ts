@@ -2,7 +2,7 @@ import { Documents } from '../../../src-main/notes/editing/documents.ts'
 import { GroupContact } from '../../../src-main/notes/editing/group-contact.ts'
 import type { LongMerges } from '../../../src-main/notes/editing/long-merges.ts'
 import { ProposalGate } from '../../../src-main/notes/editing/proposal-gate.ts'
-import { Courier } from '../../../src-main/notes/editing/proposer.ts'
+import { Proposer } from '../../../src-main/notes/editing/proposer.ts'
 import { Writes } from '../../../src-main/notes/writes/writes.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../../../src-main/outbox/outbox.ts'
 import type { Entry } from '../../../src-main/raft/entry.ts'
@@ -29,12 +29,12 @@ export class PaperLog {
 /** Each has dice of its own: no id is given twice. */
 let lives = 0
 
-/** One device's edge without its group: documents, courier and a real outbox, on a disk and a clock of the test's. */
+/** One device's edge without its group: documents, proposer and a real outbox, on a disk and a clock of the test's. */
 export class Desk {
   readonly clock = new HandClock()
   readonly contact = new GroupContact(this.clock)
   readonly machine: StateMachine
-  readonly courier: Courier
+  readonly proposer: Proposer
   readonly documents: Documents
   readonly writes: Writes
   readonly disk: LyingDisk
@@ -50,7 +50,7 @@ export class Desk {
   isLed = true
   /** Null: long merges are made in one turn. */
   longMerges: LongMerges | null = null
-  /** For the machine, the courier and the writes. */
+  /** For the machine, the proposer and the writes. */
   offload = noOffload
   readonly outbox: Outbox
 
@@ -78,7 +78,7 @@ export class Desk {
       offload,
     )
     this.outbox = outbox
-    this.courier = new Courier({
+    this.proposer = new Proposer({
       outbox,
       offload,
       clock: this.clock,
@@ -100,7 +100,7 @@ export class Desk {
       {
         client,
         state: () => this.machine.state,
-        courier: this.courier,
+        proposer: this.proposer,
         contact: this.contact,
         clock: this.clock,
         random: seededRandom(++lives),
@@ -137,7 +137,7 @@ export class Desk {
     const agreed = Math.max(known, opened.value.agreed.index)
     if (agreed > 0) await desk.machine.apply(log.entries.slice(0, agreed))
     desk.documents.resume(opened.value.pending)
-    desk.courier.led(true)
+    desk.proposer.led(true)
     desk.contact.led(true)
     desk.clock.every(100, () => desk.contact.tick())
     return desk

@@ -83,9 +83,9 @@ test('closing the proposer on a full disk acknowledges no pending push', async (
     ({ name }: Error) => name,
   )
   desk.clock.advance(diskRetryMs)
-  desk.courier.tick()
+  desk.proposer.tick()
   await turns()
-  desk.courier.stop()
+  desk.proposer.stop()
   expect(await kept).toBe('Stopped')
 })
 

@@ -62,7 +62,7 @@ test('a concurrent edit is recorded as a conflict only if it waited over five se
     mine.clock.advance(waited)
     mine.isLed = true
     await mine.learn(log)
-    mine.courier.led(true)
+    mine.proposer.led(true)
     await settle([mine, theirs], log)
     expect(receiptsOf(theirs, id), `${waited} ms`).toHaveLength(receipts)
     expect(receiptsOf(mine, id)).toEqual(receiptsOf(theirs, id))

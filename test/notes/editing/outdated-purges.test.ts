@@ -28,7 +28,7 @@ test('a purge that is on its way when the note changes is refused, and the calle
   expect(refusal(await purging).kind).toBe('changed-meanwhile')
   await desk.commit(log)
   expect(desk.machine.state.notes.get(id)?.body).toBe('Chapter one')
-  expect([desk.notPurged, desk.courier.sizes.commands]).toEqual([[id], 0])
+  expect([desk.notPurged, desk.proposer.sizes.commands]).toEqual([[id], 0])
 })
 
 test('a purge is withdrawn when the change arrives in a snapshot', async () => {
@@ -41,7 +41,7 @@ test('a purge is withdrawn when the change arrives in a snapshot', async () => {
   restoring.finish({ index: log.entries.length, term: 1 })
   await turns()
   await desk.commit(log)
-  expect([desk.notPurged, desk.machine.state.notes.has(id), desk.courier.sizes.commands]).toEqual([
+  expect([desk.notPurged, desk.machine.state.notes.has(id), desk.proposer.sizes.commands]).toEqual([
     [id],
     true,
     0,

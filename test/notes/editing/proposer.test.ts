@@ -69,8 +69,8 @@ test('neither a tick nor a new leader proposes a command that is still being wri
   const writing = desk.writes.putText(id, { body: 'one two three', baseRev: null }, now)
   await turns()
   desk.clock.advance(resendMs)
-  desk.courier.tick()
-  desk.courier.led(true)
+  desk.proposer.tick()
+  desk.proposer.led(true)
   expect(desk.sent).toEqual([])
   free()
   value(await writing)
@@ -138,23 +138,23 @@ test('an unanswered command is proposed again and applied once', async () => {
   await turns()
   const first = desk.sent.splice(0)
   desk.clock.advance(resendMs)
-  desk.courier.tick()
+  desk.proposer.tick()
   for (const entry of first) log.add(entry)
   await desk.commit(log)
   expect(log.entries).toHaveLength(2)
   expect(desk.machine.state.notes.get(id)).toMatchObject({ rev: 1, body: 'once' })
-  expect(desk.courier.sizes.commands).toBe(0)
+  expect(desk.proposer.sizes.commands).toBe(0)
 })
 
 test('a command waits for a leader and is then proposed', async () => {
   const desk = await Desk.open('1')
-  desk.courier.led(false)
+  desk.proposer.led(false)
   value(await desk.writes.create(note('patient'), now))
   await turns()
-  desk.courier.tick()
+  desk.proposer.tick()
   expect(desk.sent).toEqual([])
-  expect(desk.courier.sizes).toMatchObject({ commands: 1 })
-  desk.courier.led(true)
+  expect(desk.proposer.sizes).toMatchObject({ commands: 1 })
+  desk.proposer.led(true)
   expect(desk.takeSent()).toHaveLength(1)
 })
 
@@ -165,7 +165,7 @@ test('a dropped proposal is retried at the next tick', async () => {
   await turns()
   expect(desk.sent).toEqual([])
   desk.isLed = true
-  desk.courier.tick()
+  desk.proposer.tick()
   expect(desk.takeSent()).toHaveLength(1)
 })
 
@@ -183,7 +183,7 @@ test('a change overtaken by another is rebased and proposed again', async () => 
   for (const each of [desk, other]) {
     expect(each.machine.state.notes.get(id)).toMatchObject({ rev: 3, body: 'start middle end' })
   }
-  expect(desk.courier.sizes.commands).toBe(0)
+  expect(desk.proposer.sizes.commands).toBe(0)
 })
 
 test('a full disk stops proposals, is reported, and they resume when there is space', async () => {
@@ -194,12 +194,12 @@ test('a full disk stops proposals, is reported, and they resume when there is sp
   expect(desk.blocked).toEqual(['full'])
   expect(desk.sent).toEqual([])
   desk.clock.advance(diskRetryMs)
-  desk.courier.tick()
+  desk.proposer.tick()
   await turns()
   expect(desk.sent).toEqual([])
   desk.disk.capacity = Number.POSITIVE_INFINITY
   desk.clock.advance(diskRetryMs)
-  desk.courier.tick()
+  desk.proposer.tick()
   await turns()
   expect(desk.blocked).toEqual(['full', null])
   await desk.commit(log)
@@ -215,7 +215,7 @@ test('a failed fsync is reported once and stops all proposals', async () => {
   expect(desk.failures.length).toBeGreaterThan(0)
   desk.disk.fault = () => null
   desk.clock.advance(diskRetryMs)
-  desk.courier.tick()
+  desk.proposer.tick()
   await turns()
   expect(desk.sent).toEqual([])
 })
@@ -246,11 +246,11 @@ test('the retry timeout grows with a command’s size, up to 20 s, unless it is 
     value(await desk.writes.create(note('x'.repeat(bytes)), now))
     await turns()
     expect(desk.takeSent()).not.toEqual([])
-    if (isLost) desk.courier.lost()
+    if (isLost) desk.proposer.lost()
     for (let ms = 0; ms < 2 * resendMsMax; ms += 100) {
       if (desk.sent.length > 0) return ms
       desk.clock.advance(100)
-      desk.courier.tick()
+      desk.proposer.tick()
     }
     return Number.POSITIVE_INFINITY
   }
@@ -290,7 +290,7 @@ test('edits to a note that another device purged become a new note', async () =>
   expect(desk.gaveUp).toHaveLength(1)
   const notes = [...desk.machine.state.notes.values()]
   expect(notes.map(({ body }) => body)).toEqual(['shared and mine'])
-  expect(desk.courier.sizes.commands).toBe(0)
+  expect(desk.proposer.sizes.commands).toBe(0)
 })
 
 test('a waiting caller is resolved when its command is applied, or times out', async () => {
@@ -319,7 +319,7 @@ test('an agreed command leaves the outbox in a pause of typing, not between two 
   await desk.commit(log)
   const loggedAfter = async (ms: number) => {
     desk.clock.advance(ms)
-    desk.courier.tick()
+    desk.proposer.tick()
     await turns()
     return desk.outbox.sizes().commands
   }

@@ -143,12 +143,12 @@ class Scene {
   }
 
   async #fill(): Promise<void> {
-    const { disk, clock, courier } = this.#desk
+    const { disk, clock, proposer } = this.#desk
     await turns() // What the disk refuses is known before it has space again.
     const isFull = disk.capacity === 0
     disk.capacity = isFull || this.#dice.chance(50) ? Number.POSITIVE_INFINITY : 0
     clock.advance(diskRetryMs)
-    courier.tick()
+    proposer.tick()
     await turns()
     if (isFull) for (const { unsaved } of this.#written.values()) unsaved.clear()
   }
@@ -219,11 +219,11 @@ class Scene {
     this.#desk.disk.capacity = Number.POSITIVE_INFINITY
     for (let round = 0; round < 60; round++) {
       this.#desk.clock.advance(2_000)
-      this.#desk.courier.tick()
+      this.#desk.proposer.tick()
       await this.#agree()
-      if (this.#desk.courier.sizes.commands === 0) break
+      if (this.#desk.proposer.sizes.commands === 0) break
     }
-    expect(this.#desk.courier.sizes.commands).toBe(0)
+    expect(this.#desk.proposer.sizes.commands).toBe(0)
     for (const [id, { own, others, title }] of this.#written) {
       const end = shown(this.#desk, id)
       expect(end.title).toBe(title)

@@ -64,7 +64,7 @@ test('outbox edits for a purged note become a new note at startup, and a pending
   again.isLed = false
   const pending = [...again.documents.uncreated()]
   expect(pending.map(({ text }) => text)).toEqual(['one two'])
-  expect(again.courier.sizes.commands).toBe(1)
+  expect(again.proposer.sizes.commands).toBe(1)
 })
 
 test('a write that reuses a sequence number of an earlier incarnation resolves only when it is applied itself', async () => {
@@ -92,7 +92,7 @@ test('a write that reuses a sequence number of an earlier incarnation resolves o
   await desk.learn(log)
   expect(told).toBe(null)
   desk.isLed = true
-  desk.courier.led(true)
+  desk.proposer.led(true)
   await turns()
   await desk.commit(log)
   expect(told).toMatchObject({ ok: true, value: { state: 'applied', rev: 3 } })

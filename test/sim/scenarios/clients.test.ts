@@ -43,7 +43,7 @@ test('43 (raft-rs#115): a write accepted by a deposed leader is kept and committ
   expect(words.map((word) => word?.told)).toEqual(['saved', 'saved', 'saved'])
   world.network.healAll()
   const at = world.process(old.id)
-  expect(await world.until(() => at.courier.sizes.commands === 0, 10_000)).toBe(true)
+  expect(await world.until(() => at.proposer.sizes.commands === 0, 10_000)).toBe(true)
   await endWell(world)
 })
 
@@ -98,7 +98,7 @@ test('42 (fluree#1716): a device that was restored from a snapshot knows which o
     const isAgreed = (): boolean => textsOf(world, leader).includes(word?.character ?? '?')
     expect(await world.until(isAgreed, 1_000)).toBe(true)
     isolate(world, writer)
-    expect(world.process(writer.id).courier.sizes.commands, 'it has not heard').toBe(1)
+    expect(world.process(writer.id).proposer.sizes.commands, 'it has not heard').toBe(1)
     for (let n = 0; n < 8; n++) await writeThrough(world, leader)
     world.network.healAll()
     const isRestored = (): boolean => writer.durable.snapshot > snapshot
