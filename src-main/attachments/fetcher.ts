@@ -45,12 +45,12 @@ export const lookSoonMs = 200
 /** Retry interval while a content is still missing. */
 export const lookAgainMs = 15_000
 
-const askShape = z.strictObject({
+const requestSchema = z.strictObject({
   hash: z.string().refine(isHash),
   from: z.int().min(0).max(fileBytesMax),
 })
 
-const rangeShape = askShape.extend({ to: z.int().min(0).max(fileBytesMax) })
+const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) })
 
 /** Fetches named contents that this device lacks, one at a time, from any online peer that has them. */
 export class Fetcher {
@@ -68,10 +68,10 @@ export class Fetcher {
   constructor(ports: FetcherPorts) {
     this.#ports = ports
     const { contents, peers, pipes } = ports
-    peers.on(pieceAsk, askShape, async ({ hash, from }) =>
+    peers.on(pieceAsk, requestSchema, async ({ hash, from }) =>
       ok(await contents.read(hash, from, from + pieceBytes)),
     )
-    peers.on(rangeAsk, rangeShape, async ({ hash, from, to }, member) => {
+    peers.on(rangeAsk, rangeSchema, async ({ hash, from, to }, member) => {
       const pipe = pipes.pipeTo(member)
       const into = new Uint8Array(pieceBytes)
       for (let at = from; at < to; at += pieceBytes) {

@@ -27,7 +27,7 @@ export const lackingMax = 5_000
 /** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new link or a loss. */
 export const askAgainMs = 2_000
 
-const answerShape = z.strictObject({
+const responseSchema = z.strictObject({
   index: z.int().min(0),
   lacks: z.array(z.string().refine(isHash)).max(lackingMax),
   isAll: z.boolean(),
@@ -151,7 +151,7 @@ export class Holders {
 
   async #ask(id: DeviceId): Promise<void> {
     const answer = await this.#ports.peers.ask(id, lackingAsk, null, lackingMs)
-    const parsed = answer.ok ? answerShape.safeParse(answer.value) : null
+    const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data
     const before = this.#told.get(id)
@@ -160,7 +160,7 @@ export class Holders {
     if (before?.lacks.size !== lacks.length || before.index < this.#newest) this.#ports.changed()
   }
 
-  #lacking(): z.infer<typeof answerShape> {
+  #lacking(): z.infer<typeof responseSchema> {
     const here = this.#ports.here()
     const lacks = new Set<string>()
     let isAll = here !== null

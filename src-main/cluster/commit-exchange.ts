@@ -11,7 +11,7 @@ export const agreedMs = 5_000
 /** Ticks between repeats while there is no leader, in case a message was lost. */
 export const agreedAgainTicks = 50
 
-const shape = z.strictObject({
+const schema = z.strictObject({
   index: z.int().min(1).max(logIndexMax),
   term: z.int().min(1).max(logIndexMax),
   reporterTerm: z.int().min(1).max(logIndexMax).optional(),
@@ -32,7 +32,7 @@ export class CommitExchange {
 
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
-    ports.peers.on(agreedAsk, shape, (agreed) => {
+    ports.peers.on(agreedAsk, schema, (agreed) => {
       const isPossible = (agreed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
       if (isPossible) ports.replica.learnAgreed(agreed)
       return ok(null)

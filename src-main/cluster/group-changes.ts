@@ -53,21 +53,21 @@ export const lookMs = 400
 /** Devices in one group: messages, tables and quorums are all made for a household, not for a data centre. */
 export const membersMax = 31
 
-const newcomerShape = z.strictObject({
+const joinerSchema = z.strictObject({
   id: z.string().refine(isDeviceId),
   name: z.string().refine(isDeviceName),
   addresses: z.array(z.string().max(addressLengthMax)).max(addressesMax),
   pin: z.string(),
 })
-const nothingShape = z.null()
-const memberShape = z.strictObject({ id: z.string().refine(isDeviceId) })
-const goingShape = z.strictObject({
+const emptySchema = z.null()
+const memberSchema = z.strictObject({ id: z.string().refine(isDeviceId) })
+const removalSchema = z.strictObject({
   id: z.string().refine(isDeviceId),
   /** The learner that replaces the member as voter; null: the leader chooses. */
   successor: z.string().refine(isDeviceId).nullable().default(null),
 })
 
-export type NewMember = z.infer<typeof newcomerShape>
+export type NewMember = z.infer<typeof joinerSchema>
 
 /** `next` replaces `id` as voter, at the request of `by`. */
 interface Exchange {
@@ -89,11 +89,11 @@ export class GroupChanges {
 
   constructor(ports: GroupChangesPorts) {
     this.#ports = ports
-    this.#on('group/can-change', nothingShape, () => this.#confirm())
-    this.#on('group/add', newcomerShape, (member, from) => this.#add(member, from))
-    this.#on('group/remove', goingShape, (going, from) => this.#remove(going, from))
-    this.#on('group/vote', memberShape, ({ id }, from) => this.#letVote(id, from))
-    this.#on('group/lead', memberShape, async ({ id }) => {
+    this.#on('group/can-change', emptySchema, () => this.#confirm())
+    this.#on('group/add', joinerSchema, (member, from) => this.#add(member, from))
+    this.#on('group/remove', removalSchema, (going, from) => this.#remove(going, from))
+    this.#on('group/vote', memberSchema, ({ id }, from) => this.#letVote(id, from))
+    this.#on('group/lead', memberSchema, async ({ id }) => {
       if (await this.#handedTo(id)) return ok(null)
       return fail(
         refusal(
@@ -110,11 +110,11 @@ export class GroupChanges {
   /** Registers a request handler that refuses unless this member is the leader. */
   #on<Body>(
     name: string,
-    shape: z.ZodType<Body>,
+    schema: z.ZodType<Body>,
     answer: (body: Body, from: DeviceId) => Promise<Answer>,
   ): void {
     const { peers, leaderId, selfId } = this.#ports
-    peers.on(name, shape, (body, from) =>
+    peers.on(name, schema, (body, from) =>
       leaderId() === selfId ? answer(body, from) : fail(notLeader),
     )
   }
@@ -172,7 +172,7 @@ export class GroupChanges {
     })
   }
 
-  #remove({ id, successor }: z.infer<typeof goingShape>, by: DeviceId): Promise<Answer> {
+  #remove({ id, successor }: z.infer<typeof removalSchema>, by: DeviceId): Promise<Answer> {
     return this.#oneAtATime(async () => {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.

@@ -18,7 +18,7 @@ export const noticedHoursMin = 3
 export const hourMs = 3_600_000
 
 const hour = z.int()
-const shape = z.object({
+const schema = z.object({
   version: z.literal(1),
   began: hour,
   on: z.array(hour).max(hoursKept),
@@ -27,7 +27,7 @@ const shape = z.object({
   since: hour,
 })
 
-type Counted = Omit<z.infer<typeof shape>, 'version'>
+type Counted = Omit<z.infer<typeof schema>, 'version'>
 
 export interface HoursPorts {
   readonly disk: Disk
@@ -70,7 +70,7 @@ export class Hours {
   }
 
   static async open(ports: HoursPorts): Promise<Hours> {
-    return new Hours(ports, parseJson(await readSmallFile(ports.disk, hoursFile), shape))
+    return new Hours(ports, parseJson(await readSmallFile(ports.disk, hoursFile), schema))
   }
 
   /** Call periodically while this device is an active member. */

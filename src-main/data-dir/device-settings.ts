@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { deviceNameShape } from '../../src-shared/ipc/shapes.ts'
+import { deviceNameSchema } from '../../src-shared/ipc/schemas.ts'
 import type { Disk } from '../disk/disk.ts'
 import { readSmallFile, replaceFile } from '../disk/durable.ts'
 
@@ -37,10 +37,10 @@ export type SettingsRefused =
 export const settingsFile = 'settings.json'
 const settingsVersion = 1
 
-const shape = z.object({
+const schema = z.object({
   version: z.literal(settingsVersion),
   install: z.string().default(''),
-  name: deviceNameShape,
+  name: deviceNameSchema,
   removals: z
     .array(z.object({ id: z.string(), index: z.int().min(0), by: z.string().nullable() }))
     .default([]),
@@ -67,7 +67,7 @@ export async function readSettings(
   if (version.success && version.data.version > settingsVersion) {
     return fail({ kind: 'newer', file: settingsFile, version: version.data.version })
   }
-  const parsed = shape.safeParse(data)
+  const parsed = schema.safeParse(data)
   if (!parsed.success) {
     const message = parsed.error.issues[0]?.message ?? 'its contents are invalid'
     return fail({ kind: 'unreadable', file: settingsFile, message })

@@ -13,7 +13,7 @@ export interface Parent {
 
 /** Stored with the identity, so that both move together. */
 const parentFile = 'identity/parent.json'
-const shape = z.object({
+const schema = z.object({
   version: z.literal(1),
   clusterId: z.string(),
   index: z.int().min(0),
@@ -27,6 +27,6 @@ export async function writeParent(disk: Disk, parent: Parent): Promise<void> {
 
 /** Null if the group was not recovered from another one, or the file is unreadable. */
 export async function readParent(disk: Disk): Promise<Parent | null> {
-  const file = parseJson(await readSmallFile(disk, parentFile), shape)
+  const file = parseJson(await readSmallFile(disk, parentFile), schema)
   return file && { clusterId: file.clusterId, index: file.index, at: file.at }
 }

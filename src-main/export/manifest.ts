@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { isWallTime, readJson, writeJson } from '../../src-shared/base/json.ts'
 import { linkLengthMax } from '../../src-shared/files/links.ts'
-import { tagsShape } from '../../src-shared/ipc/shapes.ts'
+import { tagsSchema } from '../../src-shared/ipc/schemas.ts'
 import { formerNamesMax, nameFieldsIn } from '../../src-shared/links/note-names.ts'
 import { type FieldValues, shownFields } from '../../src-shared/notes/fields.ts'
 import { type FieldMap, readFieldMap } from '../../src-shared/notes/replicated/field-map.ts'
@@ -18,7 +18,7 @@ import {
  */
 
 const time = z.string().refine(isWallTime)
-const entryShape = z.object({
+const entrySchema = z.object({
   /** Path inside the export, with `/`. */
   path: z.string().max(pathLengthMax),
   id: z.string().refine(isNoteId),
@@ -32,7 +32,7 @@ const entryShape = z.object({
   title: z.string().min(1).max(titleLengthMax).nullable(),
   /** The fields that renames have left: former names, and whether the title has replaced the file's name. */
   names: z.unknown().transform(readNames).optional(),
-  tags: tagsShape,
+  tags: tagsSchema,
   createdAt: time,
   updatedAt: time,
   /** The file that the note came from; null: it was written in Quire. */
@@ -47,7 +47,7 @@ function readNames(value: unknown): FieldMap {
   return Object.fromEntries(fitting.slice(0, 2 * formerNamesMax))
 }
 
-const fileShape = z.object({
+const fileSchema = z.object({
   path: z.string().max(pathLengthMax),
   source: z.string().max(pathLengthMax),
   /** The file's path in its source, which may differ from its path in the export. */
@@ -55,15 +55,15 @@ const fileShape = z.object({
   /** The exporting device did not have the bytes, so the file is not in the export. */
   isMissing: z.boolean().optional(),
 })
-const manifestShape = z.object({
+const manifestSchema = z.object({
   quire: z.literal(1),
   notes: z.array(z.unknown()),
   files: z.array(z.unknown()).optional(),
 })
 
-export type ManifestEntry = z.infer<typeof entryShape> & FieldValues & { readonly id: NoteId }
+export type ManifestEntry = z.infer<typeof entrySchema> & FieldValues & { readonly id: NoteId }
 
-export type ManifestFile = z.infer<typeof fileShape>
+export type ManifestFile = z.infer<typeof fileSchema>
 
 /** The manifest's entries, by export path. */
 export interface Manifest {
@@ -82,15 +82,15 @@ export function manifestOf(
 
 /** Null if the bytes are not a Quire manifest. Invalid entries are skipped. */
 export function readManifest(bytes: Uint8Array): Manifest | null {
-  const read = manifestShape.safeParse(readJson(bytes))
+  const read = manifestSchema.safeParse(readJson(bytes))
   if (!read.success) return null
   const entries = read.data.notes.flatMap((each) => {
-    const entry = entryShape.safeParse(each).data
+    const entry = entrySchema.safeParse(each).data
     return entry === undefined
       ? []
       : { ...entry, ...shownFields(each as Readonly<Record<string, unknown>>) }
   })
-  const files = (read.data.files ?? []).flatMap((each) => fileShape.safeParse(each).data ?? [])
+  const files = (read.data.files ?? []).flatMap((each) => fileSchema.safeParse(each).data ?? [])
   return {
     notes: new Map(entries.map((entry) => [entry.path, entry])),
     files: new Map(files.map(({ path, source, name }) => [path, { source, path: name }])),

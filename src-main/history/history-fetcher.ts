@@ -25,8 +25,8 @@ export const nextLookMs = 200
 export const idleLookMs = 60_000
 export const notesPerLook = 64
 
-const askShape = z.strictObject({ id: z.string().refine(isNoteId), from: z.int().min(0) })
-const answerShape = z.union([
+const requestSchema = z.strictObject({ id: z.string().refine(isNoteId), from: z.int().min(0) })
+const responseSchema = z.union([
   z.null(),
   z.strictObject({ bytes: z.base64(), size: z.int().min(0).max(fetchedBytesMax) }),
 ])
@@ -40,7 +40,7 @@ export class PastFetcher {
 
   constructor(ports: PastFetcherPorts) {
     this.#ports = ports
-    ports.peers.on(pastAsk, askShape, (asked) => this.#answer(asked))
+    ports.peers.on(pastAsk, requestSchema, (asked) => this.#answer(asked))
   }
 
   /** Starts early if all history is missing, as after joining. */
@@ -74,7 +74,7 @@ export class PastFetcher {
     this.#ports.log.warn(`app: the history of notes: ${String(error)}`)
   }
 
-  async #answer({ id, from }: z.infer<typeof askShape>): Promise<Answer> {
+  async #answer({ id, from }: z.infer<typeof requestSchema>): Promise<Answer> {
     const piece = await this.#ports.history.piece(id, from, pieceBytesMax)
     if (piece === null) return ok(null)
     return ok({ bytes: Buffer.from(piece.bytes).toString('base64'), size: piece.size })
@@ -102,7 +102,7 @@ export class PastFetcher {
     const pieces: Buffer[] = []
     for (let have = 0; ; ) {
       const answer = await this.#ports.peers.ask(from, pastAsk, { id, from: have }, pieceMs)
-      const parsed = answer.ok ? answerShape.safeParse(answer.value) : null
+      const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
       if (parsed?.success !== true || parsed.data === null) return null
       const piece = Buffer.from(parsed.data.bytes, 'base64')
       pieces.push(piece)

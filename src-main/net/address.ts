@@ -9,13 +9,13 @@ export interface Address {
   readonly port: number
 }
 
-const shape = /^(?:\[([^\]]+)\]|([^:[\]]+)):([0-9]{1,5})$/
+const addressPattern = /^(?:\[([^\]]+)\]|([^:[\]]+)):([0-9]{1,5})$/
 const name = /^[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?$/
 const scoped = /^(fe80:[0-9a-f:]+)%([A-Za-z0-9_.-]{1,64})$/i
 
 /** Parses "HOST:PORT", with IPv6 in brackets. The error is shown to the user. */
 export function parseAddress(text: string): Outcome<Address, Message> {
-  const parts = text.length <= addressLengthMax ? shape.exec(text) : null
+  const parts = text.length <= addressLengthMax ? addressPattern.exec(text) : null
   if (parts === null)
     return fail(
       message(

@@ -267,11 +267,11 @@ export class Discovery {
   }
 }
 
-const instanceShape = /^[0-9a-f]{16}$/
+const instancePattern = /^[0-9a-f]{16}$/
 
 /** Null if the response is not a valid Quire announcement or is too large. */
 function readSeen(seen: Seen, isOwnMachine: boolean): Omit<FoundDevice, 'ref'> | null {
-  if (!instanceShape.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
+  if (!instancePattern.test(seen.instance) || seen.txtBytes > txtBytesMax) return null
   const { v, s, n, a } = seen.txt
   const c = clusterIdSchema.safeParse(seen.txt.c).data
   const isStanding = s === 'waiting' || s === 'host' || s === 'other'

@@ -24,15 +24,15 @@ export class Peers {
     this.ask = ask
   }
 
-  /** Registers a handler. A request that does not match `shape` is refused before the handler runs. */
+  /** Registers a handler. A request that does not match `schema` is refused before the handler runs. */
   on<Body>(
     name: string,
-    shape: z.ZodType<Body>,
+    schema: z.ZodType<Body>,
     answer: (body: Body, from: DeviceId) => Answer | Promise<Answer>,
   ): void {
     assert(!this.#answers.has(name), 'a question is answered by one module')
     this.#answers.set(name, (body, from) => {
-      const asked = shape.safeParse(body)
+      const asked = schema.safeParse(body)
       return asked.success ? answer(asked.data, from) : fail(malformed)
     })
   }

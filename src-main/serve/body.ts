@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/promises'
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/shapes.ts'
+import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/schemas.ts'
 import { offloadUnitsMin } from '../threads/threads.ts'
 import { jsonLimitError } from './json-limits.ts'
 import { problemResponse } from './problem.ts'
@@ -19,7 +19,7 @@ export const jsonBytesMax = 6 * bodyBytesMax + 64 * 1024
  */
 export async function readJson<T>(
   request: IncomingMessage,
-  shape: z.ZodType<T>,
+  schema: z.ZodType<T>,
 ): Promise<Outcome<T, Response>> {
   const type = request.headers['content-type'] ?? ''
   if (!/^application\/json\s*(;|$)/i.test(type)) {
@@ -32,7 +32,7 @@ export async function readJson<T>(
   await gathered()
   const value = await parsed(bytes)
   if (!value.ok) return fail(problemResponse('malformed', value.error))
-  const result = shape.safeParse(value.value)
+  const result = schema.safeParse(value.value)
   if (!result.success) return fail(problemResponse('malformed', describeIssues(result.error)))
   return ok(result.data)
 }

@@ -11,7 +11,7 @@ import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
-import { outsideFileShape } from '../../src-shared/ipc/shapes.ts'
+import { outsideFileSchema } from '../../src-shared/ipc/schemas.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
 
@@ -19,7 +19,7 @@ export async function saveFile(
   files: FileApi,
   asked: unknown,
 ): Promise<Outcome<string | null, Refusal>> {
-  const { hash, name } = outsideFileShape.parse(asked)
+  const { hash, name } = outsideFileSchema.parse(asked)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
   const defaultPath = join(app.getPath('downloads'), portableFileName(name))
@@ -35,7 +35,7 @@ const openedFolders: string[] = []
  * Executables and web pages can only be saved, never opened.
  */
 export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, Refusal>> {
-  const { hash, name } = outsideFileShape.parse(asked)
+  const { hash, name } = outsideFileSchema.parse(asked)
   const plain = portableFileName(name)
   if (!mayBeOpened(plain)) {
     return fail({

@@ -6,7 +6,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { isCallName } from '../../src-shared/ipc/calls.ts'
 import type { Refusal } from '../../src-shared/ipc/contract.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
-import { chosenNotesShape, describeIssues } from '../../src-shared/ipc/shapes.ts'
+import { chosenNotesSchema, describeIssues } from '../../src-shared/ipc/schemas.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
 import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
@@ -129,7 +129,7 @@ export function tell(contents: WebContents, event: DeviceEvent): void {
 }
 
 async function exportTo(device: Device, ids: unknown): Promise<Outcome<string | null, Refusal>> {
-  const chosen = ids === null ? null : chosenNotesShape.safeParse({ ids })
+  const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
   if (chosen?.success === false) {
     return fail({ kind: 'malformed', message: describeIssues(chosen.error) })
   }

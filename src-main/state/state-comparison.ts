@@ -40,8 +40,8 @@ export interface Compared {
   readonly with: readonly DeviceId[]
 }
 
-const nothingShape = z.null()
-const answerShape = z.strictObject({
+const emptySchema = z.null()
+const responseSchema = z.strictObject({
   version: z.string().max(64),
   hashes: z
     .array(z.strictObject({ index: z.int().positive(), hash: z.string().length(64) }))
@@ -63,8 +63,8 @@ export class StateComparison {
   constructor(ports: StateComparisonPorts) {
     this.#ports = ports
     const { peers } = ports
-    peers.on(hashesAsk, nothingShape, () => ok({ version: ports.version, hashes: ports.hashes() }))
-    peers.on(differsAsk, nothingShape, () => {
+    peers.on(hashesAsk, emptySchema, () => ok({ version: ports.version, hashes: ports.hashes() }))
+    peers.on(differsAsk, emptySchema, () => {
       this.hurry()
       return ok(null)
     })
@@ -132,7 +132,7 @@ export class StateComparison {
   /** Null: the member gave no valid answer, or runs another version. */
   async #askOne(id: DeviceId): Promise<HashesOf | null> {
     const asked = await this.#ports.peers.ask(id, hashesAsk, null, answerMs)
-    const answer = asked.ok ? answerShape.safeParse(asked.value) : null
+    const answer = asked.ok ? responseSchema.safeParse(asked.value) : null
     if (answer?.success !== true || answer.data.version !== this.#ports.version) return null
     return { id, hashes: answer.data.hashes }
   }

@@ -43,7 +43,7 @@ export interface StateRepairPorts {
   readonly log: Log
 }
 
-const askShape = z.strictObject({ above: z.int().nonnegative() })
+const requestSchema = z.strictObject({ above: z.int().nonnegative() })
 
 /**
  * Replaces an outvoted device's state with the leader's. The device ignores appends, so that it falls behind. The leader sends a
@@ -59,7 +59,7 @@ export class StateRepair {
 
   constructor(ports: StateRepairPorts) {
     this.#ports = ports
-    ports.peers.on(sendAsk, askShape, ({ above }, from) => this.#send(above, from))
+    ports.peers.on(sendAsk, requestSchema, ({ above }, from) => this.#send(above, from))
   }
 
   tick(): void {

@@ -104,7 +104,7 @@ export function Badge({ note, now, full = false }: BadgeProps) {
   const waits = isWaitingLong(note, now)
   return (
     <span className={classes('badge', settled.state, waits && 'waits')}>
-      <Shape durability={settled} waits={waits} />
+      <BadgeIcon durability={settled} waits={waits} />
       <span>{durabilityWords(settled)}</span>
     </span>
   )
@@ -119,14 +119,14 @@ export function useNotSaved(id: string | null): NotSaved | null {
 export function NotSavedBadge({ notSaved, full }: { notSaved: NotSaved; full: boolean }) {
   return (
     <span className="badge unsaved" title={notSaved.why}>
-      <Shape durability={{ state: 'unsaved', holders: 0, members: 1 }} waits={false} />
+      <BadgeIcon durability={{ state: 'unsaved', holders: 0, members: 1 }} waits={false} />
       <span>{full ? notSaved.label : t('Not saved yet')}</span>
     </span>
   )
 }
 
 /** Each state has its own shape: an empty ring, a clock, a pie for the share of holders, a full disc with a tick. */
-function Shape({
+function BadgeIcon({
   durability,
   waits,
 }: {

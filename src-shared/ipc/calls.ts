@@ -51,25 +51,25 @@ import type { ImportPreview, ImportProgress, ImportUndone } from './imports.ts'
 import { linkCalls } from './link-calls.ts'
 import {
   authorLengthMax,
-  changesShape,
-  choiceShape,
-  chosenNotesShape,
+  changesSchema,
+  choiceSchema,
+  chosenNotesSchema,
   codeUnitsMax,
-  confirmShape,
+  confirmSchema,
+  conflictChoicesSchema,
   cursorsPerTellMax,
-  deviceNameShape,
+  deviceNameSchema,
   importFilesPerAskMax,
   linksPerAskMax,
   notesPerAskMax,
-  placesShape,
-  reviewShape,
+  reviewSchema,
   someFields,
-  sourceShape,
+  sourceSchema,
   stepsPerPushMax,
-  tagsShape,
-  timeShape,
-  votersShape,
-} from './shapes.ts'
+  tagsSchema,
+  timeSchema,
+  votersSchema,
+} from './schemas.ts'
 
 const noteId = z.string().refine(isNoteId)
 const deviceId = z.string().refine(isDeviceId)
@@ -79,7 +79,7 @@ const title = z.string().max(titleLengthMax)
 const body = z.string().max(bodyBytesMax)
 const importRun = z.strictObject({
   run: z.string().min(1).max(authorLengthMax),
-  source: sourceShape,
+  source: sourceSchema,
 })
 /** One chunk of an upload that is too large for one call. Chunks are sent in order. */
 const piece = {
@@ -99,7 +99,7 @@ const scope = z.discriminatedUnion('kind', [
 const noteEdit = z.strictObject({
   id: noteId,
   title: title.nullable().optional(),
-  tags: z.strictObject({ add: tagsShape, remove: tagsShape }).optional(),
+  tags: z.strictObject({ add: tagsSchema, remove: tagsSchema }).optional(),
   ...someFields,
 })
 const noteIds = z.strictObject({ ids: z.array(noteId).max(notesPerAskMax) })
@@ -150,7 +150,7 @@ export const calls = {
         .array(
           z.strictObject({
             author: z.string().min(1).max(authorLengthMax),
-            changes: changesShape,
+            changes: changesSchema,
           }),
         )
         .max(stepsPerPushMax),
@@ -165,10 +165,10 @@ export const calls = {
       id: noteId.optional(),
       title: title.optional(),
       body: body.optional(),
-      tags: tagsShape.optional(),
+      tags: tagsSchema.optional(),
       ...someFields,
-      createdAt: timeShape.optional(),
-      updatedAt: timeShape.optional(),
+      createdAt: timeSchema.optional(),
+      updatedAt: timeSchema.optional(),
     }),
   ).tries<{ id: NoteId }>(),
   'notes/edit': call(noteEdit).tries<null>(),
@@ -200,9 +200,9 @@ export const calls = {
   'notes/resolve': call(
     z.strictObject({
       id: noteId,
-      review: reviewShape,
-      as: choiceShape,
-      places: placesShape,
+      review: reviewSchema,
+      as: choiceSchema,
+      places: conflictChoicesSchema,
     }),
   ).tries<null>(),
   'notes/search': call(
@@ -222,9 +222,9 @@ export const calls = {
       parts: z
         .array(
           z.strictObject({
-            source: sourceShape,
+            source: sourceSchema,
             path: z.string().min(1).max(pathLengthMax),
-            modifiedAt: timeShape.optional(),
+            modifiedAt: timeSchema.optional(),
             ...piece,
           }),
         )
@@ -252,7 +252,7 @@ export const calls = {
           z.strictObject({
             path: z.string().min(1).max(pathLengthMax),
             bytes: z.base64(),
-            modifiedAt: timeShape.optional(),
+            modifiedAt: timeSchema.optional(),
           }),
         )
         .max(importFilesPerAskMax),
@@ -294,7 +294,7 @@ export const calls = {
     z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),
   ).tries<AddedFile>(),
   /** The files that an export of these notes (null: all) would lack, because they are not on this device. */
-  'files/missing': call(z.strictObject({ ids: chosenNotesShape.shape.ids.nullable() })).answers<
+  'files/missing': call(z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })).answers<
     readonly string[]
   >(),
   /** The largest first. */
@@ -326,7 +326,7 @@ export const calls = {
   'devices/reach': call(
     z.strictObject({ id: deviceId, address: z.string().trim().min(1).max(addressLengthMax) }),
   ).tries<Reached>(),
-  'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameShape })).tries<null>(),
+  'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameSchema })).tries<null>(),
   /** The consequences of removing a device, shown before the user confirms. */
   'devices/consequences': call(oneDevice).answers<Consequences>(),
   /** `successor`: the learner that replaces the removed voter; null: any suitable one. */
@@ -339,14 +339,14 @@ export const calls = {
   /** Promotes a learner. If the voter limit is reached, it replaces the voter that is online least. */
   'devices/vote': call(oneDevice).tries<null>(),
   /** Sets the maximum number of voters. */
-  'devices/voters': call(votersShape).tries<null>(),
+  'devices/voters': call(votersSchema).tries<null>(),
   /** The consequences of `devices/recover`, and the confirmation that the user must type. */
   'devices/recovering': call(nothing).answers<Drastic>(),
   /** Founds a new group with what this device holds; the old files lie at `backup`, in the data directory. */
-  'devices/recover': call(confirmShape).tries<{ backup: string }>(),
+  'devices/recover': call(confirmSchema).tries<{ backup: string }>(),
   /** The consequences of erasing a removed device, and the confirmation that the user must type. */
   'devices/erasing': call(nothing).answers<Drastic>(),
-  'devices/erase': call(confirmShape).tries<null>(),
+  'devices/erase': call(confirmSchema).tries<null>(),
   /** Notes with edits that never reached the others. */
   'devices/unsent': call(nothing).answers<readonly Unsent[]>(),
   'pairing/get': call(nothing).answers<PairingState>(),

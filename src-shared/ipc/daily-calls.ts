@@ -39,14 +39,14 @@ export interface TaskPage {
 export const tasksLimitMax = 100_000
 
 /** What is absent is taken from the device's clock and time zone. */
-export const dayShape = z.strictObject({
+export const daySchema = z.strictObject({
   date: z.string().refine(isDate, 'a date as YYYY-MM-DD').optional(),
   time: z.string().refine(isTimeOfDay, 'a time as HH:mm').optional(),
 })
 
 export const dailyCalls = {
   /** The note of a day, which is created if needed. */
-  'daily/open': call(dayShape).tries<DailyNote>(),
+  'daily/open': call(daySchema).tries<DailyNote>(),
   /** The open tasks of all notes except templates and the trash. */
   'tasks/list': call(
     z.strictObject({ by: z.enum(['note', 'due']), limit: z.int().min(1).max(tasksLimitMax) }),

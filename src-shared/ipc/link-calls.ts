@@ -4,7 +4,7 @@ import { isNoteId, type NoteId } from '../base/ids.ts'
 import { pathLengthMax, titleLengthMax } from '../notes/replicated/limits.ts'
 import { call } from './call.ts'
 import type { LinkedNote, LinkGraph, LinkingNotes, NameMatch, Renamed, TagCount } from './links.ts'
-import { linksPerAskMax, queryLengthMax } from './shapes.ts'
+import { linksPerAskMax, queryLengthMax } from './schemas.ts'
 
 export const graphDepthMax = 3
 export const paragraphLengthMax = 20_000

@@ -10,7 +10,7 @@ import {
   queryLengthMax,
   stepsPerPushMax,
   titleUnitsMax,
-} from '../../src-shared/ipc/shapes.ts'
+} from '../../src-shared/ipc/schemas.ts'
 import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Household, until } from './support/devices.ts'
 

@@ -3,7 +3,7 @@ import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
 import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
-import { describeIssues } from '../../../src-shared/ipc/shapes.ts'
+import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { historyPageVersions } from '../../history/history-view.ts'
 import type { Written } from '../../notes/writes/write-requests.ts'
 import type { Refused } from '../../requests/errors.ts'
@@ -192,14 +192,14 @@ export type Handlers = {
 /** One handler per call: validates the request, then passes it to the device. */
 export function handlers(device: Device): Handlers {
   const answers = answersOf(device)
-  const gated = Object.entries(calls).map(([name, { ask: shape, mayRefuse }]) => {
+  const gated = Object.entries(calls).map(([name, { ask: schema, mayRefuse }]) => {
     const answer = answers[name as CallName] as (ask: unknown, window: WindowId) => Promise<unknown>
     return [
       name,
       async (ask: unknown, window: WindowId) => {
         const opening = early.has(name) ? null : device.whenOpen()
         if (opening !== null) await opening
-        const parsed = shape.safeParse(ask)
+        const parsed = schema.safeParse(ask)
         if (parsed.success) return answer(parsed.data, window)
         const message = describeIssues(parsed.error)
         if (mayRefuse) return fail<Refused>({ kind: 'malformed', message })

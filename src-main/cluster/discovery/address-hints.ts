@@ -17,7 +17,7 @@ export const membersHintedMax = 64
 /** Delay before saving, because address changes come in bursts. */
 export const hintsSaveMs = 1_000
 
-const shape = z.object({
+const schema = z.object({
   version: z.literal(1),
   addresses: z.record(z.string(), z.array(z.string()).refine(areAddresses)),
 })
@@ -106,5 +106,5 @@ export class AddressHints {
 }
 
 function parsed(bytes: Uint8Array | null): Record<string, readonly string[]> {
-  return parseJson(bytes, shape)?.addresses ?? {}
+  return parseJson(bytes, schema)?.addresses ?? {}
 }

@@ -19,7 +19,7 @@ const whereMs = 5_000
 /** How long to wait for a link after learning an address. */
 export const linkedMs = 5_000
 
-const whereShape = z.strictObject({
+const addressesSchema = z.strictObject({
   id: z.string().refine(isDeviceId),
   addresses: z.array(z.string()).refine(areAddresses),
 })
@@ -42,7 +42,7 @@ export class Reaching {
 
   constructor(ports: ReachingPorts) {
     this.#ports = ports
-    ports.peers.on(whereAsk, whereShape, ({ id, addresses }) => {
+    ports.peers.on(whereAsk, addressesSchema, ({ id, addresses }) => {
       const record = this.#other(id)
       if (record === null) return ok(null)
       const isNews = ports.hints.told([{ ...record, addresses }])

@@ -28,7 +28,7 @@ export const presenceMovedMs = 250
 const answerMs = 5_000
 
 const at = z.int().min(0).max(mergedBodyBytesMax)
-const shape = z.strictObject({
+const schema = z.strictObject({
   places: z
     .array(
       z.strictObject({
@@ -85,7 +85,7 @@ export class PresenceExchange {
 
   constructor(ports: PresencePorts) {
     this.#ports = ports
-    ports.peers.on(presenceAsk, shape, (said, from) => this.#heardOf(from, said))
+    ports.peers.on(presenceAsk, schema, (said, from) => this.#heardOf(from, said))
     this.#stopClock = ports.clock.every(1_000, () => this.#look())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
@@ -103,7 +103,7 @@ export class PresenceExchange {
     this.#speakSoon()
   }
 
-  #heardOf(from: DeviceId, said: z.infer<typeof shape>): Answer {
+  #heardOf(from: DeviceId, said: z.infer<typeof schema>): Answer {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
     const places = said.places.map(({ note, rev, cursors }) => ({
       note,

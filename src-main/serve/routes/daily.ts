@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
-import { dayShape, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
+import { daySchema, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, queryOf, refusal, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
@@ -9,13 +9,13 @@ import { problemResponse } from '../problem.ts'
 import { noNote } from './notes.ts'
 
 const tasksLimitDefault = 1_000
-const tickShape = z.strictObject({ done: z.boolean() })
+const tickSchema = z.strictObject({ done: z.boolean() })
 
 export function dailyRoutes(app: Api, device: Device): void {
   app.post('/v1/daily', async (c) => {
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const day = await readJson(c.env.incoming, dayShape)
+    const day = await readJson(c.env.incoming, daySchema)
     if (!day.ok) return day.error
     const opened = await device.daily.open(day.value, wait)
     if (!opened.ok) return refusal(opened.error)
@@ -39,7 +39,7 @@ export function dailyRoutes(app: Api, device: Device): void {
     if (!isNoteId(id)) return noNote(id)
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const tick = await readJson(c.env.incoming, tickShape)
+    const tick = await readJson(c.env.incoming, tickSchema)
     if (!tick.ok) return tick.error
     return written(await device.daily.tick({ id, key, done: tick.value.done }, wait), 200)
   })

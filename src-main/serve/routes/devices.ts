@@ -5,10 +5,10 @@ import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
   addressUnitsMax,
   codeUnitsMax,
-  confirmShape,
-  deviceNameShape,
-  votersShape,
-} from '../../../src-shared/ipc/shapes.ts'
+  confirmSchema,
+  deviceNameSchema,
+  votersSchema,
+} from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { json, outcome, refusal } from '../answer.ts'
 import type { Api } from '../api.ts'
@@ -17,7 +17,7 @@ import { metricsText, metricsType } from '../metrics.ts'
 import { problemResponse } from '../problem.ts'
 
 /** Not strict: a script may pass on the newcomer's whole answer to POST /v1/pairing. */
-const addShape = z
+const addSchema = z
   .object({
     ref: z.string().min(1).max(addressUnitsMax).optional(),
     address: z.string().min(1).max(addressUnitsMax).optional(),
@@ -27,12 +27,12 @@ const addShape = z
   .refine(({ ref, address }) => (ref === undefined) !== (address === undefined), {
     message: 'either ref or address is needed',
   })
-const renameShape = z.strictObject({ name: deviceNameShape })
-const reachShape = z.strictObject({ address: z.string().trim().min(1).max(addressUnitsMax) })
-const welcomeShape = z.strictObject({ welcome: z.boolean() })
-const replaceShape = z.strictObject({ by: z.string().refine(isDeviceId) })
+const renameSchema = z.strictObject({ name: deviceNameSchema })
+const reachSchema = z.strictObject({ address: z.string().trim().min(1).max(addressUnitsMax) })
+const welcomeSchema = z.strictObject({ welcome: z.boolean() })
+const replaceSchema = z.strictObject({ by: z.string().refine(isDeviceId) })
 /** Also used by POST /v1/voters. */
-const leaderShape = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
+const leaderSchema = z.strictObject({ deviceId: z.string().refine(isDeviceId) })
 
 const microsecondsPerSecond = 1_000_000
 
@@ -55,13 +55,13 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
   app.post('/v1/pairing/host', async () => outcome(await device.pairing.host(), 201))
   app.post('/v1/pairing/answer', async (c) => {
-    const ask = await readJson(c.env.incoming, welcomeShape)
+    const ask = await readJson(c.env.incoming, welcomeSchema)
     return ask.ok ? json(await device.pairing.answer(ask.value.welcome)) : ask.error
   })
   app.delete('/v1/pairing', async () => json(await device.pairing.close()))
 
   app.post('/v1/devices', async (c) => {
-    const ask = await readJson(c.env.incoming, addShape)
+    const ask = await readJson(c.env.incoming, addSchema)
     if (!ask.ok) return ask.error
     const { ref, address, code, notes } = ask.value
     const bring = notes === 'bring'
@@ -77,7 +77,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.post('/v1/devices/:id/address', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, reachShape)
+    const ask = await readJson(c.env.incoming, reachSchema)
     if (!ask.ok) return ask.error
     return outcome(await device.group.reach(id, ask.value.address), 200)
   })
@@ -85,7 +85,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.patch('/v1/devices/:id', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, renameShape)
+    const ask = await readJson(c.env.incoming, renameSchema)
     if (!ask.ok) return ask.error
     const renamed = await device.group.rename(id, ask.value.name)
     return renamed.ok ? json({ id, name: ask.value.name }) : refusal(renamed.error)
@@ -101,7 +101,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.post('/v1/devices/:id/replace', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, replaceShape)
+    const ask = await readJson(c.env.incoming, replaceSchema)
     if (!ask.ok) return ask.error
     const replaced = await device.group.remove(id, ask.value.by)
     return replaced.ok ? json({ id, by: ask.value.by }) : refusal(replaced.error)
@@ -111,7 +111,7 @@ export function deviceRoutes(app: Api, device: Device): void {
 
   app.get('/v1/recover', async () => json(await device.group.recovering()))
   app.post('/v1/recover', async (c) => {
-    const ask = await readJson(c.env.incoming, confirmShape)
+    const ask = await readJson(c.env.incoming, confirmSchema)
     if (!ask.ok) return ask.error
     const recovered = await device.group.recover(ask.value.confirm)
     if (!recovered.ok) return refusal(recovered.error)
@@ -120,7 +120,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
   app.get('/v1/erase', async () => json(await device.group.erasing()))
   app.post('/v1/erase', async (c) => {
-    const ask = await readJson(c.env.incoming, confirmShape)
+    const ask = await readJson(c.env.incoming, confirmSchema)
     if (!ask.ok) return ask.error
     const erased = await device.group.erase(ask.value.confirm)
     if (!erased.ok) return refusal(erased.error)
@@ -139,7 +139,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
 
   app.post('/v1/leader', async (c) => {
-    const ask = await readJson(c.env.incoming, leaderShape)
+    const ask = await readJson(c.env.incoming, leaderSchema)
     if (!ask.ok) return ask.error
     const { deviceId } = ask.value
     const led = await device.group.lead(deviceId)
@@ -147,14 +147,14 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
 
   app.post('/v1/voters', async (c) => {
-    const ask = await readJson(c.env.incoming, leaderShape)
+    const ask = await readJson(c.env.incoming, leaderSchema)
     if (!ask.ok) return ask.error
     const { deviceId } = ask.value
     const votes = await device.group.letVote(deviceId)
     return votes.ok ? json({ deviceId }) : refusal(votes.error)
   })
   app.put('/v1/voters', async (c) => {
-    const ask = await readJson(c.env.incoming, votersShape)
+    const ask = await readJson(c.env.incoming, votersSchema)
     if (!ask.ok) return ask.error
     const wished = await device.group.wishVoters(ask.value.most)
     return wished.ok ? json(ask.value) : refusal(wished.error)

@@ -1,7 +1,11 @@
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import type { KeptPast, NoteVersion } from '../../../src-shared/ipc/contract.ts'
-import { choiceShape, placesShape, reviewShape } from '../../../src-shared/ipc/shapes.ts'
+import {
+  choiceSchema,
+  conflictChoicesSchema,
+  reviewSchema,
+} from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
 import type { Wait } from '../../requests/wait.ts'
@@ -11,7 +15,7 @@ import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
 import { noNote } from './notes.ts'
 
-const resolveShape = z.strictObject({ resolve: choiceShape, places: placesShape })
+const resolveSchema = z.strictObject({ resolve: choiceSchema, places: conflictChoicesSchema })
 
 function retentionOf({ from, policy }: KeptPast): string {
   return policy === 'everything'
@@ -80,12 +84,12 @@ export function historyRoutes(app: Api, device: Device): void {
   app.post('/v1/notes/:id/receipts/:review', async (c) => {
     const id = c.req.param('id')
     if (!isNoteId(id)) return noNote(id)
-    const review = reviewShape.safeParse(c.req.param('review'))
+    const review = reviewSchema.safeParse(c.req.param('review'))
     if (!review.success)
       return problemResponse('malformed', 'the review id: expected a revision number or "title"')
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const ask = await readJson(c.env.incoming, resolveShape)
+    const ask = await readJson(c.env.incoming, resolveSchema)
     if (!ask.ok) return ask.error
     const { resolve: as, places } = ask.value
     const resolving = { review: review.data, as, places }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
-import { titleUnitsMax } from '../../../src-shared/ipc/shapes.ts'
+import { titleUnitsMax } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, outcome, queryOf, refusal, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'

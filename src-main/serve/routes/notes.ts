@@ -2,14 +2,14 @@ import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/base/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import {
-  changesShape,
+  changesSchema,
   fieldsIn,
   mergedBodyBytesMax,
   someFields,
-  tagsShape,
-  timeShape,
+  tagsSchema,
+  timeSchema,
   titleUnitsMax,
-} from '../../../src-shared/ipc/shapes.ts'
+} from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ListNotes, NoteDetail } from '../../notes/reading/note-list.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
@@ -34,34 +34,34 @@ const title = z.string().max(titleUnitsMax)
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = z.string().max(2 * mergedBodyBytesMax)
 
-const createShape = z.strictObject({
+const createSchema = z.strictObject({
   id: z.string().refine(isNoteId, '32 hexadecimal digits').optional(),
   title: title.nullable().optional(),
   body: body.optional(),
-  tags: tagsShape.optional(),
+  tags: tagsSchema.optional(),
   ...someFields,
-  createdAt: timeShape.optional(),
-  updatedAt: timeShape.optional(),
+  createdAt: timeSchema.optional(),
+  updatedAt: timeSchema.optional(),
 })
-const putShape = z.strictObject({ body, baseRev: z.int().min(0).optional(), ...someFields })
-const changeShape = z.strictObject({ baseRev: z.int().min(0), changes: changesShape })
+const putSchema = z.strictObject({ body, baseRev: z.int().min(0).optional(), ...someFields })
+const changeSchema = z.strictObject({ baseRev: z.int().min(0), changes: changesSchema })
 const edits = {
   title: title.nullable().optional(),
-  tags: tagsShape.optional(),
+  tags: tagsSchema.optional(),
   ...someFields,
-  createdAt: timeShape.optional(),
-  updatedAt: timeShape.optional(),
+  createdAt: timeSchema.optional(),
+  updatedAt: timeSchema.optional(),
 }
-const editShape = z
+const editSchema = z
   .strictObject(edits)
   .refine(
     (edit) => Object.keys(edit).length > 0,
     `one of ${Object.keys(edits).join(', ')} is needed`,
   )
 /** Picks the schema by the fields present, so that a validation error refers to the form that the client meant. */
-const patchShape = z.looseObject({}).transform((fields, context) => {
+const patchSchema = z.looseObject({}).transform((fields, context) => {
   const isChange = 'changes' in fields || 'baseRev' in fields
-  const read = (isChange ? changeShape : editShape).safeParse(fields)
+  const read = (isChange ? changeSchema : editSchema).safeParse(fields)
   if (read.success) return read.data
   for (const { path, message } of read.error.issues) {
     context.addIssue({ code: 'custom', path, message })
@@ -87,7 +87,7 @@ export function noteRoutes(app: Api, device: Device): void {
   app.post('/v1/notes', async (c) => {
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const ask = await readJson(c.env.incoming, createShape)
+    const ask = await readJson(c.env.incoming, createSchema)
     if (!ask.ok) return ask.error
     // Null means the same as an absent field.
     const given = Object.entries(ask.value).filter(([, value]) => value !== null)
@@ -114,7 +114,7 @@ export function noteRoutes(app: Api, device: Device): void {
 
   app.put('/v1/notes/:id', (c) =>
     writing(c, async (id, wait) => {
-      const ask = await readJson(c.env.incoming, putShape)
+      const ask = await readJson(c.env.incoming, putSchema)
       if (!ask.ok) return ask.error
       const { baseRev = null } = ask.value
       return written(await device.notes.putText(id, { ...ask.value, baseRev }, wait), 200)
@@ -123,7 +123,7 @@ export function noteRoutes(app: Api, device: Device): void {
 
   app.patch('/v1/notes/:id', (c) =>
     writing(c, async (id, wait) => {
-      const ask = await readJson(c.env.incoming, patchShape)
+      const ask = await readJson(c.env.incoming, patchSchema)
       if (!ask.ok) return ask.error
       if ('changes' in ask.value)
         return written(await device.notes.changeText(id, ask.value, wait), 200)

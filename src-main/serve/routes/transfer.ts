@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { chosenNotesShape, sourceShape } from '../../../src-shared/ipc/shapes.ts'
+import { chosenNotesSchema, sourceSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
 import { json, outcome, yesOrNo } from '../answer.ts'
@@ -18,7 +18,7 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   app.get('/v1/export', () => zipOf(device.transfer.exportZip()))
 
   app.post('/v1/export', async (c) => {
-    const ask = await readJson(c.env.incoming, chosenNotesShape)
+    const ask = await readJson(c.env.incoming, chosenNotesSchema)
     if (!ask.ok) return ask.error
     const { ids } = ask.value
     return (await unknownNote(device, ids)) ?? zipOf(device.transfer.exportZip(ids))
@@ -28,7 +28,7 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   const downloads = new Map<string, readonly NoteId[] | null>()
 
   app.post('/v1/downloads', async (c) => {
-    const ask = await readJson(c.env.incoming, chosenNotesShape.partial())
+    const ask = await readJson(c.env.incoming, chosenNotesSchema.partial())
     if (!ask.ok) return ask.error
     const { ids = null } = ask.value
     const refused = await unknownNote(device, ids ?? [])
@@ -56,9 +56,9 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
         'the body must be application/zip, or have a name',
       )
     }
-    const source = sourceShape.safeParse(c.req.query('source') ?? '')
+    const source = sourceSchema.safeParse(c.req.query('source') ?? '')
     if (!source.success) return problemResponse('malformed', 'source: the name of a folder')
-    if (!sourceShape.safeParse(name).success)
+    if (!sourceSchema.safeParse(name).success)
       return problemResponse('malformed', 'name: the name of a file')
     const isConfirmed = yesOrNo(c.req.query('confirmed') ?? 'false')
     if (isConfirmed === null) return problemResponse('malformed', 'confirmed: true or false')

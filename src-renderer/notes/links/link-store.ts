@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { linkNameLengthMax } from '../../../src-shared/ipc/link-calls.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
-import { linksPerAskMax } from '../../../src-shared/ipc/shapes.ts'
+import { linksPerAskMax } from '../../../src-shared/ipc/schemas.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
 

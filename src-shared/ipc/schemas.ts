@@ -39,8 +39,8 @@ export const addressUnitsMax = addressLengthMax
 export const titleUnitsMax = titleLengthMax
 export { bodyBytesMax, fieldsIn, mergedBodyBytesMax }
 
-export const tagsShape = z.array(z.string().min(1).max(tagLengthMax)).max(tagsMax)
-const fieldShapes: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Object.assign(
+export const tagsSchema = z.array(z.string().min(1).max(tagLengthMax)).max(tagsMax)
+const fieldSchemas: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Object.assign(
   {},
   ...fieldNames.map((name) => {
     const isSound = (value: unknown) => fieldFault(name, value) === null
@@ -48,22 +48,22 @@ const fieldShapes: { readonly [N in FieldName]: z.ZodType<FieldValues[N]> } = Ob
   }),
 )
 /** The fields of a note, each optional. */
-export const someFields = z.object(fieldShapes).partial().shape
-export const sourceShape = z.string().max(pathLengthMax)
+export const someFields = z.object(fieldSchemas).partial().shape
+export const sourceSchema = z.string().max(pathLengthMax)
 /** Accepts an ISO 8601 time with any offset and converts it to UTC with milliseconds. */
-export const timeShape = z.iso
+export const timeSchema = z.iso
   .datetime({ offset: true })
   .transform((written) => new Date(written).toISOString())
-export const deviceNameShape = z.string().trim().min(1).max(deviceNameLengthMax)
+export const deviceNameSchema = z.string().trim().min(1).max(deviceNameLengthMax)
 
 /** A file that the window asks the shell to save or open. */
-export const outsideFileShape = z.strictObject({
+export const outsideFileSchema = z.strictObject({
   hash: z.string().refine(isHash),
   name: z.string().max(filePathLengthMax),
 })
 
 /** The notes of a partial export, without duplicates. */
-export const chosenNotesShape = z.strictObject({
+export const chosenNotesSchema = z.strictObject({
   ids: z
     .array(z.string().refine(isNoteId))
     .min(1)
@@ -72,21 +72,21 @@ export const chosenNotesShape = z.strictObject({
 })
 
 /** Must be the device's name. The handler checks that, so that its refusal can state the expected text. */
-export const confirmShape = z.strictObject({ confirm: z.string().max(confirmUnitsMax) })
+export const confirmSchema = z.strictObject({ confirm: z.string().max(confirmUnitsMax) })
 
 /** How many devices may vote. */
-export const votersShape = z.strictObject({ most: z.literal([3, 5, 'all']) })
+export const votersSchema = z.strictObject({ most: z.literal([3, 5, 'all']) })
 
 /** `[4, [0, " and eggs"], 7]`: numbers keep, `[n]` deletes, `[n, line, …]` replaces. */
-export const changesShape = z
+export const changesSchema = z
   .array(z.union([z.int().min(0), z.tuple([z.int().min(0)], z.string().max(bodyBytesMax))]))
   .max(sectionsMax)
 
 /** A revision, or "title". */
-export const reviewShape = z.string().regex(/^([0-9]{1,15}|title)$/)
-export const choiceShape = z.enum(['mine', 'theirs', 'both', 'done'])
+export const reviewSchema = z.string().regex(/^([0-9]{1,15}|title)$/)
+export const choiceSchema = z.enum(['mine', 'theirs', 'both', 'done'])
 /** One choice for each conflict of a merge. */
-export const placesShape = z
+export const conflictChoicesSchema = z
   .array(
     z.union([
       z.enum(['mine', 'theirs', 'both']),
