@@ -251,21 +251,21 @@ async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, read
     Array.from(attachments.records(), (record) => [record, []]),
   )
   const names = new FileNames(notesOf.keys())
-  let units = 0
+  let length = 0
   for (const { id } of view.all()) {
     const note = machine.state.notes.get(id)
     const text = documents.get(id)?.text ?? (typeof note?.body === 'string' ? note.body : '')
     for (const record of names.usedBy(text, homeIn(member, id))) notesOf.get(record)?.push(id)
-    units += text.length
-    if (units < turnUnits) continue
-    units = 0
+    length += text.length
+    if (length < turnLength) continue
+    length = 0
     await turn()
   }
   return notesOf
 }
 
 /** Other calls get a turn after this much text is read, in UTF-16 units. */
-const turnUnits = 65_536
+const turnLength = 65_536
 
 const givenUp: Refused = userError(
   'not-now',

@@ -6,10 +6,10 @@ import { copyString } from '../../src-shared/notes/resting.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 
 /** Longer texts (in UTF-16 units) are scanned at most once a second instead of after each keystroke. */
-export const soonUnitsMax = 65_536
+export const eagerScanLengthMax = 65_536
 
 /** How much text, in UTF-16 units, one call of `settle` scans. The text that crosses this limit is scanned whole. */
-export const settleUnitsMax = 65_536
+export const settleLengthMax = 65_536
 
 interface Links {
   readonly home: LinkHome
@@ -60,10 +60,10 @@ export class NoteLinks {
 
   /** Scans texts that have changed. False if some are left for another call. */
   settle(): boolean {
-    let units = 0
+    let length = 0
     for (const note of this.#changed.values()) {
-      if (units >= settleUnitsMax) return false
-      units += note.body.length
+      if (length >= settleLengthMax) return false
+      length += note.body.length
       this.#look(note)
     }
     return true
@@ -82,7 +82,10 @@ export class NoteLinks {
     if (!this.#areFiles()) return []
     if (!this.#isOn) this.reset() // the first file was just added
     const changed = this.#changed.get(id)
-    if (changed !== undefined && (changed.body.length <= soonUnitsMax || this.#unseen.has(id))) {
+    if (
+      changed !== undefined &&
+      (changed.body.length <= eagerScanLengthMax || this.#unseen.has(id))
+    ) {
       this.#unseen.delete(id)
       if (this.#names().mayBeLinkedFrom(changed.body)) this.#look(changed)
       else this.#links.delete(id)

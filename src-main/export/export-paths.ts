@@ -1,4 +1,4 @@
-import { compareUnits } from '../../src-shared/base/compare.ts'
+import { compareLength } from '../../src-shared/base/compare.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { withinBytes } from '../../src-shared/base/utf8.ts'
 import { nameFieldsIn, namesOf, renamedField } from '../../src-shared/links/note-names.ts'
@@ -94,7 +94,7 @@ export function exportPaths<N extends NamedNote>(notes: Iterable<N>): ExportPath
   }
   for (const folder of folders) taken.add(folder)
   for (const { wanted, note } of late) paths.push({ path: taken.numbered(wanted), note })
-  return paths.sort((a, b) => compareUnits(a.path, b.path))
+  return paths.sort((a, b) => compareLength(a.path, b.path))
 }
 
 /** The original path; null if the note was not imported or has moved to another notebook. */
@@ -144,7 +144,7 @@ type Dated = { readonly note: NamedNote; readonly since: string }
 
 function bySeniority(a: Dated, b: Dated): number {
   if (a.since !== b.since) return a.since < b.since ? -1 : 1
-  return compareUnits(a.note.id, b.note.id)
+  return compareLength(a.note.id, b.note.id)
 }
 
 export function foldersOf(path: string): string[] {

@@ -54,8 +54,8 @@ const version = 1
 const first = { format: 'quire-identity', version: 2 }
 const fileBytesMax = 8_192
 /** Length of a sealed secret in base64. */
-const sealedUnitsMax = 2_048
-const vaultNameUnitsMax = 64
+const sealedLengthMax = 2_048
+const vaultNameLengthMax = 64
 
 /** A new device: a group of one, alone in a cluster of its own. */
 export function soloIdentity(random: Random, name: string): Omit<Identity, 'bootCounter'> {
@@ -170,8 +170,8 @@ const fieldsSchema = z.object({
   bootCounter: countSchema,
 })
 const keySchema = z.object({
-  vault: textSchema(vaultNameUnitsMax),
-  sealed: textSchema(sealedUnitsMax),
+  vault: textSchema(vaultNameLengthMax),
+  sealed: textSchema(sealedLengthMax),
 })
 
 function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityRefused> {

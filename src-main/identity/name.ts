@@ -1,5 +1,5 @@
 /** What fits a line of the devices screen; the log itself takes longer names. */
-export const nameUnitsMax = 64
+export const nameLengthMax = 64
 
 /**
  * Sanitizes a device name for display. Names come from other devices, so control, bidirectional and invisible characters are
@@ -15,10 +15,10 @@ export function cleanName(name: string): string {
 
 /** At most 64 UTF-16 units, and never half a surrogate pair. */
 function cut(text: string): string {
-  let units = 0
+  let length = 0
   for (const character of text) {
-    if (units + character.length > nameUnitsMax) return text.slice(0, units)
-    units += character.length
+    if (length + character.length > nameLengthMax) return text.slice(0, length)
+    length += character.length
   }
   return text
 }

@@ -45,7 +45,7 @@ export type PairingMessage =
 
 /** Applies to shares as well. */
 const proofBytesMax = 256
-const messageUnitsMax = 1_000
+const messageLengthMax = 1_000
 const triesLeftMax = 9
 
 const refusedKinds = [
@@ -105,7 +105,7 @@ const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('refused'),
     refused: z.enum(refusedKinds),
-    message: textSchema(messageUnitsMax),
+    message: textSchema(messageLengthMax),
     triesLeft: z.number().min(0).max(triesLeftMax).transform(Math.floor).nullable().catch(null),
   }),
 ])

@@ -250,7 +250,7 @@ export class LinkIndex implements NoteObserver {
     const stamp = notes.note(id)?.stamp
     if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
     const text = notes.text(id) ?? ''
-    if (typeof text === 'string' && text.length < offload.unitsMin) {
+    if (typeof text === 'string' && text.length < offload.lengthMin) {
       return this.#setText(id, textFactsOf(text), stamp)
     }
     const resets = this.#resets

@@ -107,7 +107,7 @@ function planMerge(
   return {
     work: rebased,
     args: [screen, text, screen === base.text ? null : since] as Parameters<typeof rebased>,
-    units: Math.max(text.length, screen.length),
+    length: Math.max(text.length, screen.length),
     finish: (document: Document, { changes, merged }: ReturnType<typeof rebased>, at: string) =>
       pushed(document, { changes, merged: isCommitted ? merged : undefined }, at),
   }

@@ -25,8 +25,8 @@ import {
 } from '../identity/schemas.ts'
 import { type Bye, decodeBye, decodeHello, encodeBye, encodeHello, type Hello } from './hello.ts'
 import {
-  askNameUnitsMax,
   frameBytesMax,
+  requestNameLengthMax,
   snapshotBytesMax,
   snapshotChunkBytes,
   statusBytesMax,
@@ -101,7 +101,7 @@ const kinds = {
 const heartbeatMsMax = 2_000
 const hoursMax = 7 * 24
 const doneReasonBytesMax = 256
-const refusalUnitsMax = 4_096
+const errorLengthMax = 4_096
 
 export function encodeFrame(frame: PeerFrame): Uint8Array {
   switch (frame.kind) {
@@ -251,15 +251,18 @@ const statusSchema = z
   })
   .transform(withoutAbsent)
 
-const askSchema = z.object({ name: textSchema(askNameUnitsMax), body: z.unknown().nonoptional() })
+const askSchema = z.object({
+  name: textSchema(requestNameLengthMax),
+  body: z.unknown().nonoptional(),
+})
 const answerSchema = z.discriminatedUnion('ok', [
   z.object({ ok: z.literal(true), value: z.unknown().default(null) }),
   z.object({
     ok: z.literal(false),
     // Extra fields are passed on: the caller interprets them by `kind`.
     error: z.looseObject({
-      kind: textSchema(askNameUnitsMax),
-      message: textSchema(refusalUnitsMax),
+      kind: textSchema(requestNameLengthMax),
+      message: textSchema(errorLengthMax),
     }),
   }),
 ])

@@ -66,18 +66,18 @@ export const byeReasons = [
 
 export type ByeReason = (typeof byeReasons)[number]
 
-const versionUnitsMax = 64
-const wallUnitsMax = 32
+const versionLengthMax = 64
+const wallLengthMax = 32
 
 const helloSchema: z.ZodType<Hello> = z.object({
   cluster: clusterIdSchema,
   id: deviceIdSchema,
   name: deviceNameSchema,
-  version: textSchema(versionUnitsMax),
+  version: textSchema(versionLengthMax),
   boot: countSchema,
   session: clusterIdSchema,
   lastIndex: countSchema.nullable().default(null),
-  wall: textSchema(wallUnitsMax).nullable().default(null),
+  wall: textSchema(wallLengthMax).nullable().default(null),
   isJoining: z.boolean().catch(false),
   addresses: addressesSchema,
   members: membersSchema,

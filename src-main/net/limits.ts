@@ -60,7 +60,7 @@ export const framesAtOnceMax = 8_192
 export const framesPerMs = 16
 
 export const asksInFlightMax = 64
-export const askNameUnitsMax = 64
+export const requestNameLengthMax = 64
 export const askMsMax = 120_000
 
 export const snapshotChunkBytes = 256 * kib

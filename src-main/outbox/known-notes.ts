@@ -2,12 +2,12 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import type { BaseChange, PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { weightOf } from '../../src-shared/notes/replicated/splice.ts'
 import type { AgreedPlace } from './update.ts'
-import { noneOf, type OutboxChange, pendingUnits, updateFrom } from './update.ts'
+import { noneOf, type OutboxChange, pendingLength, updateFrom } from './update.ts'
 
 /** Notes with nothing pending whose text stays cached: when online, each burst of typing starts from such a note. */
 export const idleNotesMax = 4
 /** A note up to this size, in UTF-16 units, is written in full, so that it does not depend on earlier frames. */
-export const wholeUnitsMax = 1024
+export const wholeLengthMax = 1024
 /** A longer note is written in full after this many deltas or changes, because replay copies its text for each. */
 export const updatesMax = 1000
 
@@ -17,7 +17,7 @@ interface Known {
   readonly sequence: number
   /** Deltas and changes since the note was last written in full. */
   readonly updates: number
-  readonly units: number
+  readonly length: number
 }
 
 /** Changes of a base text that are not written yet. They lead to `to`. */
@@ -31,13 +31,13 @@ export class KnownNotes {
   readonly #pending = new Map<NoteId, Known>()
   readonly #idle = new Map<NoteId, Known>()
   readonly #trails = new Map<NoteId, Trail>()
-  #units = 0
+  #length = 0
 
   /** Collects the change for the note's next update. Several come together while nothing is pending, or during a write. */
   follow({ noteId, baseText: to }: PendingNote, change: BaseChange): void {
     const known = this.#get(noteId)
     const last = this.#trails.get(noteId)
-    if (known === undefined || to.length <= wholeUnitsMax || to === last?.to) return
+    if (known === undefined || to.length <= wholeLengthMax || to === last?.to) return
     const { from, changes } =
       last?.to === change.from
         ? { from: last.from, changes: [...last.changes, ...change.changes] }
@@ -53,7 +53,7 @@ export class KnownNotes {
     if (commands.length === 0 && !this.#pending.has(noteId)) return null
     const known = this.#get(noteId)
     const isWhole =
-      known === undefined || known.updates >= updatesMax || pendingUnits(pending) <= wholeUnitsMax
+      known === undefined || known.updates >= updatesMax || pendingLength(pending) <= wholeLengthMax
     const before = isWhole ? noneOf(noteId) : known.pending
     const update = updateFrom(before, pending, this.#takeTrail(before, pending))
     return { after: isWhole ? 0 : known.sequence, agreed, ...update }
@@ -64,7 +64,7 @@ export class KnownNotes {
     const { noteId, commands, baseText } = pending
     if (commands.length > 0) return pending
     const isNew = this.#pending.get(noteId)?.pending.base === 0
-    return isNew || baseText.length <= wholeUnitsMax ? noneOf(noteId) : pending
+    return isNew || baseText.length <= wholeLengthMax ? noneOf(noteId) : pending
   }
 
   /** Whether all logged commands of the note have been sent. */
@@ -81,9 +81,9 @@ export class KnownNotes {
     const [home, other] =
       commands.length > 0 ? [this.#pending, this.#idle] : [this.#idle, this.#pending]
     this.#forget(other, noteId)
-    const units = pendingUnits(pending)
-    this.#units += units - (home.get(noteId)?.units ?? 0)
-    home.set(noteId, { pending, sequence, updates, units })
+    const length = pendingLength(pending)
+    this.#length += length - (home.get(noteId)?.length ?? 0)
+    home.set(noteId, { pending, sequence, updates, length })
     const [oldest] = this.#idle.keys()
     if (oldest === undefined || this.#idle.size <= idleNotesMax) return
     this.#forget(this.#idle, oldest)
@@ -99,8 +99,8 @@ export class KnownNotes {
   }
 
   /** Roughly the length of a log without garbage. */
-  get units(): number {
-    return this.#units
+  get length(): number {
+    return this.#length
   }
 
   /** The changes between the two base texts, if they are known. The next trail begins at the later text. */
@@ -115,7 +115,7 @@ export class KnownNotes {
   }
 
   #forget(notes: Map<NoteId, Known>, noteId: NoteId): void {
-    this.#units -= notes.get(noteId)?.units ?? 0
+    this.#length -= notes.get(noteId)?.length ?? 0
     notes.delete(noteId)
   }
 }

@@ -9,12 +9,12 @@ import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import type { AgreedPlace } from './update.ts'
-import { noneOf, type OutboxChange, pendingUnits, updateFrom, updateUnits } from './update.ts'
+import { noneOf, type OutboxChange, pendingLength, updateFrom, updateLength } from './update.ts'
 
 /** Garbage allowed before compaction, in a file with few pending notes. */
 export const garbageBytesMax = 4 * 1024 * 1024
 /** Approximate size limit of a batch. Further notes wait for the next batch. */
-export const batchUnitsMax = 4 * 1024 * 1024
+export const batchLengthMax = 4 * 1024 * 1024
 /** File bytes per UTF-16 unit before compaction. Above six, because a JSON escape takes six bytes. */
 const bytesPerUnitMax = 8
 
@@ -120,11 +120,11 @@ export class LoggedOutbox {
     // Deferred removals join this write: text that moved to another note must not be in both notes after a crash.
     const batch = this.#owed
     this.#owed = new Map()
-    let units = 0
+    let length = 0
     for (const [noteId, waiting] of this.#queue) {
-      const more = pendingUnits(waiting.pending)
-      if (units > 0 && units + more > batchUnitsMax) break
-      units += more
+      const more = pendingLength(waiting.pending)
+      if (length > 0 && length + more > batchLengthMax) break
+      length += more
       batch.set(noteId, waiting)
       this.#queue.delete(noteId)
     }
@@ -155,7 +155,7 @@ export class LoggedOutbox {
     if (!isAppendable) return true
     if (size < this.#switchAtBytes) return false
     const garbage = size - this.#garbageBytesMax
-    return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.units
+    return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.length
   }
 
   /** Compacts into a new file. False if there is no space for it but the old file is still appendable. */
@@ -185,7 +185,7 @@ export class LoggedOutbox {
   }
 
   async #encoded(update: OutboxChange): Promise<Uint8Array> {
-    const bytes = await offloadFor(this.#offload, updateUnits(update)).run(writeJson, update)
+    const bytes = await offloadFor(this.#offload, updateLength(update)).run(writeJson, update)
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
     return bytes
   }

@@ -83,22 +83,22 @@ function spliceBetween(before: string, after: string): Splice {
 }
 
 /** Roughly the length of its JSON. */
-export function pendingUnits({ baseText, commands }: PendingNote): number {
-  return commands.reduce((sum, each) => sum + commandUnits(each), baseText.length)
+export function pendingLength({ baseText, commands }: PendingNote): number {
+  return commands.reduce((sum, each) => sum + commandLength(each), baseText.length)
 }
 
 /** Roughly the length of its JSON. */
-export function updateUnits({ text, changes = [], commands }: OutboxChange): number {
+export function updateLength({ text, changes = [], commands }: OutboxChange): number {
   const agreed = changes.reduce((sum, each) => sum + weightOf(each), text[2].length)
-  return commands.reduce((sum, each) => sum + commandUnits(each), agreed)
+  return commands.reduce((sum, each) => sum + commandLength(each), agreed)
 }
 
 /** Estimated size of a command without its text. */
-const fieldsUnits = 200
+const fieldsLength = 200
 
 /** Roughly the length of its JSON. */
-export function commandUnits(command: NoteCommand): number {
-  if (command.kind === 'note.create') return fieldsUnits + command.body.length
-  if (command.kind === 'note.change') return fieldsUnits + weightOf(command.changes)
+export function commandLength(command: NoteCommand): number {
+  if (command.kind === 'note.create') return fieldsLength + command.body.length
+  if (command.kind === 'note.change') return fieldsLength + weightOf(command.changes)
   return JSON.stringify(command).length
 }

@@ -16,7 +16,7 @@ const propertiesMax = 3
 /** Text taken on each side of a match: enough for an excerpt after white space and marks are removed. */
 const nearby = 600
 /** Of a longer text, in UTF-16 units, only the lines around a match in the source are parsed. */
-export const excerptParseUnitsMax = 65_536
+export const excerptParseLengthMax = 65_536
 
 /** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
 export function excerptOf(note: Searchable, words: readonly RegExp[]): string {
@@ -36,7 +36,7 @@ function excerptOfText(note: Searchable, words: readonly RegExp[]): string {
   const { title, text, memo = new TextMemo() } = note
   const matter = frontMatterOf(text)
   const body = text.slice(matter?.end ?? 0)
-  if (text.length > excerptParseUnitsMax && firstMatch(body, words) !== null) {
+  if (text.length > excerptParseLengthMax && firstMatch(body, words) !== null) {
     return excerptIn(body, words, plainWords) || excerptIn(body, words, onOneLine)
   }
   const read = excerptIn(withoutTitle(memo.plainText(text), title), words, onOneLine)

@@ -9,7 +9,7 @@ import { TextMemo } from '../../src-shared/notes/text-memo.ts'
 import { Candidates, passing, type SearchCandidate } from './search.ts'
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
-export const signedUnitsMax = 256 * 1024
+export const signedLengthMax = 256 * 1024
 /** The index is brought up to date when no note has changed for this long, so that it delays neither a start nor typing. In ms. */
 export const indexQuietMs = 1_500
 /** If the changes do not stop, it waits this long at most. */
@@ -176,7 +176,7 @@ class Row implements SearchCandidate {
 
   sign(signer: Signer): void {
     const text = this.#textOf(this.id)
-    if (text === null || text.length > signedUnitsMax) return
+    if (text === null || text.length > signedLengthMax) return
     const fields = [text, this.title, this.notebook ?? '', ...this.tags]
     this.signature = signer.sign(fields, [this.memo.fill(text)])
     this.titleSignature = signer.sign([this.title])

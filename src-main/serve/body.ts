@@ -3,7 +3,7 @@ import { setImmediate as endOfTurn, setTimeout as pause } from 'node:timers/prom
 import type { z } from 'zod'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { bodyBytesMax, describeIssues } from '../../src-shared/ipc/schemas.ts'
-import { offloadUnitsMin } from '../threads/threads.ts'
+import { offloadLengthMin } from '../threads/threads.ts'
 import { jsonLimitError } from './json-limits.ts'
 import { problemResponse } from './problem.ts'
 
@@ -73,7 +73,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true })
 
 /** Other calls get a turn between the steps of a long body. */
 async function parsed(bytes: Uint8Array): Promise<Outcome<unknown, string>> {
-  const isLong = bytes.length >= offloadUnitsMin
+  const isLong = bytes.length >= offloadLengthMin
   try {
     if (isLong) await pause(1)
     const text = decoder.decode(bytes)

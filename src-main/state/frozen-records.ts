@@ -42,7 +42,7 @@ function* recordsSince(
   since: number,
 ): Generator<StateRecord | Promise<StateRecord>> {
   const encode = (note: Note) =>
-    note.body.length < offload.unitsMin ? encodeNote(note) : offload.run(encodeNote, note)
+    note.body.length < offload.lengthMin ? encodeNote(note) : offload.run(encodeNote, note)
   yield* encodeHead(frozen)
   for (const note of frozen.notes) {
     if (touchedAt(note) <= since) continue

@@ -1,6 +1,6 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId, NoteId } from '../../src-shared/base/ids.ts'
-import { noOffload, type Offload, turnUnitsMax } from '../../src-shared/base/offload.ts'
+import { noOffload, type Offload, turnLengthMax } from '../../src-shared/base/offload.ts'
 import { fail } from '../../src-shared/base/outcome.ts'
 import type { MemberChange } from '../../src-shared/members/table.ts'
 import {
@@ -80,7 +80,7 @@ export class StateMachine implements Machine {
   /** Clients that ever had a half-sent command in this state: an incremental snapshot must delete their records. */
   #seriesSeen = new Set<DeviceId>()
   /** Since the last pause, also of earlier batches: they may share a turn. The smallest change copies its whole text. */
-  #copiedUnits = 0
+  #copiedLength = 0
   #texts: TextLoader = noneRests
   #released: () => void = () => undefined
   readonly #whenReleased: Promise<void>
@@ -129,9 +129,9 @@ export class StateMachine implements Machine {
       if (applied.kind === 'part') this.#seriesSeen.add(applied.client)
       if (applied.kind === 'rename') this.#reportMoves(applied.moved, entry)
       this.#events.applied(applied, entry)
-      if (applied.kind === 'note') this.#copiedUnits += applied.note?.body.length ?? 0
-      if (this.#copiedUnits <= turnUnitsMax(this.#offload)) continue
-      this.#copiedUnits = 0
+      if (applied.kind === 'note') this.#copiedLength += applied.note?.body.length ?? 0
+      if (this.#copiedLength <= turnLengthMax(this.#offload)) continue
+      this.#copiedLength = 0
       this.#events.settled()
       await this.#offload.pause()
     }
@@ -228,7 +228,7 @@ export class StateMachine implements Machine {
   /** Null unless the entry completes a command that is too long to decode in this thread. */
   #assembling(entry: Entry): Promise<Assembled> | null {
     const assembly = assemblyAt(this.#state, entry.data, entry)
-    if (assembly === null || assembly.bytes.length < this.#offload.unitsMin) return null
+    if (assembly === null || assembly.bytes.length < this.#offload.lengthMin) return null
     this.#events.settled()
     return this.#offload.run(assemble, assembly)
   }

@@ -21,7 +21,7 @@ export const lookMs = 30_000
 /** A text stays in memory this long after its last use. */
 export const idleMs = 300_000
 /** No text is evicted while all loaded texts together have at most this many UTF-16 units. */
-export const awakeUnitsMax = 1024 * 1024
+export const loadedLengthMax = 1024 * 1024
 /** Other work gets a turn this often while texts are put to rest. */
 const sliceMs = 8
 
@@ -45,10 +45,10 @@ export interface RestingTextsPorts {
 export interface TextLimits {
   readonly lookMs: number
   readonly idleMs: number
-  readonly awakeUnitsMax: number
+  readonly loadedLengthMax: number
 }
 
-const realLimits: TextLimits = { lookMs, idleMs, awakeUnitsMax }
+const realLimits: TextLimits = { lookMs, idleMs, loadedLengthMax }
 
 /**
  * Evicts unused texts from memory (they rest), and loads them on demand (they wake).
@@ -123,15 +123,15 @@ export class RestingTexts implements TextLoader {
     const { clock, log, machine } = this.#ports
     let [began, count] = [clock.now(), 0]
     for (const [id, at] of this.#usedAt) if (this.#isLongAgo(at)) this.#usedAt.delete(id)
-    let units = 0
-    for (const { body } of this.#notes.values()) if (typeof body === 'string') units += body.length
+    let length = 0
+    for (const { body } of this.#notes.values()) if (typeof body === 'string') length += body.length
     for (const id of [...this.#notes.keys()]) {
-      if (units <= this.#limits.awakeUnitsMax || this.#stopClock === null) break
+      if (length <= this.#limits.loadedLengthMax || this.#stopClock === null) break
       const note = this.#notes.get(id)
       if (note === undefined || !isAwake(note) || !this.#mayRest(note)) continue
       machine.exchange(rested(note))
       this.#mayAnyRest = true
-      units -= note.body.length
+      length -= note.body.length
       count++
       if (clock.now() - began < sliceMs) continue
       await new Promise<void>((resume) => clock.after(0, resume))

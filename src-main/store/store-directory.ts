@@ -18,7 +18,7 @@ import { type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
 /** Files that are written at a time. */
 export const writersMax = 4
 /** In UTF-16 units. Longer notes are written one at a time, because encoding them blocks the event loop noticeably. */
-const longUnitsMin = 256 * 1024
+const longLengthMin = 256 * 1024
 
 /** The directory after its scan: what is in it, and how it is changed durably. */
 export class StoreDirectory {
@@ -97,7 +97,7 @@ export class StoreDirectory {
     const write = async ([id, { note }]: readonly [NoteId, { readonly note: Note | null }]) => {
       written.set(id, note === null ? await this.#removeNote(id) : await this.#writeNote(note))
     }
-    const isLong = (note: Note | null) => note !== null && note.body.length >= longUnitsMin
+    const isLong = (note: Note | null) => note !== null && note.body.length >= longLengthMin
     const all = [...notes]
     await inParallel(
       all.filter(([, { note }]) => !isLong(note)),

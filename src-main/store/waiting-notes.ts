@@ -4,9 +4,9 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 /** Delay before a changed note is written, in ms. It is added again per 64 Ki units of text, up to the maximum. */
 export const settleMs = 1_000
 export const settleMsMax = 30_000
-const settleUnits = 64 * 1024
+const settleLength = 64 * 1024
 /** Above this total of UTF-16 units, all waiting notes are due at once. */
-export const waitingUnitsMax = 32 * 1024 * 1024
+export const waitingLengthMax = 32 * 1024 * 1024
 
 /** `note` null: the file is to be removed. */
 export interface WaitingNote {
@@ -21,7 +21,7 @@ export interface WaitingNote {
 export class WaitingNotes {
   readonly #notes = new Map<NoteId, WaitingNote>()
   readonly #putOffMs: number
-  #units = 0
+  #length = 0
   #changedAt = 0
 
   constructor(putOffMs: number) {
@@ -40,7 +40,7 @@ export class WaitingNotes {
   put(id: NoteId, note: Note | null, { since, now }: { since: number; now: number }): number {
     this.#changedAt = now
     const due = this.#merge(id, { note, since, due: now + delayOf(note) }, this.#notes.get(id))
-    return this.#units > waitingUnitsMax ? now : this.#inAPause(due)
+    return this.#length > waitingLengthMax ? now : this.#inAPause(due)
   }
 
   /** Requeues a note after a failed write. A newer waiting state wins. */
@@ -52,13 +52,13 @@ export class WaitingNotes {
     const waiting = this.#notes.get(id)
     if (waiting === undefined) return undefined
     this.#notes.delete(id)
-    this.#units -= unitsOf(waiting.note)
+    this.#length -= lengthOf(waiting.note)
     return waiting
   }
 
   /** The longest-waiting note comes first. */
   due(now: number): NoteId[] {
-    if (this.#units > waitingUnitsMax) return [...this.#notes.keys()]
+    if (this.#length > waitingLengthMax) return [...this.#notes.keys()]
     return [...this.#notes].filter(([, { due }]) => due <= now).map(([id]) => id)
   }
 
@@ -68,7 +68,7 @@ export class WaitingNotes {
 
   /** When to write next: in a pause, or when it was put off for long enough. Infinity when nothing waits. */
   nextDue(): number {
-    if (this.#units > waitingUnitsMax) return 0
+    if (this.#length > waitingLengthMax) return 0
     let next = Number.POSITIVE_INFINITY
     for (const { due } of this.#notes.values()) next = Math.min(next, due)
     return this.#inAPause(next)
@@ -87,22 +87,22 @@ export class WaitingNotes {
 
   clear(): void {
     this.#notes.clear()
-    this.#units = 0
+    this.#length = 0
   }
 
   #merge(id: NoteId, next: WaitingNote, before: WaitingNote | undefined): number {
     const since = Math.min(next.since, before?.since ?? next.since)
     const due = Math.min(next.due, before?.due ?? next.due)
-    this.#units += unitsOf(next.note) - unitsOf(this.#notes.get(id)?.note ?? null)
+    this.#length += lengthOf(next.note) - lengthOf(this.#notes.get(id)?.note ?? null)
     this.#notes.set(id, { note: next.note, since, due })
     return due
   }
 }
 
 function delayOf(note: Note | null): number {
-  return Math.min(settleMsMax, settleMs * (1 + Math.floor(unitsOf(note) / settleUnits)))
+  return Math.min(settleMsMax, settleMs * (1 + Math.floor(lengthOf(note) / settleLength)))
 }
 
-function unitsOf(note: Note | null): number {
+function lengthOf(note: Note | null): number {
   return note === null ? 0 : note.body.length
 }

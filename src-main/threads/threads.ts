@@ -9,7 +9,7 @@ import { type Parcel, packed, unpacked } from './parcel.ts'
 import type { Job } from './worker.ts'
 
 /** Work on a shorter text is not noticed by other calls. */
-export const offloadUnitsMin = 512 * 1024
+export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
@@ -21,7 +21,7 @@ type ThreadLog = Pick<Log, 'debug' | 'warn'>
 export function threads(clock: Clock, log: ThreadLog): Offload {
   const [merges, others] = [new Thread(clock, log), new Thread(clock, log)]
   return {
-    unitsMin: offloadUnitsMin,
+    lengthMin: offloadLengthMin,
     run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
     pause: () => pause(clock),
   }

@@ -123,7 +123,7 @@ function whyNotLead(member: MemberStatus, isLate: boolean): string | null {
   return isOffline(member) ? t('This device is offline.') : null
 }
 
-const deviceNameUnitsMax = 64
+const deviceNameLengthMax = 64
 
 interface RenameFieldProps {
   readonly name: string
@@ -143,7 +143,7 @@ function RenameField({ name, onDone }: RenameFieldProps) {
       <input
         aria-label={t('New name for {name}', { name })}
         value={typed}
-        maxLength={deviceNameUnitsMax}
+        maxLength={deviceNameLengthMax}
         // biome-ignore lint/a11y/noAutofocus: the person has just asked for this field.
         autoFocus
         onFocus={(event) => event.target.select()}

@@ -1,7 +1,7 @@
 /** Runs pure functions in another thread, so that work on a long text does not hold up other calls. */
 export interface Offload {
   /** Work on less than this, in UTF-16 units or bytes, stays in the calling thread. */
-  readonly unitsMin: number
+  readonly lengthMin: number
   /** Arguments and result are copied as by `structuredClone`. Rejects with what `work` throws. */
   run<A extends readonly unknown[], R>(work: (...args: A) => R, ...args: A): Promise<R>
   /** Resolves after the calls that wait have had their turn. */
@@ -10,17 +10,17 @@ export interface Offload {
 
 /** Does all work in the calling thread. */
 export const noOffload: Offload = {
-  unitsMin: Number.POSITIVE_INFINITY,
+  lengthMin: Number.POSITIVE_INFINITY,
   run: async (work, ...args) => work(...args),
   pause: async () => undefined,
 }
 
 /** The offload for work of this size. */
-export function offloadFor(offload: Offload, units: number): Offload {
-  return units < offload.unitsMin ? noOffload : offload
+export function offloadFor(offload: Offload, length: number): Offload {
+  return length < offload.lengthMin ? noOffload : offload
 }
 
 /** How much text one turn may copy, in UTF-16 units. */
-export function turnUnitsMax({ unitsMin }: Offload): number {
-  return 8 * unitsMin
+export function turnLengthMax({ lengthMin }: Offload): number {
+  return 8 * lengthMin
 }

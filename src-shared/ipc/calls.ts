@@ -54,7 +54,7 @@ import {
   changesSchema,
   choiceSchema,
   chosenNotesSchema,
-  codeUnitsMax,
+  codeLengthMax,
   confirmSchema,
   conflictChoicesSchema,
   cursorsPerTellMax,
@@ -318,7 +318,7 @@ export const calls = {
   'devices/add': call(
     z.strictObject({
       address: z.string().min(1).max(addressLengthMax),
-      code: z.string().trim().min(1).max(codeUnitsMax),
+      code: z.string().trim().min(1).max(codeLengthMax),
       bring: z.boolean(),
     }),
   ).tries<{ id: DeviceId }>(),

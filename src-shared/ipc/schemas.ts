@@ -31,12 +31,12 @@ export const stepsPerPushMax = 1_000
 export const authorLengthMax = 64
 export const importFilesPerAskMax = 50_000
 export const linksPerAskMax = 1_000
-export const codeUnitsMax = 32
+export const codeLengthMax = 32
 export const cursorsPerTellMax = 100
-export const confirmUnitsMax = 256
+export const confirmLengthMax = 256
 /** Exported for the local API, which has its own schemas for the same requests. */
-export const addressUnitsMax = addressLengthMax
-export const titleUnitsMax = titleLengthMax
+export const addressInputLengthMax = addressLengthMax
+export const titleInputLengthMax = titleLengthMax
 export { bodyBytesMax, fieldsIn, mergedBodyBytesMax }
 
 export const tagsSchema = z.array(z.string().min(1).max(tagLengthMax)).max(tagsMax)
@@ -72,7 +72,7 @@ export const chosenNotesSchema = z.strictObject({
 })
 
 /** Must be the device's name. The handler checks that, so that its refusal can state the expected text. */
-export const confirmSchema = z.strictObject({ confirm: z.string().max(confirmUnitsMax) })
+export const confirmSchema = z.strictObject({ confirm: z.string().max(confirmLengthMax) })
 
 /** How many devices may vote. */
 export const votersSchema = z.strictObject({ most: z.literal([3, 5, 'all']) })

@@ -1,8 +1,8 @@
 import { type Input, TreeFragment } from '@lezer/common'
-import { pairedBlockUnitsMax } from './syntax/paired-blocks.ts'
+import { pairedBlockLengthMax } from './syntax/paired-blocks.ts'
 
 /** How far behind a change the next line is looked for, in UTF-16 units. */
-const nextLineUnitsMax = 512
+const nextLineLengthMax = 512
 
 /**
  * Whether a line opens front matter, maths, a comment or a callout depends on other lines, which an incremental parse does not
@@ -27,13 +27,13 @@ export function withoutOpeningLines(
 
 /** The change may have put a line of the same quote above it. */
 function calloutAfterChange(input: Input, from: number, to: number): number[] {
-  const at = input.read(from, Math.min(to, from + nextLineUnitsMax)).indexOf('[!')
+  const at = input.read(from, Math.min(to, from + nextLineLengthMax)).indexOf('[!')
   return at < 0 ? [] : [from + at]
 }
 
 /** The last mark may be waiting for its partner, or may be the changed partner of the one before. */
 function marksBeforeChange(input: Input, start: number, to: number): number[] {
-  const from = Math.max(start, to - pairedBlockUnitsMax)
+  const from = Math.max(start, to - pairedBlockLengthMax)
   const text = input.read(from, to)
   return ['$$', '%%'].flatMap((mark) => {
     if (!text.includes(mark)) return []

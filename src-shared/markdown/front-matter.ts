@@ -23,14 +23,14 @@ interface Field {
 export const frontMatterLengthMax = 20_000
 
 /** UTF-16 units of YAML that one look-up parses, because every device derives every note's title. Beyond it, values are plain text. */
-export const yamlUnitsMax = 4_096
+export const yamlLengthMax = 4_096
 /** The same for a look-up of one text, such as the title. */
-export const yamlTextUnitsMax = 1_024
+export const yamlTextLengthMax = 1_024
 /** A value with more signs of structure is plain text too. Without such limits, yaml 2.9.1 has aborted Node 20.20. */
 export const structureSignsMax = 64
 const structureSigns = /[[{]|[-?:](?=[\s,\]}])/g
 /** What the shortest value counts as. */
-const yamlUnitsMin = 128
+const yamlLengthMin = 128
 
 /** Old files, and some programs still, end their lines with CR alone. */
 const lineEnd = /\r\n?|\n/g
@@ -63,7 +63,7 @@ export function frontMatterOf(text: string): FrontMatter | null {
 
 /** The first non-empty string value among these keys. Lists are ignored. */
 export function textUnder(matter: FrontMatter, ...keys: readonly string[]): string | null {
-  for (const value of valuesOf(matter, keys, yamlTextUnitsMax)) {
+  for (const value of valuesOf(matter, keys, yamlTextLengthMax)) {
     if (typeof value === 'string' && value.trim() !== '') return value
   }
   return null
@@ -71,7 +71,7 @@ export function textUnder(matter: FrontMatter, ...keys: readonly string[]): stri
 
 /** The items of all these keys. A string value is split at commas and before each `#`. */
 export function listUnder(matter: FrontMatter, ...keys: readonly string[]): readonly string[] {
-  const items = [...valuesOf(matter, keys, yamlUnitsMax)].flatMap((value) =>
+  const items = [...valuesOf(matter, keys, yamlLengthMax)].flatMap((value) =>
     typeof value === 'string' ? value.split(/,|\s(?=#)/) : value,
   )
   return items.map((item) => item.trim()).filter((item) => item !== '')
@@ -84,12 +84,12 @@ type Parse = (text: string) => Value | null
 function* valuesOf(
   { fields }: FrontMatter,
   keys: readonly string[],
-  unitsMax: number,
+  lengthMax: number,
 ): Generator<Value> {
-  let units = 0
+  let length = 0
   const parse: Parse = (text) => {
-    units += Math.max(yamlUnitsMin, text.length)
-    return units > unitsMax ? null : readYaml(text)
+    length += Math.max(yamlLengthMin, text.length)
+    return length > lengthMax ? null : readYaml(text)
   }
   for (const key of keys) {
     for (const field of fields) if (field.key === key) yield readField(field, parse)

@@ -86,7 +86,7 @@ function wikiLinkAt(node: SyntaxNode, read: Read): MarkdownLink | null {
 }
 
 /** In UTF-16 units. */
-const looseUnitsMax = 1_200
+const looseLengthMax = 1_200
 const parenthesised = /^\(((?:[^()\r\n]|\([^()\r\n]*\))+)\)/
 /** A title, or a size as some editors write it. */
 const afterPath = /[ \t](?:"[^"]*"|'[^']*'|=\d*x\d*)[ \t]*$/
@@ -94,7 +94,7 @@ const afterPath = /[ \t](?:"[^"]*"|'[^']*'|=\d*x\d*)[ \t]*$/
 /** `(two words.png)` is no destination in CommonMark, but other editors write it. */
 function looseDestination(read: Read, from: number): { to: number; destination: Slice } | null {
   if (read(from, from + 1) !== '(') return null
-  const inner = parenthesised.exec(read(from, from + looseUnitsMax))?.[1]
+  const inner = parenthesised.exec(read(from, from + looseLengthMax))?.[1]
   if (inner === undefined) return null
   const destination = trimmed({ text: inner.replace(afterPath, ''), from: from + 1 })
   return { to: from + inner.length + 2, destination }
@@ -116,7 +116,7 @@ export function definitionAt(node: SyntaxNode, read: Read): MarkdownLink | null 
     return url && createLink({ ...common, to: node.to, destination: slice(read, url.from, url.to) })
   }
   if (node.from === 0 || !/[\r\n]/.test(read(node.from - 1, node.from))) return null
-  const [, colon = '', text] = definitionRest.exec(read(node.to, node.to + looseUnitsMax)) ?? []
+  const [, colon = '', text] = definitionRest.exec(read(node.to, node.to + looseLengthMax)) ?? []
   if (text === undefined) return null
   const from = node.to + colon.length
   return createLink({ ...common, to: from + text.length, destination: { text, from } })

@@ -16,7 +16,7 @@ import { isGrowingTable } from './syntax/tables.ts'
 /** Maximum depth of quotes and lists. Deeper marks are text. */
 export const containerDepthMax = 64
 /** In UTF-16 units. A longer paragraph is split between two lines. */
-export const leafUnitsMax = 8_192
+export const leafLengthMax = 8_192
 /** A paragraph with more marks is parsed in pieces, because each mark may search the rest of its piece. */
 export const inlineMarksMax = 512
 /** A piece ends at the first space outside all brackets and code after this many marks. */
@@ -44,7 +44,7 @@ export function parseOnce(): Parse {
 /** Keeps every offset. Lezer knows only LF, and backtracks in very long runs of spaces. */
 function normalised(text: string): string {
   const lines = text.includes('\r') ? text.replaceAll('\r\n', ' \n').replaceAll('\r', '\n') : text
-  if (lines.length < leafUnitsMax) return lines
+  if (lines.length < leafLengthMax) return lines
   return lines.replace(
     /(?<![ \t>])[ \t>]{512,}/g,
     (run) => `${run.slice(0, 256)}${'.'.repeat(run.length - 257)} `,
@@ -124,7 +124,7 @@ const bounded: MarkdownConfig = {
         return true
       },
       endLeaf: (_context, _line, leaf) =>
-        leaf.content.length > leafUnitsMax && !isGrowingTable(leaf),
+        leaf.content.length > leafLengthMax && !isGrowingTable(leaf),
     },
   ],
   parseInline: [

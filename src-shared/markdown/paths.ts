@@ -1,6 +1,6 @@
 /** How a link's path finds a note or a file. The README states the rule. */
 
-import { compareUnits } from '../base/compare.ts'
+import { compareLength } from '../base/compare.ts'
 import { folded } from '../base/fold.ts'
 
 /** Where a note or a file lies. `source` is the import that it came from, or "" if it was made in Quire. */
@@ -117,8 +117,8 @@ export class PathIndex<T> {
   #order(a: Entry<T>, b: Entry<T>): number {
     return (
       a.path.length - b.path.length ||
-      compareUnits(a.path, b.path) ||
-      compareUnits(a.source, b.source)
+      compareLength(a.path, b.path) ||
+      compareLength(a.source, b.source)
     )
   }
 }

@@ -45,7 +45,7 @@ const lead = /^(?:(#{1,6} )|> |([ \t]*)([-*+]|\d{1,2}[.)]) (?:\[[ xX]\] )?)?/
 const blockStart = /^(?:[\s>+=-]|#+(?:\s|$)|\d+[.)](?:\s|$)|:?-|\[.\](?:\s|$))/
 const lineEnd = /\r\n?|\n|$/g
 /** A longer line, in UTF-16 units, is left to the parser. */
-const lineUnitsMax = 2_048
+const lineLengthMax = 2_048
 
 /**
  * The plain text of whole lines from `start`, until `isEnough` or the end of the text. It equals the parser's but for white space.
@@ -61,7 +61,7 @@ export function simplePlainText(
   for (let from = start; from < text.length && !isEnough(plain); from = lineEnd.lastIndex) {
     lineEnd.lastIndex = from
     const to = lineEnd.exec(text)?.index ?? text.length
-    const line = to - from > lineUnitsMax ? null : reader.read(text.slice(from, to).trimEnd())
+    const line = to - from > lineLengthMax ? null : reader.read(text.slice(from, to).trimEnd())
     if (line === null) return null
     plain += `${line}\n`
   }

@@ -58,8 +58,8 @@ export class Signer {
 
   /** `similar`: texts that have nearly the same runs as `texts`, and so need no more bits. */
   sign(texts: readonly string[], similar: readonly string[] = []): Signature {
-    const units = texts.reduce((sum, { length }) => sum + length, 0)
-    const length = 2 ** Math.ceil(Math.log2(128 + units * bitsPerUnit))
+    const chars = texts.reduce((sum, { length }) => sum + length, 0)
+    const length = 2 ** Math.ceil(Math.log2(128 + chars * bitsPerUnit))
     const open = this.#open.get(length)
     const block = open === undefined || open.used === 32 ? new Block(length) : open
     this.#open.set(length, block)

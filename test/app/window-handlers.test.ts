@@ -5,11 +5,11 @@ import { type CallName, calls as table } from '../../src-shared/ipc/calls.ts'
 import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
-  codeUnitsMax,
+  codeLengthMax,
   notesPerAskMax,
   queryLengthMax,
   stepsPerPushMax,
-  titleUnitsMax,
+  titleInputLengthMax,
 } from '../../src-shared/ipc/schemas.ts'
 import { tagLengthMax } from '../../src-shared/notes/replicated/limits.ts'
 import { Household, until } from './support/devices.ts'
@@ -67,7 +67,7 @@ test('invalid parameters return an error value from calls that have an error res
     ['notes/open', null],
     ['notes/open', { id: 'x' }],
     ['notes/open', { id: noteId, more: 1 }],
-    ['notes/create', { title: 'x'.repeat(titleUnitsMax + 1) }],
+    ['notes/create', { title: 'x'.repeat(titleInputLengthMax + 1) }],
     ['notes/create', { body: 7 }],
     ['notes/create', { body: 'x'.repeat(bodyBytesMax + 1) }],
     ['notes/edit', { id: noteId, tags: ['x'.repeat(1_000)] }],
@@ -78,7 +78,7 @@ test('invalid parameters return an error value from calls that have an error res
     ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: ['x'] }] }],
     ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: [[0, 1]] }] }],
     ['files/import', { files: [{ path: 'a.md', bytes: 'not base64!' }] }],
-    ['devices/add', { address: 'a', code: '1'.repeat(codeUnitsMax + 1), bring: false }],
+    ['devices/add', { address: 'a', code: '1'.repeat(codeLengthMax + 1), bring: false }],
     ['devices/rename', { id: 'nobody', name: 'x' }],
     ['devices/rename', { id: '12', name: '  ' }],
     ['devices/remove', {}],
@@ -107,7 +107,7 @@ test('invalid parameters reject calls that have no error result', async () => {
 
 test('values exactly at a limit are accepted', async () => {
   const calls = await opened()
-  const title = await calls['notes/create']({ title: 'x'.repeat(titleUnitsMax) }, 'w')
+  const title = await calls['notes/create']({ title: 'x'.repeat(titleInputLengthMax) }, 'w')
   expect(title.ok).toBe(true)
   const steps = Array.from({ length: stepsPerPushMax }, () => ({ author: 'w', changes: [] }))
   const push = await calls['notes/push']({ id: noteId, version: 0, steps }, 'w')

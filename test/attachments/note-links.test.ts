@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NoteLinks, soonUnitsMax } from '../../src-main/attachments/note-links.ts'
+import { eagerScanLengthMax, NoteLinks } from '../../src-main/attachments/note-links.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
 import { FileNames } from '../../src-shared/files/links.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
@@ -28,7 +28,7 @@ test('a note is linked to the files it mentions, also when the first file is add
   expect(links.filesOf(noteId)).toEqual([file])
   links.applied(noteWith('no picture any more'))
   expect(links.filesOf(noteId)).toEqual([])
-  links.applied(noteWith(`![](a.png)${' '.repeat(soonUnitsMax)}`))
+  links.applied(noteWith(`![](a.png)${' '.repeat(eagerScanLengthMax)}`))
   expect(links.filesOf(noteId), 'a long text has time').toEqual([])
   links.settle()
   expect(links.filesOf(noteId)).toEqual([file])

@@ -18,7 +18,7 @@ export function benchMemory(): Promise<object[]> {
 async function memoryWith(notes: number): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-'))
   try {
-    await fillDirectory(dir, { notes, entries: notes + 50_000, unitsPerNote: 2_300 })
+    await fillDirectory(dir, { notes, entries: notes + 50_000, charsPerNote: 2_300 })
     const medians = await inTurns(builds(), async (place) => {
       const device = await new HeadlessDevice('Bench', dir, [], place).start()
       await device.call('GET', '/v1/notes?limit=50')

@@ -30,7 +30,7 @@ export async function benchStart(print: (line: object) => void): Promise<void> {
 async function startsWith(notes: number, browser: BareBrowser): Promise<object> {
   const dir = await mkdtemp(join(tmpdir(), 'quire-bench-start-'))
   try {
-    await fillDirectory(dir, { notes, entries: notes * 1.1, unitsPerNote: 500 })
+    await fillDirectory(dir, { notes, entries: notes * 1.1, charsPerNote: 500 })
     // An orderly end leaves the list that the next starts open with.
     await start(new HeadlessDevice('Bench', dir), browser, 'SIGTERM')
     return await inTurns(builds(), (place) =>

@@ -1,7 +1,7 @@
 /** Each construct of the dialect: with the cursor outside, with the cursor inside, and under a click. */
 import AxeBuilder from '@axe-core/playwright'
 import { expect } from '@playwright/test'
-import { formulaUnitsMax } from '../../src-renderer/notes/editor/preview/render-maths.ts'
+import { formulaLengthMax } from '../../src-renderer/notes/editor/preview/render-maths.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { everyConstruct } from './support/sample-notes.ts'
 
@@ -237,7 +237,7 @@ test('bad maths, a bad diagram and unsafe HTML show their source and leave the n
   const html =
     '<div style="position:fixed;color:teal" onclick="document.title=1">Kept<script>document.title=1</script><style>*{display:none}</style><img src="https://pictures.invalid/a.png"><a href="javascript:document.title=1">Bad link</a></div>'
   await editor.open(
-    `$\\frac{1$ after\n\n${fence}mermaid\nnonsense\n${fence}\n\n${html}\n\n<iframe src="https://frames.invalid"></iframe>\n\n<details><summary>More</summary>Inside</details>\n\n${formula(formulaUnitsMax)}\n\n${formula(formulaUnitsMax + 1)}\n\nEnd`,
+    `$\\frac{1$ after\n\n${fence}mermaid\nnonsense\n${fence}\n\n${html}\n\n<iframe src="https://frames.invalid"></iframe>\n\n<details><summary>More</summary>Inside</details>\n\n${formula(formulaLengthMax)}\n\n${formula(formulaLengthMax + 1)}\n\nEnd`,
   )
   await expect(editor.line('after')).toContainText(/\$\\frac\{1\$Invalid formula: .* after/)
   await expect(page.locator('.md-diagram')).toContainText(/nonsenseInvalid diagram/)

@@ -77,7 +77,7 @@ test('a conflict record is re-merged only once across edits and review requests'
   }
   const asking = ['x', 'y', 'z'].map((letter) => {
     mine.type('', letter).settle()
-    return withMerges(pastOf(log.note, []), { ...noOffload, unitsMin: 0, run })
+    return withMerges(pastOf(log.note, []), { ...noOffload, lengthMin: 0, run })
   })
   expect((await Promise.all(asking)).map(({ merges }) => merges.size)).toEqual([1, 1, 1])
   expect(runs).toBe(1)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanName, nameUnitsMax } from '../../src-main/identity/name.ts'
+import { cleanName, nameLengthMax } from '../../src-main/identity/name.ts'
 
 test('device names cannot contain control, invisible or bidi characters', () => {
   expect(cleanName('  Anna’s\tThinkPad \n')).toBe('Anna’s ThinkPad')
@@ -10,8 +10,8 @@ test('device names cannot contain control, invisible or bidi characters', () => 
 })
 
 test('a name has at most 64 units and never half a character', () => {
-  expect(cleanName('x'.repeat(nameUnitsMax))).toHaveLength(nameUnitsMax)
-  expect(cleanName('x'.repeat(nameUnitsMax + 1))).toHaveLength(nameUnitsMax)
-  const cut = cleanName(`${'x'.repeat(nameUnitsMax - 1)}😀`)
-  expect(cut).toBe('x'.repeat(nameUnitsMax - 1))
+  expect(cleanName('x'.repeat(nameLengthMax))).toHaveLength(nameLengthMax)
+  expect(cleanName('x'.repeat(nameLengthMax + 1))).toHaveLength(nameLengthMax)
+  const cut = cleanName(`${'x'.repeat(nameLengthMax - 1)}😀`)
+  expect(cut).toBe('x'.repeat(nameLengthMax - 1))
 })

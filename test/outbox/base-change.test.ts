@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { wholeUnitsMax } from '../../src-main/outbox/known-notes.ts'
+import { wholeLengthMax } from '../../src-main/outbox/known-notes.ts'
 import type { BaseChange } from '../../src-shared/notes/editing/pending.ts'
 import { replacing, splice } from '../../src-shared/notes/replicated/splice.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
@@ -20,8 +20,8 @@ test('the base text comes back whichever changes were passed, repeated, skipped 
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 30 }), async (steps) => {
       const disk = new LyingDisk()
-      const { outbox } = await opened(disk, 5 * wholeUnitsMax)
-      let baseText = 'a'.repeat(wholeUnitsMax + 1)
+      const { outbox } = await opened(disk, 5 * wholeLengthMax)
+      let baseText = 'a'.repeat(wholeLengthMax + 1)
       let change: BaseChange | null = null
       for (const { letter, at, isKnown, put } of steps) {
         if (letter !== null) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { idleNotesMax, updatesMax, wholeUnitsMax } from '../../src-main/outbox/known-notes.ts'
-import { batchUnitsMax } from '../../src-main/outbox/logged-outbox.ts'
+import { idleNotesMax, updatesMax, wholeLengthMax } from '../../src-main/outbox/known-notes.ts'
+import { batchLengthMax } from '../../src-main/outbox/logged-outbox.ts'
 import { frameBytesTarget } from '../../src-main/outbox/outbox-writer.ts'
 import { addChanges } from '../../src-shared/notes/editing/queue.ts'
 import { replacing, splice } from '../../src-shared/notes/replicated/splice.ts'
@@ -105,8 +105,8 @@ test('a long note is rewritten whole after a fixed number of updates, and a shor
     }
     return found.flatMap((size, at) => (size > length ? [at] : []))
   }
-  expect(await sizes(2 * wholeUnitsMax)).toEqual([0, updatesMax + 1])
-  expect((await sizes(wholeUnitsMax / 2)).length).toBe(updatesMax + 2)
+  expect(await sizes(2 * wholeLengthMax)).toEqual([0, updatesMax + 1])
+  expect((await sizes(wholeLengthMax / 2)).length).toBe(updatesMax + 2)
 })
 
 test('garbage is bounded, and compaction writes less than the writes that made it', async () => {
@@ -145,7 +145,7 @@ test('a batch is limited in size and leaves the rest to the next', async () => {
   const { outbox, disk } = await counted()
   await outbox.put(pendingNote(noteId(99)))
   const before = disk.calls.length
-  const body = 'x'.repeat(batchUnitsMax / 2 + 1)
+  const body = 'x'.repeat(batchLengthMax / 2 + 1)
   const puts = [1, 2, 3].map((n) => outbox.put(pendingNote(noteId(n), { baseText: `${body}${n}` })))
   expect(await failures(puts)).toEqual([])
   expect(

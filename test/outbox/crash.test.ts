@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
-import { batchUnitsMax } from '../../src-main/outbox/logged-outbox.ts'
+import { batchLengthMax } from '../../src-main/outbox/logged-outbox.ts'
 import type { PendingNote } from '../../src-shared/notes/editing/pending.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
 import { dir, failures, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'
@@ -258,7 +258,7 @@ test('a note put again is ordered after those put in between, also across batche
   const { outbox } = await opened(disk)
   await outbox.put(pendingNote(noteId(9)))
   disk.diesAt = disk.calls.length + 3 // The first batch is written and synced.
-  const huge = pendingNote(noteId(2), { baseText: 'x'.repeat(batchUnitsMax + 1) })
+  const huge = pendingNote(noteId(2), { baseText: 'x'.repeat(batchLengthMax + 1) })
   const puts = [pendingNote(noteId(1)), huge, pendingNote(noteId(1), { base: 2 })]
   await failures(puts.map((each) => outbox.put(each)))
   const { pending } = await opened(disk.afterPowerCut(() => false))

@@ -13,7 +13,7 @@ afterEach(async () => {
 })
 
 /** More than a log keeps without a snapshot. */
-const filling = { notes: 1_000, entries: 6_000, unitsPerNote: 2_000 }
+const filling = { notes: 1_000, entries: 6_000, charsPerNote: 2_000 }
 
 /** What comes in as a snapshot takes its time, however quick the machine is. */
 class SlowDisk extends NodeDisk {

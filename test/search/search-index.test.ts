@@ -5,7 +5,7 @@ import {
   indexQuietMs,
   indexWaitMsMax,
   SearchIndex,
-  signedUnitsMax,
+  signedLengthMax,
 } from '../../src-main/search/search-index.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
@@ -103,7 +103,7 @@ test('each of many texts of one size keeps its own signature', () => {
 })
 
 test('a text that cannot hold the word is not read, unless it is too long for a signature', async () => {
-  const [longest, longer] = ['x'.repeat(signedUnitsMax), 'x'.repeat(signedUnitsMax + 1)]
+  const [longest, longer] = ['x'.repeat(signedLengthMax), 'x'.repeat(signedLengthMax + 1)]
   const texts = new Map(Object.entries({ has: 'oat milk', lacks: 'bread', longest, longer }))
   const { find, sign, reads } = indexOf(texts)
   await find('milk')

@@ -7,7 +7,7 @@ import {
   searchBudgetMs,
   searchSliceMs,
 } from '../../src-main/search/search.ts'
-import { excerptParseUnitsMax } from '../../src-main/search/search-excerpts.ts'
+import { excerptParseLengthMax } from '../../src-main/search/search-excerpts.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
@@ -320,7 +320,7 @@ test('with OR, a note that has one of the words in its title comes first', async
   expect(ids(await search(notes, { query: 'milk OR bread', limit: 9 }, free))).toEqual(['b', 'a'])
 })
 
-test.each([0, excerptParseUnitsMax])(
+test.each([0, excerptParseLengthMax])(
   'the excerpt shows words as they are read, before %i more units',
   async (units) => {
     const notes = [note('a', 'Farm', `see the **big** [red](a.md) barn\n${' '.repeat(units)}`)]

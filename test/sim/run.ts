@@ -219,9 +219,9 @@ function heldBy({ id, process, disk }: Member): Held {
   const entries = (process?.storage.lastIndex() ?? 0) - (process?.storage.firstIndex() ?? 0)
   const files = new Map([...disk.files()].map(([name, content]) => [name, content.length]))
   const notes = [...(process?.machine.state.notes.values() ?? [])]
-  const textUnits = notes.reduce((sum, { body }) => sum + body.length, 0)
+  const textLength = notes.reduce((sum, { body }) => sum + body.length, 0)
   const outboxBytes = process?.outbox.sizes().fileBytes ?? 0
-  return { id, entries, files, outboxBytes, textUnits }
+  return { id, entries, files, outboxBytes, textUnits: textLength }
 }
 
 function imageOf({ process }: Member): string {

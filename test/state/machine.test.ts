@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import { StateMachine } from '../../src-main/state/machine.ts'
-import { noOffload, type Offload, turnUnitsMax } from '../../src-shared/base/offload.ts'
+import { noOffload, type Offload, turnLengthMax } from '../../src-shared/base/offload.ts'
 import type { NoteCommand } from '../../src-shared/notes/replicated/command.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
 import { value } from '../app/support/devices.ts'
 import { at, create, noteId, one } from '../shared/notes/commands.ts'
 
-const unitsMin = 1_000
+const lengthMin = 1_000
 
 /** A note of `length` is created and edited three times, in two batches. `told` lists what happened, in order. */
 async function applyAll(length: number) {
   const told: string[] = []
   const offload: Offload = {
-    unitsMin,
+    lengthMin,
     run: (work, ...args) => {
       told.push(work.name)
       return noOffload.run(work, ...args)
@@ -45,8 +45,8 @@ async function applyAll(length: number) {
   return { machine, told }
 }
 
-test('edits let other calls in whenever they have copied more than `turnUnitsMax`', async () => {
-  const half = turnUnitsMax({ ...noOffload, unitsMin }) / 2
+test('edits let other calls in whenever they have copied more than `turnLengthMax`', async () => {
+  const half = turnLengthMax({ ...noOffload, lengthMin }) / 2
   const toldAt = async (length: number) => (await applyAll(length)).told.join(' ')
   expect(await toldAt(half)).toBe('applied settled applied applied settled pause applied settled')
   expect(await toldAt(half + 1)).toBe(
@@ -55,9 +55,9 @@ test('edits let other calls in whenever they have copied more than `turnUnitsMax
 })
 
 test('a long note is encoded for a snapshot in a thread', async () => {
-  for (const length of [unitsMin - 1, unitsMin]) {
+  for (const length of [lengthMin - 1, lengthMin]) {
     const { machine, told } = await applyAll(length)
     await Promise.all(machine.freeze().records(0))
-    expect(told.includes('encodeNote')).toBe(length === unitsMin)
+    expect(told.includes('encodeNote')).toBe(length === lengthMin)
   }
 })

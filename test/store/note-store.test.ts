@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { roundNotesMax } from '../../src-main/store/file-store.ts'
-import { settleMs, settleMsMax, waitingUnitsMax } from '../../src-main/store/waiting-notes.ts'
+import { settleMs, settleMsMax, waitingLengthMax } from '../../src-main/store/waiting-notes.ts'
 import { originAt } from '../shared/notes/commands.ts'
 import { WatchedDisk } from '../support/watched-disk.ts'
 import { begun, count, fileOf, loaded, note, noteId, opened, settled } from './examples.ts'
@@ -113,7 +113,7 @@ test('a short note does not wait for the long one that came before it', async ()
 test('above a limit of pending text, notes are written without delay', async () => {
   const disk = new WatchedDisk()
   const { store, clock } = opened(disk)
-  const body = 'x'.repeat(waitingUnitsMax / 4)
+  const body = 'x'.repeat(waitingLengthMax / 4)
   for (const number of [1, 2, 3, 4]) store.reflect(note(number, number, { body }))
   clock.advance(0)
   await settled()

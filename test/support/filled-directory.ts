@@ -19,7 +19,7 @@ export interface Filling {
   readonly notes: number
   /** In all: one for each note, the rest are edits. */
   readonly entries: number
-  readonly unitsPerNote: number
+  readonly charsPerNote: number
 }
 
 /** Entries on their way at once. */
@@ -94,10 +94,10 @@ export function noteIdAt(number: number): string {
 }
 
 function* commandsOf(client: string, filling: Filling): Generator<NoteCommand> {
-  const { notes, entries, unitsPerNote } = filling
+  const { notes, entries, charsPerNote } = filling
   const lengths: number[] = []
   for (let number = 0; number < notes; number++) {
-    const body = textOf(number, unitsPerNote)
+    const body = textOf(number, charsPerNote)
     lengths.push(body.length)
     const told = { title: null, body, tags: [], fields: {}, origin: null }
     yield {

@@ -5,7 +5,7 @@ import type { Offload } from '../../src-shared/base/offload.ts'
 /** A thread as the app sees it: it copies both ways, and takes long enough for much to happen. A simulated paste goes there. */
 export function slowOffload(clock: Pick<Clock, 'after'>): Offload {
   return {
-    unitsMin: 60_000,
+    lengthMin: 60_000,
     run: async (work, ...args) => {
       const copies = sent(args)
       await new Promise<void>((resume) => clock.after(40, resume))

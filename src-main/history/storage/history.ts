@@ -6,7 +6,7 @@ import {
   noOffload,
   type Offload,
   offloadFor,
-  turnUnitsMax,
+  turnLengthMax,
 } from '../../../src-shared/base/offload.ts'
 import type { LogPlace } from '../../../src-shared/notes/replicated/chain.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -19,7 +19,7 @@ import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
 import { type NotePast, pastOf } from './note-history.ts'
 import { verified } from './verified.ts'
-import { countWithin, following, unitsOf, type WaitingStep } from './waiting-steps.ts'
+import { countWithin, following, lengthOf, type WaitingStep } from './waiting-steps.ts'
 import { beginning } from './walk.ts'
 
 /** Applied commands are written when none has come for this long, in ms, so that they are batched. */
@@ -33,7 +33,7 @@ export const syncMs = 30_000
 /** Retry delay after a full or read-only disk, in ms. */
 export const retryMs = 5_000
 /** If the disk refuses writes, all queued steps are dropped above this many UTF-16 units, to be fetched from other devices. */
-export const waitingUnitsMax = 32 * 1024 * 1024
+export const waitingLengthMax = 32 * 1024 * 1024
 /** Largest history file that is sent to another device. */
 export const fetchedBytesMax = 64 * 1024 * 1024
 
@@ -71,7 +71,7 @@ export class History {
   /** Each note's state after its last reported command. */
   readonly #known = new Map<NoteId, HistoryMark>()
   #waiting = new Map<NoteId, Waiting>()
-  #waitingUnits = 0
+  #waitingLength = 0
   readonly #purged = new Set<NoteId>()
   /** The first kept version of each note whose older versions were forgotten. */
   readonly #kept = new Map<NoteId, Kept>()
@@ -138,9 +138,9 @@ export class History {
     waiting.steps.push({ before, step, after: mark })
     waiting.note = note
     this.#waiting.set(note.id, waiting)
-    this.#waitingUnits += unitsOf(step)
+    this.#waitingLength += lengthOf(step)
     this.#isFarBehind ||= this.#waiting.size > backlogNotesMax
-    if (this.#isRefused && this.#waitingUnits > waitingUnitsMax) this.#forgetWaiting()
+    if (this.#isRefused && this.#waitingLength > waitingLengthMax) this.#forgetWaiting()
     const now = this.#options.clock.now()
     this.#burst ??= { first: now, last: now }
     this.#burst.last = now
@@ -313,7 +313,7 @@ export class History {
     this.#writtenBefore = written
     for (const [id, { steps }] of [...this.#waiting]) {
       const isOld = ({ step }: WaitingStep) => step.index <= written
-      for (const { step } of steps.filter(isOld)) this.#waitingUnits -= unitsOf(step)
+      for (const { step } of steps.filter(isOld)) this.#waitingLength -= lengthOf(step)
       steps.splice(0, steps.length, ...steps.filter((each) => !isOld(each)))
       if (steps.length === 0) this.#waiting.delete(id)
     }
@@ -330,7 +330,7 @@ export class History {
     if (waiting === undefined) return
     const { steps, note } = waiting
     const offload = this.#options.offload ?? noOffload
-    const count = countWithin(steps, turnUnitsMax(offload))
+    const count = countWithin(steps, turnLengthMax(offload))
     const isPart = count < steps.length
     const state = await this.#files.state(id).catch((error: unknown) => {
       if (error instanceof NewerHistory) return null
@@ -339,12 +339,12 @@ export class History {
     // A newer app will find the gap, and fetch these steps from another device.
     if (state === null) return this.#dropWaiting(id)
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
-    const units = frames.reduce((sum, frame) => sum + unitsOf(frame), 0)
-    const bytes = await offloadFor(offload, units).run(encodeFrames, frames)
+    const length = frames.reduce((sum, frame) => sum + lengthOf(frame), 0)
+    const bytes = await offloadFor(offload, length).run(encodeFrames, frames)
     await this.#files.append(id, state, { bytes, walk })
     this.#isRefused = false
     if (this.#waiting.get(id) !== waiting) return // dropped during the write
-    for (const { step } of steps.splice(0, count)) this.#waitingUnits -= unitsOf(step)
+    for (const { step } of steps.splice(0, count)) this.#waitingLength -= lengthOf(step)
     if (steps.length === 0) this.#waiting.delete(id)
     else if (isPart && !this.#isHurried) await this.#write(id)
   }
@@ -373,14 +373,14 @@ export class History {
   }
 
   #dropWaiting(id: NoteId): void {
-    for (const { step } of this.#waiting.get(id)?.steps ?? []) this.#waitingUnits -= unitsOf(step)
+    for (const { step } of this.#waiting.get(id)?.steps ?? []) this.#waitingLength -= lengthOf(step)
     this.#waiting.delete(id)
   }
 
   /** Bounds memory while the disk accepts no writes. The dropped steps become a gap that other devices can fill. */
   #forgetWaiting(): void {
     this.#waiting = new Map()
-    this.#waitingUnits = 0
+    this.#waitingLength = 0
   }
 
   #standsAt(note: Note): void {

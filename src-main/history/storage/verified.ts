@@ -15,7 +15,7 @@ import { after, beginning, type Walk } from './walk.ts'
 
 /** Verification yields to the event loop after this many steps, or sooner if they have copied this many UTF-16 units. */
 const stepsPerTurn = 64
-export const unitsPerTurn = 4 * 1024 * 1024
+export const charsPerTurn = 4 * 1024 * 1024
 
 /** The state that a history must reach, and its first kept version. */
 export interface HistoryGoal {
@@ -49,7 +49,7 @@ export async function verified(
   let frames = [...start.frames]
   let steps = 0
   while (walk.index < mark.index) {
-    if (++steps >= Math.min(stepsPerTurn, unitsPerTurn / text.length)) {
+    if (++steps >= Math.min(stepsPerTurn, charsPerTurn / text.length)) {
       await rest()
       steps = 0
     }

@@ -13,12 +13,12 @@ export interface WaitingStep {
   readonly after: HistoryMark
 }
 
-/** How many of the first steps have at most `unitsMax` together; at least one. */
-export function countWithin(steps: readonly WaitingStep[], unitsMax: number): number {
-  let units = 0
+/** How many of the first steps have at most `lengthMax` together; at least one. */
+export function countWithin(steps: readonly WaitingStep[], lengthMax: number): number {
+  let length = 0
   const over = steps.findIndex(({ step }) => {
-    units += unitsOf(step)
-    return units > unitsMax
+    length += lengthOf(step)
+    return length > lengthMax
   })
   return over < 0 ? steps.length : Math.max(1, over)
 }
@@ -51,7 +51,7 @@ export function following(
 }
 
 /** Approximate memory size of a frame, in UTF-16 units. */
-export function unitsOf(frame: HistoryFrame): number {
+export function lengthOf(frame: HistoryFrame): number {
   if (frame.kind !== 'step') return frame.kind === 'text' ? frame.body.length : 0
   const { command, removed } = frame
   if (command.kind === 'note.create') return command.body.length

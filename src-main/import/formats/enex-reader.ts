@@ -35,7 +35,7 @@ export interface EnexNote {
 
 /** A note's resources stay in memory up to this size; the rest goes to the scratch file. */
 const heldBytesMax = 4 * 1024 * 1024
-const tagUnitsMax = 1024
+const tagLengthMax = 1024
 const bypassed = /<!\[CDATA\[|<!--|<data(?:\s[^<>]*)?(?<!\/)>/
 
 /** Without `scratch`, resources are skipped. Rejects with `Unreadable` where the file is cut off. */
@@ -53,7 +53,7 @@ export async function* readEnex(
       if (mode === 'markup') {
         const found = bypassed.exec(rest)
         const open = rest.lastIndexOf('<')
-        const isInTag = open >= 0 && rest.length - open < tagUnitsMax && !rest.includes('>', open)
+        const isInTag = open >= 0 && rest.length - open < tagLengthMax && !rest.includes('>', open)
         const end = found?.index ?? (isInTag ? open : rest.length)
         const mark = found?.[0] ?? ''
         builder.markup(rest.slice(0, end) + (mark.startsWith('<d') ? mark : ''))

@@ -1,7 +1,7 @@
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { encodeCommand, inFormat2 } from '../../../src-shared/notes/replicated/command-codec.ts'
-import { commandUnits } from '../../outbox/update.ts'
+import { commandLength } from '../../outbox/update.ts'
 
 /** Turns commands into log entries; long ones in a thread. */
 export class CommandEncoder {
@@ -17,7 +17,7 @@ export class CommandEncoder {
 
   /** False while a long command is being encoded; the first caller's `ready` is called afterwards. */
   isReady(command: NoteCommand, ready: () => void): boolean {
-    if (commandUnits(command) < this.#offload.unitsMin) return true
+    if (commandLength(command) < this.#offload.lengthMin) return true
     if (this.#encoded.has(command)) return this.#encoded.get(command) !== null
     this.#encoded.set(command, null)
     this.#offload

@@ -21,7 +21,7 @@ import type { StateRecord } from '../../replica/ports.ts'
 import { snapshotBytes, snapshotEntries } from '../../replica/snapshots.ts'
 
 /** Each edit in the log copies the text, all in one turn. Above this many UTF-16 units the note is left to the start. */
-export const copiedUnitsMax = 64 * 1024 * 1024
+export const copiedLengthMax = 64 * 1024 * 1024
 
 /** Reads single notes while the device starts. The start waits meanwhile, or both would end at the same time. */
 export class FirstTexts {
@@ -98,7 +98,7 @@ async function stateWith(disk: Disk, id: NoteId, agreed: LogPlace): Promise<Note
   return tryToApply(reading.state, committed) ? reading.state : null
 }
 
-/** False at an entry in a newer format, at a removal, which decides whether later commands count, and above `copiedUnitsMax`. */
+/** False at an entry in a newer format, at a removal, which decides whether later commands count, and above `copiedLengthMax`. */
 function tryToApply(state: NotesState, entries: readonly Entry[]): boolean {
   let copied = 0
   return entries.every((entry) => {
@@ -109,6 +109,6 @@ function tryToApply(state: NotesState, entries: readonly Entry[]): boolean {
     if (applied.kind === 'note' && applied.command.kind === 'note.change') {
       copied += applied.note?.body.length ?? 0
     }
-    return applied.kind !== 'newer' && copied <= copiedUnitsMax
+    return applied.kind !== 'newer' && copied <= copiedLengthMax
   })
 }

@@ -76,8 +76,8 @@ export function planChanges(
   // Mapping costs by the changes; only a merge reads the whole text.
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
-  const units = since?.kind === 'apart' ? weight + base.length : weight
-  return ok({ work: rebased, args: [document.text, changes, since], units, finish: pushed })
+  const length = since?.kind === 'apart' ? weight + base.length : weight
+  return ok({ work: rebased, args: [document.text, changes, since], length, finish: pushed })
 }
 
 /** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
@@ -95,8 +95,8 @@ export function planText(
     if (base === null) return baseUnknown(document, baseRev)
     since = sinceBase(document, base, { baseRev, isLive })
   }
-  const units = Math.max(body.length, document.text.length)
-  return ok({ work: rebased, args: [document.text, body, since], units, finish: pushed })
+  const length = Math.max(body.length, document.text.length)
+  return ok({ work: rebased, args: [document.text, body, since], length, finish: pushed })
 }
 
 /** Null if the screen shows the base. */

@@ -26,7 +26,7 @@ export function planFile(
   return {
     work: rebasedFile,
     args: [screen, { base: base ?? '', text }, agreed],
-    units: Math.max(text.length, screen.length),
+    length: Math.max(text.length, screen.length),
     finish(document, edit, at) {
       const after = pushed(document, edit, at)
       if (!after.ok) return after

@@ -10,7 +10,7 @@ export interface PlannedEdit<A extends readonly unknown[], R> {
   readonly work: (...args: A) => R
   readonly args: A
   /** The size of the work, in UTF-16 units. */
-  readonly units: number
+  readonly length: number
   /** `document` shows the text that the edit was planned for. */
   finish(document: Document, result: R, at: string): Edited
 }
@@ -33,8 +33,8 @@ export function offloaded<A extends readonly unknown[], R>(
     if (done?.text === text) return done.finish(document, at)
     const planned = plan(document)
     if (!planned.ok) return planned
-    const { work, args, units, finish } = planned.value
-    if (units < offload.unitsMin || ++tries > threadTriesMax) {
+    const { work, args, length, finish } = planned.value
+    if (length < offload.lengthMin || ++tries > threadTriesMax) {
       return finish(document, work(...args), at)
     }
     return offload.run(work, ...args).then((result) => {

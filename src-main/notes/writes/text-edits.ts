@@ -22,8 +22,8 @@ export function planMerge(document: Document, { base, body }: TextMerge) {
   const fault = textFault(body)
   if (fault !== null) return fail(doesNotFit(fault))
   const args: Parameters<typeof rebasedFile> = [document.text, { base, text: body }]
-  const units = Math.max(body.length, document.text.length)
-  return ok({ work: rebasedFile, args, units, finish: pushed })
+  const length = Math.max(body.length, document.text.length)
+  return ok({ work: rebasedFile, args, length, finish: pushed })
 }
 
 /** Adds `text` on a new line. A note that ended with a line break still does. */

@@ -3,8 +3,8 @@ import { isDeviceId } from '../../../src-shared/base/ids.ts'
 import type { MemberStatus, Status } from '../../../src-shared/ipc/contract.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import {
-  addressUnitsMax,
-  codeUnitsMax,
+  addressInputLengthMax,
+  codeLengthMax,
   confirmSchema,
   deviceNameSchema,
   votersSchema,
@@ -19,16 +19,16 @@ import { problemResponse } from '../problem.ts'
 /** Not strict: a script may pass on the newcomer's whole answer to POST /v1/pairing. */
 const addSchema = z
   .object({
-    ref: z.string().min(1).max(addressUnitsMax).optional(),
-    address: z.string().min(1).max(addressUnitsMax).optional(),
-    code: z.string().trim().min(1).max(codeUnitsMax),
+    ref: z.string().min(1).max(addressInputLengthMax).optional(),
+    address: z.string().min(1).max(addressInputLengthMax).optional(),
+    code: z.string().trim().min(1).max(codeLengthMax),
     notes: z.literal('bring').optional(),
   })
   .refine(({ ref, address }) => (ref === undefined) !== (address === undefined), {
     message: 'either ref or address is needed',
   })
 const renameSchema = z.strictObject({ name: deviceNameSchema })
-const reachSchema = z.strictObject({ address: z.string().trim().min(1).max(addressUnitsMax) })
+const reachSchema = z.strictObject({ address: z.string().trim().min(1).max(addressInputLengthMax) })
 const welcomeSchema = z.strictObject({ welcome: z.boolean() })
 const replaceSchema = z.strictObject({ by: z.string().refine(isDeviceId) })
 /** Also used by POST /v1/voters. */

@@ -1,13 +1,13 @@
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
-import { titleUnitsMax } from '../../../src-shared/ipc/schemas.ts'
+import { titleInputLengthMax } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { badWait, json, outcome, queryOf, refusal, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { noNote } from './notes.ts'
 
-const renameSchema = z.strictObject({ name: z.string().trim().min(1).max(titleUnitsMax) })
+const renameSchema = z.strictObject({ name: z.string().trim().min(1).max(titleInputLengthMax) })
 
 export function linkRoutes(app: Api, device: Device): void {
   app.get('/v1/notes/:id/links', async (c) => {

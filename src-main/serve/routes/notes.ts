@@ -8,7 +8,7 @@ import {
   someFields,
   tagsSchema,
   timeSchema,
-  titleUnitsMax,
+  titleInputLengthMax,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { ListNotes, NoteDetail } from '../../notes/reading/note-list.ts'
@@ -30,7 +30,7 @@ import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
 import { shown as shownFile } from './attachments.ts'
 
-const title = z.string().max(titleUnitsMax)
+const title = z.string().max(titleInputLengthMax)
 /** Only bounds parsing. The device checks the real limit in UTF-8 bytes, which results in 413. */
 const body = z.string().max(2 * mergedBodyBytesMax)
 

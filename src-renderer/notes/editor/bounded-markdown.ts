@@ -22,16 +22,16 @@ import { isGrowingTable } from '../../../src-shared/markdown/syntax/tables.ts'
 import { colourCode } from './code-colours.ts'
 
 /** All lengths are in UTF-16 units. A longer line is plain text. */
-export const lineUnitsMax = 4_096
+export const lineLengthMax = 4_096
 /** A longer paragraph is split for highlighting, because each keystroke reparses the whole paragraph. */
-export const paragraphUnitsMax = 4_096
+export const paragraphLengthMax = 4_096
 /** Code and HTML up to this length are parsed as one block. Longer code gets no syntax highlighting. */
-export const blockUnitsMax = 65_536
+export const blockLengthMax = 65_536
 /** In a longer note, or one with more lines, no code is highlighted: finding the code blocks scans the whole tree in one step. */
-export const colouredUnitsMax = 524_288
+export const colouredLengthMax = 524_288
 export const colouredLinesMax = 5_000
 /** Maximum length of a line that closes a fence. */
-const fenceUnitsMax = 256
+const fenceLengthMax = 256
 /**
  * A note with more lines is plain text: the parser closes a list, a quote or the note in one step that grows with its nodes.
  * A line that begins with several marks of quotes or lists counts once for each.
@@ -94,7 +94,7 @@ function hasMoreLines(input: Input, max: number): boolean {
   if (!(input instanceof DocInput) || input.length < max) return false
   let count = input.doc.lines
   for (const lines = input.doc.iterLines(); count <= max && !lines.next().done; ) {
-    if (lines.value.length > lineUnitsMax) continue
+    if (lines.value.length > lineLengthMax) continue
     let marks = 0
     containerMark.lastIndex = 0
     while (marks < nestingMax && containerMark.test(lines.value)) marks++
@@ -110,8 +110,8 @@ function plainText(top: NodeType, length: number): PartialParse {
 }
 
 function lineStartBefore(input: Input, to: number): number {
-  for (let end = to; end > 0; end -= lineUnitsMax) {
-    const from = Math.max(0, end - lineUnitsMax)
+  for (let end = to; end > 0; end -= lineLengthMax) {
+    const from = Math.max(0, end - lineLengthMax)
     const at = input.read(from, end).lastIndexOf('\n')
     if (at >= 0) return from + at + 1
   }
@@ -130,8 +130,8 @@ const readAhead: MarkdownExtension = {
 /** The block that begins here does not end within the limit. */
 function isEndless(context: BlockContext, end: RegExp): boolean {
   const { lineStart } = context
-  const ahead = inputs.get(context)?.read(lineStart, lineStart + blockUnitsMax) ?? ''
-  return ahead.length === blockUnitsMax && !end.test(ahead)
+  const ahead = inputs.get(context)?.read(lineStart, lineStart + blockLengthMax) ?? ''
+  return ahead.length === blockLengthMax && !end.test(ahead)
 }
 
 /** The pattern of at most as many marks of quotes as this line has. Further marks would be content. */
@@ -173,7 +173,7 @@ function takeLines(
   const start = context.lineStart
   for (;;) {
     const end = context.lineStart + line.text.length
-    const isOver = end - start >= lineUnitsMax || isLast(line.text)
+    const isOver = end - start >= lineLengthMax || isLast(line.text)
     if (!context.nextLine() || isOver) return end
   }
 }
@@ -189,7 +189,7 @@ const longFences: MarkdownExtension = {
       block: true,
       composite: (context, _line, fence) => {
         const { lineStart } = context
-        const from = Math.max(0, lineStart - fenceUnitsMax)
+        const from = Math.max(0, lineStart - fenceLengthMax)
         const before = inputs.get(context)?.read(from, lineStart - 1) ?? ''
         return !new RegExp(`\\n {0,3}${closing(fence)}$`).test(before)
       },
@@ -246,7 +246,7 @@ const boundedBlocks: MarkdownExtension = {
       name: 'PlainLine',
       before: 'LinkReference',
       parse: (context, line) => {
-        const isShort = line.text.length <= lineUnitsMax && context.depth <= nestingMax
+        const isShort = line.text.length <= lineLengthMax && context.depth <= nestingMax
         if (isShort && !isEndlessBlock(context, line)) return false
         const from = context.lineStart + line.pos
         let end = context.lineStart + line.text.length
@@ -257,8 +257,8 @@ const boundedBlocks: MarkdownExtension = {
         return true
       },
       endLeaf: (_context, line, leaf) =>
-        leaf.content.length + line.text.length > paragraphUnitsMax &&
-        (line.text.length > lineUnitsMax || !isGrowingTable(leaf)),
+        leaf.content.length + line.text.length > paragraphLengthMax &&
+        (line.text.length > lineLengthMax || !isGrowingTable(leaf)),
     },
   ],
 }
@@ -270,7 +270,7 @@ const tagMarks: MarkdownExtension = {
 
 const colouredCode: MarkdownExtension = {
   wrap: (parse, input, fragments, ranges) =>
-    input.length > colouredUnitsMax || hasMoreLines(input, colouredLinesMax)
+    input.length > colouredLengthMax || hasMoreLines(input, colouredLinesMax)
       ? parse
       : colourCode(parse, input, fragments, ranges),
 }

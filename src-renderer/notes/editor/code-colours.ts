@@ -7,7 +7,7 @@ import { languages } from '@codemirror/language-data'
 import { type Parser, parseMixed } from '@lezer/common'
 
 /** A block with a longer line is not highlighted. UTF-16 units. */
-export const codeLineUnitsMax = 1_000
+export const codeLineLengthMax = 1_000
 
 /**
  * Some of the rarer modes in @codemirror/legacy-modes 6.5.5 hang or throw, so a language is listed only after it was tried on
@@ -26,7 +26,7 @@ export const colourCode = parseMixed((block, input) => {
   const parser = info === null ? null : parserFor(input.read(info.from, info.to))
   if (parser === null) return null
   const lines = input.read(block.from, block.to).split('\n')
-  if (lines.some((line) => line.length > codeLineUnitsMax)) return null
+  if (lines.some((line) => line.length > codeLineLengthMax)) return null
   return { parser, overlay: ({ name }) => name === 'CodeText', bracketed: true }
 })
 

@@ -1,11 +1,11 @@
 import { withoutAttachments } from '../../../src-shared/base/mail-address.ts'
 
 const schemes = new Set(['https:', 'http:', 'mailto:'])
-const addressUnitsMax = 2_048
+const addressLengthMax = 2_048
 
 /** Parses an address that is safe to open: only with an explicit https, http or mailto scheme. */
 export function safeLink(address: string): URL | null {
-  if (address.length > addressUnitsMax || !URL.canParse(address)) return null
+  if (address.length > addressLengthMax || !URL.canParse(address)) return null
   const url = new URL(withoutAttachments(new URL(address).href))
   if (!schemes.has(url.protocol)) return null
   // A user name before the host is a phishing trick: it looks like the host.

@@ -3,8 +3,8 @@ import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { visibleDecorations } from './visible-decorations.ts'
 
 /** A word of this many UTF-16 units is assumed to be machine-generated. */
-export const wordUnitsMax = 256
-const longWord = new RegExp(`\\S{${wordUnitsMax}}`)
+export const wordLengthMax = 256
+const longWord = new RegExp(`\\S{${wordLengthMax}}`)
 
 /**
  * Turns off kerning and ligatures on lines with very long words. Otherwise the browser reshapes the rest of the word for every

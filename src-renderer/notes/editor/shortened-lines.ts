@@ -22,11 +22,11 @@ export function shortenedLines(): Extension {
 /** All lengths are in UTF-16 units. A longer line is collapsed. */
 export const shownWholeMax = 16_384
 /** Shown at the start of the line, and on each side of a cursor. */
-const aroundUnits = 2_048
+const contextLength = 2_048
 /** Revealed by one click. */
-const moreUnits = 8_192
+const expandLength = 8_192
 /** A cursor closer than this to the edge of a visible piece opens a new piece. */
-const marginUnits = 256
+const marginLength = 256
 /** Maximum number of visible pieces; the oldest collapse again. */
 const piecesMax = 12
 
@@ -49,7 +49,7 @@ const shown = StateField.define<Shown>({
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
     if (lines.length === 0) return before.lines.length === 0 ? before : shownIn(state, lines, [])
     const pieces = docChanged ? before.pieces.map((piece) => mapped(piece, changes)) : before.pieces
-    const more = asked.map((at) => within(lines, at, [0, moreUnits]))
+    const more = asked.map((at) => within(lines, at, [0, expandLength]))
     return shownIn(state, lines, [...pieces, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
@@ -110,7 +110,7 @@ function shownIn(state: EditorState, lines: readonly Span[], known: readonly Spa
   for (const { head } of state.selection.ranges) {
     const line = lines.find(({ from, to }) => from <= head && head <= to)
     if (line !== undefined && !pieces.some((piece) => isWellIn(piece, head, line))) {
-      pieces.push(within([line], head, [aroundUnits, aroundUnits]))
+      pieces.push(within([line], head, [contextLength, contextLength]))
     }
   }
   const kept = pieces.slice(-piecesMax)
@@ -125,19 +125,19 @@ function shownIn(state: EditorState, lines: readonly Span[], known: readonly Spa
 }
 
 function isWellIn(piece: Span, at: number, line: Span): boolean {
-  const isAfter = at - marginUnits >= piece.from || piece.from <= line.from
-  const isBefore = at + marginUnits <= piece.to || piece.to >= line.to
+  const isAfter = at - marginLength >= piece.from || piece.from <= line.from
+  const isBefore = at + marginLength <= piece.to || piece.to >= line.to
   return piece.from <= at && at <= piece.to && isAfter && isBefore
 }
 
 /** The hidden ranges of a line. Gaps too short to be worth a placeholder stay visible. */
 function gapsIn({ from, to }: Span, pieces: readonly Span[]): readonly Span[] {
   const gaps: Span[] = []
-  let at = from + aroundUnits
+  let at = from + contextLength
   const end = { from: to, to }
   for (const piece of [...pieces, end].sort((one, other) => one.from - other.from)) {
     const next = Math.min(piece.from, to)
-    if (next - at > marginUnits) gaps.push({ from: at, to: next })
+    if (next - at > marginLength) gaps.push({ from: at, to: next })
     at = Math.max(at, piece.to)
   }
   return gaps
@@ -150,15 +150,15 @@ function besidePair(state: EditorState, at: number): number {
 }
 
 class Rest extends WidgetType {
-  readonly #units: number
+  readonly #length: number
 
-  constructor(units: number) {
+  constructor(length: number) {
     super()
-    this.#units = units
+    this.#length = length
   }
 
   override eq(other: Rest): boolean {
-    return this.#units === other.#units
+    return this.#length === other.#length
   }
 
   override toDOM(view: EditorView): HTMLElement {
@@ -166,7 +166,7 @@ class Rest extends WidgetType {
     button.type = 'button'
     button.className = 'cm-restOfLine'
     button.textContent = t('{count, plural, one {# more character} other {# more characters}}', {
-      count: this.#units,
+      count: this.#length,
     })
     button.title = t('Show more of this line')
     button.onclick = () => view.dispatch({ effects: showMore.of(view.posAtDOM(button)) })

@@ -40,14 +40,14 @@ export function shownFiles(ports: ShownFilesPorts): Extension {
 }
 
 /** How far above the viewport pictures are loaded, in UTF-16 units, and how many at most. */
-const preloadUnits = 4_000
+const preloadLength = 4_000
 const preloadedMax = 8
 
 /** A picture that got its size only after it has scrolled in from above would push the text down. */
 function preloadAbove({ state, viewport }: EditorView, { store }: ShownFilesPorts): void {
   const embeds: SyntaxNode[] = []
   syntaxTree(state).iterate({
-    from: Math.max(0, viewport.from - preloadUnits),
+    from: Math.max(0, viewport.from - preloadLength),
     to: viewport.from,
     enter: (cursor) => {
       if (cursor.name === 'Image' || cursor.name === 'WikiEmbed') embeds.push(cursor.node)

@@ -200,11 +200,11 @@ interface SideProps {
 }
 
 /** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
-const shownUnitsMax = 8_192
+const visibleLengthMax = 8_192
 
 function shortened(words: string): string {
-  if (words.length <= shownUnitsMax) return words
-  return `${words.slice(0, shownUnitsMax - Number(isInsidePair(words, shownUnitsMax)))}…`
+  if (words.length <= visibleLengthMax) return words
+  return `${words.slice(0, visibleLengthMax - Number(isInsidePair(words, visibleLengthMax)))}…`
 }
 
 function Side({ name, words, place }: SideProps) {

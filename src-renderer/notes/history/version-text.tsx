@@ -18,13 +18,13 @@ interface VersionTextProps {
 }
 
 /** Deleted text is drawn whole, long lines too. So a version that deletes more UTF-16 units is shown without its differences. */
-export const deletedUnitsMax = 65_536
+export const deletedLengthMax = 65_536
 const diffConfig = { scanLimit: 2_000, timeout: 40 }
 
 export function isComparable(before: string, after: string): boolean {
-  if (before.length <= deletedUnitsMax) return true
+  if (before.length <= deletedLengthMax) return true
   const chunks = Chunk.build(textOf(before), textOf(after), diffConfig)
-  return chunks.reduce((sum, { fromA, endA }) => sum + endA - fromA, 0) <= deletedUnitsMax
+  return chunks.reduce((sum, { fromA, endA }) => sum + endA - fromA, 0) <= deletedLengthMax
 }
 
 /** A read-only diff view that can be navigated by keyboard. */

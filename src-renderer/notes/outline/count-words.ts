@@ -8,7 +8,7 @@ export interface Counts {
 }
 
 /** A longer text is counted in pieces, so a comment or a code block that spans two may be miscounted. UTF-16 units. */
-export const pieceUnitsMax = 16_384
+export const chunkLengthMax = 16_384
 const sliceMs = 8
 
 /** Chinese and Japanese are written without spaces, and counted by the character. */
@@ -36,11 +36,11 @@ export async function countDocument(doc: Text, signal: AbortSignal): Promise<Cou
     let total = counted.get(part)
     if (total !== undefined) return total
     total = { words: 0, characters: 0 }
-    if (part.children !== null && part.length > pieceUnitsMax) {
+    if (part.children !== null && part.length > chunkLengthMax) {
       for (const child of part.children) if (!signal.aborted) total = sum(total, await count(child))
     } else {
       for (let from = 0; from < part.length && !signal.aborted; ) {
-        const piece = part.sliceString(from, from + pieceUnitsMax)
+        const piece = part.sliceString(from, from + chunkLengthMax)
         const isLast = from + piece.length === part.length
         const end = isLast ? piece.length : piece.lastIndexOf(' ') + 1 || piece.length
         total = sum(total, countWords(piece.slice(0, end)))

@@ -19,15 +19,15 @@ export function sizeOf(changes: ChangeSet): number {
 
 /** Whether `later` deletes any of the text that `earlier` has inserted. */
 export function undoes(later: ChangeSet, earlier: ChangeSet): boolean {
-  return insertedUnits(earlier.compose(later)) < insertedUnits(earlier) + insertedUnits(later)
+  return insertedLength(earlier.compose(later)) < insertedLength(earlier) + insertedLength(later)
 }
 
-function insertedUnits(changes: ChangeSet): number {
-  let units = 0
+function insertedLength(changes: ChangeSet): number {
+  let length = 0
   changes.iterChangedRanges((_fromA, _toA, from, to) => {
-    units += to - from
+    length += to - from
   })
-  return units
+  return length
 }
 
 /**

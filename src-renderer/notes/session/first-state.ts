@@ -3,7 +3,7 @@ import { sliceMs } from '../editor/parse-slices.ts'
 import { lineEndOf } from './difference.ts'
 
 /** A longer text is opened in several turns. UTF-16 units. */
-export const pieceUnits = 32_768
+export const chunkLength = 32_768
 
 /**
  * The editor's state for a text that is being opened. Splitting a long text into lines, parsing its start and drawing it would
@@ -15,9 +15,9 @@ export async function firstState(
   pause: () => Promise<void>,
 ): Promise<EditorState> {
   const lineEnd = lineEndOf(text)
-  const pieceAt = (at: number) => Text.of(text.slice(at, at + pieceUnits).split(lineEnd))
+  const pieceAt = (at: number) => Text.of(text.slice(at, at + chunkLength).split(lineEnd))
   let doc = pieceAt(0)
-  if (text.length <= pieceUnits) return stateOf(doc)
+  if (text.length <= chunkLength) return stateOf(doc)
   while (doc.length < text.length) {
     await pause()
     const until = performance.now() + sliceMs

@@ -5,7 +5,7 @@ import { matchAt } from './matching.ts'
 const reference = /\[\^[^\s[\]]{1,200}\](?!\()/y
 const definition = /^\[\^[^\s[\]]{1,200}\]:/
 /** In UTF-16 units. A longer aside is text. */
-const asideUnitsMax = 2_048
+const inlineFootnoteLengthMax = 2_048
 /** How far the further paragraphs of a definition are indented. */
 const indent = 4
 
@@ -25,7 +25,7 @@ function parseReference(context: InlineContext, next: number, from: number): num
 /** The position of the bracket that closes the aside, or -1. Asides do not nest. */
 function asideEnd(context: InlineContext, start: number): number {
   let depth = 0
-  for (let at = start; at < Math.min(context.end, start + asideUnitsMax); at++) {
+  for (let at = start; at < Math.min(context.end, start + inlineFootnoteLengthMax); at++) {
     const code = context.char(at)
     if (code === 92) at++
     else if (code === 94 && context.char(at + 1) === 91) return -1

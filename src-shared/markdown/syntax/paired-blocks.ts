@@ -4,7 +4,7 @@ import type { Span } from '../span.ts'
 import { continuesContainers, inputOf } from './internals.ts'
 
 /** In UTF-16 units. A mark that is not closed within this length is text, so that it cannot hide the rest of a note. */
-export const pairedBlockUnitsMax = 16_384
+export const pairedBlockLengthMax = 16_384
 
 /** The text between the mark that begins this line and its partner at the end of a later line; null if there is none. */
 export function pairedText(context: BlockContext, line: Line, mark: string): string | null {
@@ -12,7 +12,7 @@ export function pairedText(context: BlockContext, line: Line, mark: string): str
   const input = inputOf(context)
   const from = context.lineStart + line.pos + 2
   // Most blocks are short, and reading ahead copies the text.
-  for (const length of [512, pairedBlockUnitsMax]) {
+  for (const length of [512, pairedBlockLengthMax]) {
     const ahead = input.read(from, Math.min(input.length, from + length))
     const end = ahead.indexOf(mark)
     if (end < 0) continue

@@ -8,7 +8,7 @@ import {
 } from '@lezer/markdown'
 
 /** In UTF-16 units. Further rows are a paragraph: a key in a table parses all of it again. */
-export const tableUnitsMax = 60_000
+export const tableLengthMax = 60_000
 /** The same, below the header. */
 export const tableRowsMax = 1_000
 
@@ -22,7 +22,7 @@ function rowsOf(parser: LeafBlockParser): unknown {
 /** Whether the block is a table that may take another row, however long a paragraph may be. */
 export function isGrowingTable({ parsers, content }: LeafBlock): boolean {
   const rows = parsers.map(rowsOf).find(Array.isArray)
-  return rows !== undefined && rows.length - 2 < tableRowsMax && content.length <= tableUnitsMax
+  return rows !== undefined && rows.length - 2 < tableRowsMax && content.length <= tableLengthMax
 }
 
 function withField<T extends object>(object: T, fields: Partial<T>): T {

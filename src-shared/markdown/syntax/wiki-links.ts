@@ -3,11 +3,11 @@ import type { InlineContext, MarkdownConfig } from '@lezer/markdown'
 import { matchAt } from './matching.ts'
 
 /** In UTF-16 units. Anything longer between the brackets is text. */
-export const wikiLinkUnitsMax = 2_048
+export const wikiLinkLengthMax = 2_048
 
 /** Single brackets may stand inside in pairs, as in `[[Minutes [draft]]]`. */
 const wikiLink = new RegExp(
-  String.raw`(!?\[\[)((?:[^[\]\n]|(?<!\[)\[[^[\]\n]{0,200}\]){1,${wikiLinkUnitsMax}})\]\]`,
+  String.raw`(!?\[\[)((?:[^[\]\n]|(?<!\[)\[[^[\]\n]{0,200}\]){1,${wikiLinkLengthMax}})\]\]`,
   'y',
 )
 

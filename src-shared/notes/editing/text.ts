@@ -26,16 +26,16 @@ export function composeAll(changes: readonly [Changes, ...Changes[]]): Changes {
 }
 
 /** Each splice copies the text. Composing first must save more than this many UTF-16 units. */
-export const splicedUnitsMax = 4 * 1024 * 1024
+export const splicedLengthMax = 4 * 1024 * 1024
 /** Composing a section or an inserted line takes about as long as copying this many units. */
-const unitsPerPart = 1_000
+const charsPerPart = 1_000
 
 /** Applies consecutive canonical change sets [X1]. */
 export function spliceAll(text: string, changes: readonly Changes[]): string {
   const [first, ...rest] = changes
   const copied = rest.reduce((sum, each) => sum + lengthBefore(each), 0)
-  const saved = changes.reduce((sum, each) => sum - unitsPerPart * partsOf(each), copied)
-  if (first === undefined || saved <= splicedUnitsMax) return changes.reduce(splice, text)
+  const saved = changes.reduce((sum, each) => sum - charsPerPart * partsOf(each), copied)
+  if (first === undefined || saved <= splicedLengthMax) return changes.reduce(splice, text)
   return splice(text, composeAll([first, ...rest]))
 }
 

@@ -58,8 +58,8 @@ export class Desk {
     this.disk = disk
     const desk = this
     const offload: Offload = {
-      get unitsMin() {
-        return desk.offload.unitsMin
+      get lengthMin() {
+        return desk.offload.lengthMin
       },
       run: (work, ...args) => this.offload.run(work, ...args),
       pause: noOffload.pause,

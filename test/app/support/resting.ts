@@ -33,7 +33,7 @@ export class RestingBench {
   }
 
   static async begin(
-    limits: TextLimits = { lookMs, idleMs: 0, awakeUnitsMax: 0 },
+    limits: TextLimits = { lookMs, idleMs: 0, loadedLengthMax: 0 },
   ): Promise<RestingBench> {
     const bench = new RestingBench(limits)
     await bench.start()

@@ -6,7 +6,7 @@ import { ZipFile } from 'yazl'
 import { type HeadlessDevice, until } from '../../support/headless-device.ts'
 
 export const vaultNotes = 10_000
-const noteUnits = 2_300
+const noteLength = 2_300
 
 export function vaultFiles(): readonly Buffer[] {
   const root = resolve(import.meta.dirname, '../../../node_modules')
@@ -15,8 +15,8 @@ export function vaultFiles(): readonly Buffer[] {
     .map((name) => readFileSync(join(root, name), 'utf8'))
     .join('\n')
   return Array.from({ length: vaultNotes }, (_, n) => {
-    const from = (n * noteUnits) % (text.length - noteUnits)
-    return Buffer.from(`# Note ${n}\n\n${text.slice(from, from + noteUnits)}`)
+    const from = (n * noteLength) % (text.length - noteLength)
+    return Buffer.from(`# Note ${n}\n\n${text.slice(from, from + noteLength)}`)
   })
 }
 

@@ -11,12 +11,12 @@ import {
   type History,
   putOffMsMax,
   syncMs,
-  waitingUnitsMax,
+  waitingLengthMax,
 } from '../../../src-main/history/storage/history.ts'
 import { textAt, versionsOf } from '../../../src-main/history/storage/note-history.ts'
-import { unitsPerTurn, verified } from '../../../src-main/history/storage/verified.ts'
+import { charsPerTurn, verified } from '../../../src-main/history/storage/verified.ts'
 import { checkpointChanges } from '../../../src-main/history/storage/waiting-steps.ts'
-import { noOffload, type Offload, turnUnitsMax } from '../../../src-shared/base/offload.ts'
+import { noOffload, type Offload, turnLengthMax } from '../../../src-shared/base/offload.ts'
 import { bodyBytesMax, recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -62,9 +62,9 @@ test('long commands go to the thread a few at a time, and one flush writes them 
     if (Object.is(work, encodeFrames)) sizes.push((args[0] as readonly unknown[]).length)
     return work(...args)
   }
-  const offload = { ...noOffload, unitsMin: 10_000, run }
+  const offload = { ...noOffload, lengthMin: 10_000, run }
   const { history } = openHistory(new LyingDisk(), [], offload)
-  const text = (share: number) => 'x'.repeat(share * turnUnitsMax(offload))
+  const text = (share: number) => 'x'.repeat(share * turnLengthMax(offload))
   const author = new Author().begin(text(2), history)
   for (let n = 0; n < 3; n++) author.edit(0, 0, text(0.4), history)
   await history.flush()
@@ -72,9 +72,9 @@ test('long commands go to the thread a few at a time, and one flush writes them 
   expect(await textsOf(history, author)).toEqual(author.texts)
 })
 
-test('verifying the history of a long text yields after copying `unitsPerTurn`', async () => {
+test('verifying the history of a long text yields after copying `charsPerTurn`', async () => {
   const { history } = openHistory(new LyingDisk())
-  const author = new Author().begin('x'.repeat(unitsPerTurn / 4), history)
+  const author = new Author().begin('x'.repeat(charsPerTurn / 4), history)
   for (let n = 0; n < 11; n++) author.edit(n, n + 1, 'y', history)
   const { rev, index, chain } = author.note
   let rests = 0
@@ -409,7 +409,7 @@ test.each([
   if (before === 'remove') history.gone(noteId)
   if (before === 'recover' || before === 'remove') await history.flush()
   const long = 'x'.repeat(bodyBytesMax)
-  const bodies = [...Array(waitingUnitsMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
+  const bodies = [...Array(waitingLengthMax / bodyBytesMax).fill(long), 'x'.repeat(over)]
   createAll(history, bodies, 2)
   await history.flush()
   expect((await history.lacking(1)).length > 0).toBe(isDropped)
@@ -458,7 +458,7 @@ test('pending versions of a purged note do not count against the limit', async (
   const { history } = openHistory(disk)
   await refuseOnce(disk, history)
   history.gone(noteId)
-  for (let units = 0; units < waitingUnitsMax; units += bodyBytesMax) {
+  for (let units = 0; units < waitingLengthMax; units += bodyBytesMax) {
     new Author().begin('x'.repeat(bodyBytesMax), history)
     history.gone(noteId)
   }

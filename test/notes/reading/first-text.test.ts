@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { handlers } from '../../../src-main/app/device/window-handlers.ts'
 import { withDisk } from '../../../src-main/host/node-disk.ts'
-import { copiedUnitsMax, readOneText } from '../../../src-main/notes/reading/first-text.ts'
+import { copiedLengthMax, readOneText } from '../../../src-main/notes/reading/first-text.ts'
 import { snapshotBytes } from '../../../src-main/replica/snapshots.ts'
 import { applied, Household, value, wait } from '../../app/support/devices.ts'
 import { fillDirectory } from '../../support/filled-directory.ts'
@@ -11,7 +11,7 @@ afterAll(() => house.close())
 
 test('a note’s text is served during startup, from snapshot, log and outbox', async () => {
   const dataDir = await house.newDir()
-  await fillDirectory(dataDir, { notes: 20, entries: 12_000, unitsPerNote: 20 })
+  await fillDirectory(dataDir, { notes: 20, entries: 12_000, charsPerNote: 20 })
   await withDisk(dataDir, async (disk) => expect(await disk.names('snap')).not.toEqual([]))
   const [laptop, desktop] = [await house.start('Laptop', dataDir), await house.start('Desktop')]
   await house.pair(laptop, desktop)
@@ -54,14 +54,14 @@ test('the early text has every acknowledged edit, and trashed or purged notes ar
   })
 })
 
-test('a text whose edits would copy more than `copiedUnitsMax` waits for the full start', async () => {
+test('a text whose edits would copy more than `copiedLengthMax` waits for the full start', async () => {
   const dataDir = await house.newDir()
   const { notes, id: selfId } = await house.start('Laptop', dataDir)
   const edits = 256
   const body = (n: number) =>
     String(n)
       .padEnd(4)
-      .padEnd(copiedUnitsMax / edits, 'x')
+      .padEnd(copiedLengthMax / edits, 'x')
   const { id } = applied(await notes.create({ body: body(0) }, wait))
   const edit = (n: number) => notes.putText(id, { body: body(n), baseRev: null }, wait)
   await withDisk(dataDir, async (disk) => {

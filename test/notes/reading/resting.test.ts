@@ -13,7 +13,7 @@ const house = new Household()
 afterAll(() => house.close())
 
 /** More text than stays in memory for ever, and a snapshot that is younger than most of it. */
-const filling = { notes: 600, entries: 5_100, unitsPerNote: 2_300 }
+const filling = { notes: 600, entries: 5_100, charsPerNote: 2_300 }
 const page = { tag: null, trashed: null, limit: 20, cursor: null }
 const first = noteIdAt(0)
 /** A directory of that size is made and read twice, perhaps on a busy machine. */

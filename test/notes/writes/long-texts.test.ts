@@ -139,7 +139,7 @@ test('a write whose thread returns after the device has closed is not called sav
     return work(...args)
   }
   const device = await house.start('Laptop', undefined, {
-    offload: { ...noOffload, unitsMin: 60_000, run },
+    offload: { ...noOffload, lengthMin: 60_000, run },
   })
   const { id } = applied(await device.notes.create({ body: page }, wait))
   whileWorking = () => house.stop(device)

@@ -5,7 +5,7 @@ import {
   listUnder,
   structureSignsMax,
   textUnder,
-  yamlTextUnitsMax,
+  yamlTextLengthMax,
 } from '../../../src-shared/markdown/front-matter.ts'
 import { preview } from '../../../src-shared/notes/title.ts'
 
@@ -91,11 +91,11 @@ test('a rule at the start of a text is no front matter', () => {
   expect(frontMatterOf(long(frontMatterLengthMax + 5))).toBeNull()
 })
 
-test('a value beyond `yamlTextUnitsMax` is plain text', () => {
+test('a value beyond `yamlTextLengthMax` is plain text', () => {
   const around = 'value: ""\n\n'.length
   const titleOf = (units: number) =>
     textUnder(matter(`title: "${'a'.repeat(units - around)}"`), 'title')
-  expect([titleOf(yamlTextUnitsMax)?.[0], titleOf(yamlTextUnitsMax + 1)?.[0]]).toEqual(['a', '"'])
+  expect([titleOf(yamlTextLengthMax)?.[0], titleOf(yamlTextLengthMax + 1)?.[0]]).toEqual(['a', '"'])
 })
 
 test('a value beyond `structureSignsMax` is plain text', () => {

@@ -6,12 +6,12 @@ import { linksOf } from '../../../src-shared/markdown/links.ts'
 import {
   containerDepthMax,
   inlineMarksMax,
-  leafUnitsMax,
+  leafLengthMax,
 } from '../../../src-shared/markdown/parse.ts'
 import { PathIndex } from '../../../src-shared/markdown/paths.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { pairedBlockUnitsMax } from '../../../src-shared/markdown/syntax/paired-blocks.ts'
-import { wikiLinkUnitsMax } from '../../../src-shared/markdown/syntax/wiki-links.ts'
+import { pairedBlockLengthMax } from '../../../src-shared/markdown/syntax/paired-blocks.ts'
+import { wikiLinkLengthMax } from '../../../src-shared/markdown/syntax/wiki-links.ts'
 import { distinctTags, tagsOf } from '../../../src-shared/markdown/tags.ts'
 
 interface Case {
@@ -117,15 +117,15 @@ test('two uses of one definition change it once', () => {
   expect(applyEdits(text, edits)).toBe('[a] [b][a]\n\n[a]: New.md')
 })
 
-test('a name longer than `wikiLinkUnitsMax` is text', () => {
-  expect(paths(`[[${'a'.repeat(wikiLinkUnitsMax)}]]`)).toHaveLength(1)
-  expect(paths(`[[${'a'.repeat(wikiLinkUnitsMax + 1)}]]`)).toEqual([])
+test('a name longer than `wikiLinkLengthMax` is text', () => {
+  expect(paths(`[[${'a'.repeat(wikiLinkLengthMax)}]]`)).toHaveLength(1)
+  expect(paths(`[[${'a'.repeat(wikiLinkLengthMax + 1)}]]`)).toEqual([])
 })
 
-test('maths that is not closed within `pairedBlockUnitsMax` hides no link', () => {
+test('maths that is not closed within `pairedBlockLengthMax` hides no link', () => {
   const text = (length: number) => `$$${'\n\n[[a]]\n\n'.padEnd(length - 3, 'x')}\n$$`
-  expect(paths(text(pairedBlockUnitsMax))).toEqual([])
-  expect(paths(text(pairedBlockUnitsMax + 1))).toEqual(['a'])
+  expect(paths(text(pairedBlockLengthMax))).toEqual([])
+  expect(paths(text(pairedBlockLengthMax + 1))).toEqual(['a'])
 })
 
 test.each([
@@ -135,7 +135,7 @@ test.each([
   ['one table', '| [[a\\|b]] | c |\n', 1],
   ['a list', '- ![](a.png)\n', 1],
 ])('finds every link in %s of any length', (_name, unit, links) => {
-  const count = Math.max(inlineMarksMax, leafUnitsMax / 4)
+  const count = Math.max(inlineMarksMax, leafLengthMax / 4)
   expect(
     linksOf(`| a | b |\n|-|-|\n${unit.startsWith('|') ? '' : '\n'}${unit.repeat(count)}`),
   ).toHaveLength(count * links)

@@ -5,7 +5,7 @@ import {
   composeAll,
   map,
   spliceAll,
-  splicedUnitsMax,
+  splicedLengthMax,
 } from '../../../src-shared/notes/editing/text.ts'
 import { sectionsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
@@ -214,9 +214,9 @@ test('no-op and equal change sets are recognised', () => {
   expect(insertedLength([3, 'ab', '', 'c'])).toBe(5)
 })
 
-test('`spliceAll` gives the text of single splices, below and above `splicedUnitsMax`', () => {
+test('`spliceAll` gives the text of single splices, below and above `splicedLengthMax`', () => {
   const steps = fc.array(fc.tuple(fc.nat(40), fc.nat(5), fc.constantFrom('', 'a', '\r\n', '\n\n')))
-  const lengths = fc.constantFrom(0, 50, splicedUnitsMax / 4)
+  const lengths = fc.constantFrom(0, 50, splicedLengthMax / 4)
   const property = fc.property(lengths, steps, (length, edits) => {
     const first = 'ab\r\n'.repeat(10).padEnd(length, 'x')
     let last = first

@@ -121,8 +121,8 @@ export const speedMutants: readonly Mutant[] = [
   {
     name: 'a sound disk that is behind loses history',
     file: 'src-main/history/storage/history.ts',
-    from: 'this.#isRefused && this.#waitingUnits',
-    to: 'this.#waitingUnits',
+    from: 'this.#isRefused && this.#waitingLength',
+    to: 'this.#waitingLength',
     tests: ['test/history/storage/history.test.ts'],
   },
   {

@@ -7,7 +7,7 @@ import { isWithin } from '../formatting/context.ts'
 export const markdownType = 'text/markdown'
 
 /** A longer copy is plain text only: rendering cannot be interrupted. UTF-16 units. */
-export const copiedUnitsMax = 262_144
+export const copiedLengthMax = 262_144
 
 function htmlOf(markdown: string, isCode: boolean): string {
   if (isCode) return element('pre', '', [element('code', '', [markdown])]).outerHTML
@@ -37,7 +37,7 @@ export const copying = ViewPlugin.define((view: EditorView) => {
     const markdown = defaultPrevented ? (clipboardData?.getData('text/plain') ?? '') : ''
     if (markdown === '') return
     clipboardData?.setData(markdownType, markdown)
-    const html = markdown.length > copiedUnitsMax ? '' : htmlOf(markdown, isCode)
+    const html = markdown.length > copiedLengthMax ? '' : htmlOf(markdown, isCode)
     if (html !== '') clipboardData?.setData('text/html', html)
   }
   const listening = new AbortController()

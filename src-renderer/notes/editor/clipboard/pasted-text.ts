@@ -1,27 +1,27 @@
 /** Decides what pasted text is. */
 
 /** Longer HTML is pasted as plain text: converting cannot be interrupted. UTF-16 units. */
-export const htmlUnitsMax = 4_000_000
+export const htmlLengthMax = 4_000_000
 
 const structure =
   /<(?:p|h[1-6]|a|b|strong|i|em|u|s|del|mark|sub|sup|ul|ol|li|table|tr|img|pre|code|blockquote|hr|math)[\s/>]|font-weight:\s*(?:bold|[6-9]00)|font-style:\s*italic|line-through/i
 
 /** Terminals and text editors wrap their text in HTML that says nothing. Converting it would only escape the text's own Markdown. */
 export function isWorthConverting(html: string): boolean {
-  if (html.length > htmlUnitsMax || !structure.test(html)) return false
+  if (html.length > htmlLengthMax || !structure.test(html)) return false
   const cells = html.match(/<t[dh][\s>]/gi)?.length ?? 0
   const isOneCell =
     cells === 1 && /urn:schemas-microsoft-com:office:excel|google-sheets|LibreOffice/i.test(html)
   return !isOneCell
 }
 
-const quotedUnitsMax = 100_000
+const quotedLengthMax = 100_000
 
 /** The cells of a spreadsheet's plain text. Null unless all rows have the same two or more columns. */
 export function cellsIn(text: string): readonly (readonly string[])[] | null {
   if (!text.includes('\t')) return null
   const bare = text.replace(/\n$/, '')
-  const isQuoted = bare.includes('"') && bare.length <= quotedUnitsMax
+  const isQuoted = bare.includes('"') && bare.length <= quotedLengthMax
   const rows = isQuoted ? quotedRows(bare) : bare.split('\n').map((line) => line.split('\t'))
   const width = rows[0]?.length ?? 0
   if (width < 2 || rows.some((row) => row.length !== width)) return null

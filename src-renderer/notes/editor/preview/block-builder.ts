@@ -6,7 +6,7 @@ import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Range, StateField, type Transaction } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { pairedBlockUnitsMax } from '../../../../src-shared/markdown/syntax/paired-blocks.ts'
+import { pairedBlockLengthMax } from '../../../../src-shared/markdown/syntax/paired-blocks.ts'
 import { type BlockDraw, construct } from './construct.ts'
 import { modeOf } from './mode.ts'
 import { isRedrawRequested, isRevealed, revealingRanges } from './revealing.ts'
@@ -66,7 +66,7 @@ function changedBlocks({ changes, startState, state }: Transaction): { from: num
   }
   const { doc } = state
   // Whether `$$` or `%%` opens a block depends on the text after it.
-  const reach = Math.max(0, from - pairedBlockUnitsMax)
+  const reach = Math.max(0, from - pairedBlockLengthMax)
   return {
     from: Math.min(old.childBefore(reach)?.from ?? 0, now.childBefore(reach)?.from ?? 0),
     to: Math.max(to, block === null ? now.to : doc.lineAt(block.from).from - 1),

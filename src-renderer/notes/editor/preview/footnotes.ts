@@ -8,7 +8,7 @@ import type { Construct } from './construct.ts'
 import { element } from './widgets.ts'
 
 /** In a longer note a footnote shows its label: numbering reads the whole tree at every key. UTF-16 units. */
-export const numberedUnitsMax = 131_072
+export const numberedLengthMax = 131_072
 
 interface Footnotes {
   /** In the order of first use. The key is the label, or the position of an inline footnote. */
@@ -47,7 +47,7 @@ function footnotesOf(state: EditorState): Footnotes {
 }
 
 export function numberOf(state: EditorState, node: SyntaxNode): string {
-  const isCounted = state.doc.length <= numberedUnitsMax
+  const isCounted = state.doc.length <= numberedLengthMax
   const use = isCounted ? footnotesOf(state).uses.get(keyOf(state, node)) : undefined
   return use === undefined ? labelOf(state, node) || '*' : String(use.number)
 }
@@ -127,14 +127,14 @@ class Numeral extends WidgetType {
 }
 
 /** A footnote's text is cut to this length on hover. UTF-16 units. */
-const hoverUnitsMax = 1_000
+const hoverLengthMax = 1_000
 
 function textOf(state: EditorState, node: SyntaxNode): string {
   if (node.name === 'InlineFootnote') return plainTextOf(state.sliceDoc(node.from + 2, node.to - 1))
   const definition = footnotesOf(state).definitions.get(String(keyOf(state, node)))
   if (definition === undefined) return t('This footnote has no text yet.')
   const from = labelEnd(definition)
-  const text = state.sliceDoc(from, Math.min(definition.to, from + hoverUnitsMax))
+  const text = state.sliceDoc(from, Math.min(definition.to, from + hoverLengthMax))
   return plainTextOf(text.replace(/^[ \t]+/gm, ''))
 }
 

@@ -1,5 +1,5 @@
 /** Longer messages of a library are cut. */
-const messageUnitsMax = 160
+const messageLengthMax = 160
 
 /** Shows the source of something that cannot be drawn, and why. */
 export function showRenderError(element: HTMLElement, source: string, message: string): void {
@@ -9,6 +9,6 @@ export function showRenderError(element: HTMLElement, source: string, message: s
   const reason = document.createElement('span')
   reason.className = 'md-error'
   reason.textContent =
-    message.length > messageUnitsMax ? `${message.slice(0, messageUnitsMax)}…` : message
+    message.length > messageLengthMax ? `${message.slice(0, messageLengthMax)}…` : message
   element.replaceChildren(code, reason)
 }

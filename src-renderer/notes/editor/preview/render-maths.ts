@@ -2,7 +2,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { showRenderError } from './render-error.ts'
 
 /** A longer formula stays source: typesetting cannot be interrupted. UTF-16 units. */
-export const formulaUnitsMax = 8_192
+export const formulaLengthMax = 8_192
 
 let library: typeof import('./katex-library.ts') | null = null
 
@@ -13,7 +13,7 @@ export async function renderMaths(
   isDisplay: boolean,
 ): Promise<void> {
   const source = isDisplay ? `$$${tex}$$` : `$${tex}$`
-  if (tex.length > formulaUnitsMax) {
+  if (tex.length > formulaLengthMax) {
     return showRenderError(element, source, t('This formula is too long to show.'))
   }
   try {

@@ -8,7 +8,7 @@ import { isLocked } from './mode.ts'
 import { element } from './widgets.ts'
 
 /** The box's name for a screen reader is the start of the task. UTF-16 units. */
-const labelUnitsMax = 80
+const labelLengthMax = 80
 
 export const tasks: Construct = {
   nodes: ['Task'],
@@ -22,7 +22,7 @@ export const tasks: Construct = {
     if (state !== ' ')
       draw.mark(box.to + 1, task.to, /x|-/i.test(state) ? 'md-done md-struck' : 'md-done')
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
-    const label = draw.text(box.to, Math.min(line.to, box.to + labelUnitsMax)).trim()
+    const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim()
     draw.replace(from, box.to, new Checkbox(state, label || t('Task'), from < box.from))
   },
 }

@@ -2,14 +2,14 @@
 import { type Item, match, type Pair } from './matching.ts'
 import type { Piece, TextVersion } from './pieces.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
+import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
 import { begins, isTicked, saidByItem, tokensOf, withoutEnd } from './tokens.ts'
-import { isListed, keyOf, levelOf, type Unit } from './units.ts'
 
 export interface Addition {
   readonly pieces: readonly Piece[]
-  /** Ranks how much preceding structure the unit ends: a sub-item leaves its list open, a heading ends the section. */
+  /** Ranks how much preceding structure the segment ends: a sub-item leaves its list open, a heading ends the section. */
   readonly closes: number
-  /** The front matter key; null for other units and for continuation lines. */
+  /** The front matter key; null for other segments and for continuation lines. */
   readonly key: string | null
   /** Comparison key of an unindented list item (ignoring tick and case) or a one-sentence line; otherwise null. */
   readonly line: string | null
@@ -17,14 +17,14 @@ export interface Addition {
   readonly isLine: boolean
   /** An item or row of a list or table that the base has. */
   readonly isInOldList: boolean
-  /** The unit is indented under the previous one. */
+  /** The segment is indented under the previous one. */
   readonly isContinued: boolean
-  /** The unit is inside a table, a code block or a list item. */
+  /** The segment is inside a table, a code block or a list item. */
   readonly isInside: boolean
-  /** The unit is the first, or the last, of its paragraph, list or table. */
+  /** The segment is the first, or the last, of its paragraph, list or table. */
   readonly isFirst: boolean
   readonly isLast: boolean
-  /** What a unit that says nothing by itself introduces: a fence its code block, a rule the next line. Compared with it. */
+  /** What a segment that says nothing by itself introduces: a fence its code block, a rule the next line. Compared with it. */
   readonly introduces: string
   /** Moved here, and changed by both sides. */
   readonly isShared: boolean
@@ -38,17 +38,17 @@ export function additionOf(
 ): Addition {
   const range = { from: at, to: at + 1 }
   const none = { base: null, committed: null, own: null }
-  const unit = version.units[at] as Unit
-  const piece = { ...none, [side]: range, text: unit.text, isVersion }
+  const segment = version.segments[at] as Segment
+  const piece = { ...none, [side]: range, text: segment.text, isVersion }
   return {
     pieces: [piece],
     closes: closedBy(version, at),
-    key: keyOf(unit),
+    key: keyOf(segment),
     line: lineOf(version, at),
-    isLine: isListed(unit) || unit.form === 'row',
+    isLine: isListed(segment) || segment.form === 'row',
     isInOldList: isVersion,
-    isContinued: unit.indent > 0,
-    isInside: unit.head >= 0,
+    isContinued: segment.indent > 0,
+    isInside: segment.head >= 0,
     isFirst: isBreakBefore(version, at),
     isLast: isBreakBefore(version, at + 1),
     introduces: introducedBy(version, at),
@@ -58,39 +58,39 @@ export function additionOf(
 
 /** See `Addition.line`. */
 export function lineOf(version: TextVersion, at: number): string | null {
-  const unit = version.units[at] as Unit
-  if (unit.indent > 0) return null
-  if (isListed(unit)) return saidByItem(unit.text).toLowerCase()
+  const segment = version.segments[at] as Segment
+  if (segment.indent > 0) return null
+  if (isListed(segment)) return saidByItem(segment.text).toLowerCase()
   const isAlone = !sharesLineWith(version, at, at + 1) && !sharesLineWith(version, at, at - 1)
-  return unit.form === 'sentence' && isAlone ? saidByItem(unit.text) : null
+  return segment.form === 'sentence' && isAlone ? saidByItem(segment.text) : null
 }
 
 function introducedBy(version: TextVersion, from: number): string {
-  const { form, head, text } = version.units[from] as Unit
-  if (form === 'line' && /^[-*_= ]+$/.test(text)) return version.units[from + 1]?.text ?? ''
+  const { form, head, text } = version.segments[from] as Segment
+  if (form === 'line' && /^[-*_= ]+$/.test(text)) return version.segments[from + 1]?.text ?? ''
   if (form !== 'code' || head >= 0) return ''
   let to = from + 1
-  while (version.units[to]?.head === from) to++
+  while (version.segments[to]?.head === from) to++
   return textOfRange(version, { from, to })
 }
 
 function closedBy(version: TextVersion, at: number): number {
-  const unit = version.units[at] as Unit
+  const segment = version.segments[at] as Segment
   // Sort last, so that the start of a line stays next to the rest of that line.
   if (sharesLineWith(version, at, at + 1)) return 1000
   if (sharesLineWith(version, at, at - 1)) return 0
-  switch (unit.form) {
+  switch (segment.form) {
     case 'row':
     case 'code':
     case 'field':
-      return unit.head >= 0 ? 10 : 200
+      return segment.head >= 0 ? 10 : 200
     case 'item':
     case 'task':
-      return 100 - Math.min(unit.indent, 80)
+      return 100 - Math.min(segment.indent, 80)
     case 'heading':
-      return 310 - levelOf(unit)
+      return 310 - levelOf(segment)
     default:
-      if (unit.indent >= 2) return 100 - Math.min(unit.indent, 80)
+      if (segment.indent >= 2) return 100 - Math.min(segment.indent, 80)
       return isBreakBefore(version, at) ? 200 : 10
   }
 }
@@ -137,7 +137,7 @@ function pairsWithin(some: readonly Addition[], all: readonly Addition[]): reado
   return isSame && within.at(-1)?.isLast ? some.map((_, at) => [at, from + at]) : null
 }
 
-/** New rows and items that precede a conflicting unit are placed before both of its versions. */
+/** New rows and items that precede a conflicting segment are placed before both of its versions. */
 function beforeVersions(
   committed: readonly Addition[],
   own: readonly Addition[],
@@ -163,7 +163,7 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
   return additions.map((addition) => {
     const { closes, introduces, isInside, isLine } = addition
     const said = addition.line ?? addition.pieces.map(({ text }) => saidByItem(text)).join('\n')
-    // A version of an existing unit does not belong to a new entry that one side inserted before it.
+    // A version of an existing segment does not belong to a new entry that one side inserted before it.
     const isVersion = addition.pieces.some(({ isVersion }) => isVersion)
     if (isVersion) headings.length = 0
     if (isVersion || addition.isInOldList) lead = -1
@@ -219,7 +219,7 @@ function asOne(one: Addition, other: Addition): readonly Piece[] {
 
 /** The context of a position in the base text. */
 export interface Lists {
-  /** Index of the first unit of the enclosing list; -1: none. */
+  /** Index of the first segment of the enclosing list; -1: none. */
   readonly list: number
   /** Equal for positions that have no unchanged line or heading between them. */
   readonly stretch: number

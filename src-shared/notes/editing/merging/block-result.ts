@@ -6,7 +6,7 @@ import { mergeWords } from './merge-words.ts'
 import type { MergedPlace, Span } from './merged-text.ts'
 import type { Range } from './pieces.ts'
 import { type Piece, type TextVersion, type TextVersions, textOfRange } from './pieces.ts'
-import { isHeadOfTable, levelOf, type Unit } from './units.ts'
+import { isHeadOfTable, levelOf, type Segment } from './segments.ts'
 
 /** Consecutive pieces of the result. `place` is null if they are not a conflict. */
 export interface Stretch {
@@ -14,7 +14,7 @@ export interface Stretch {
   readonly place: Omit<MergedPlace, 'merged'> | null
 }
 
-/** Whether one side deleted the block and the other deleted or changed it. New units beside it may then be versions of it. */
+/** Whether one side deleted the block and the other deleted or changed it. New segments beside it may then be versions of it. */
 export function isContested(block: Block | undefined, result: Result | undefined): boolean {
   if (block === undefined) return false
   const deleters = Number(block.committed === null) + Number(block.own === null)
@@ -57,9 +57,9 @@ export function resultOf(versions: TextVersions, block: Block, isKept: boolean):
     committed: spanOf(versions.committed, committed),
     own: spanOf(versions.own, own),
   }
-  const { units } = versions.base
-  const isNamed = isHead(units, block)
-  const isRow = block.to - block.from === 1 && units[block.from]?.form === 'row'
+  const { segments } = versions.base
+  const isNamed = isHead(segments, block)
+  const isRow = block.to - block.from === 1 && segments[block.from]?.form === 'row'
   const merged = isRow
     ? mergeRows(before, text, ownText, isNamed)
     : mergeWords(before, text, ownText)
@@ -69,11 +69,11 @@ export function resultOf(versions: TextVersions, block: Block, isKept: boolean):
     return stands(merged, isOfOne ? null : place)
   }
   // Front matter keys are unique, so the later value wins.
-  if (versions.base.units[block.from]?.form === 'field') return stands(ownText, place)
+  if (versions.base.segments[block.from]?.form === 'field') return stands(ownText, place)
   return { kind: 'versions' }
 }
 
-/** One side's version of a block, without the units that it left unchanged and the other side deleted or rewrote. */
+/** One side's version of a block, without the segments that it left unchanged and the other side deleted or rewrote. */
 export function versionsIn(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -86,8 +86,8 @@ export function versionsIn(
   )
   const other = block[rival]
   if (other === null) return made
-  const textsIn = ({ units }: TextVersion, range: Range) =>
-    new Set(units.slice(range.from, range.to).map(({ text }) => text))
+  const textsIn = ({ segments }: TextVersion, range: Range) =>
+    new Set(segments.slice(range.from, range.to).map(({ text }) => text))
   const [before, others] = [textsIn(versions.base, block), textsIn(versions[rival], other)]
   return made.filter(({ pieces }) => {
     const text = pieces[0]?.text ?? ''
@@ -95,17 +95,17 @@ export function versionsIn(
   })
 }
 
-export function spanOf({ text, units }: TextVersion, { from, to }: Range): Span {
-  const start = units[from]?.from ?? text.length
-  return { from: start, to: units[to - 1]?.to ?? start }
+export function spanOf({ text, segments }: TextVersion, { from, to }: Range): Span {
+  const start = segments[from]?.from ?? text.length
+  return { from: start, to: segments[to - 1]?.to ?? start }
 }
 
 /** Whether the range is a table's header row or delimiter row. */
-function isHead(units: readonly Unit[], { from, to }: Range): boolean {
-  return to - from === 1 && (isHeadOfTable(units, from) || isHeadOfTable(units, from - 1))
+function isHead(segments: readonly Segment[], { from, to }: Range): boolean {
+  return to - from === 1 && (isHeadOfTable(segments, from) || isHeadOfTable(segments, from - 1))
 }
 
-export function isHeading({ units }: TextVersion, at: number): boolean {
-  const unit = units[at]
-  return unit !== undefined && levelOf(unit) > 0
+export function isHeading({ segments }: TextVersion, at: number): boolean {
+  const segment = segments[at]
+  return segment !== undefined && levelOf(segment) > 0
 }

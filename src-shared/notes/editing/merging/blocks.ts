@@ -1,17 +1,17 @@
-/** Groups the units of the base text into blocks, and finds each block's counterpart on both sides. */
+/** Groups the segments of the base text into blocks, and finds each block's counterpart on both sides. */
 import { linksBetween } from './correspondence.ts'
 import { linksByEntry, type UnitLink } from './entries.ts'
 import type { Range } from './pieces.ts'
 import { spaceBefore, type TextVersion, type TextVersions } from './pieces.ts'
+import type { Segment } from './segments.ts'
 import { isWord, tokensOf } from './tokens.ts'
-import type { Unit } from './units.ts'
 
-/** Units of one side, by index. */
+/** Segments of one side, by index. */
 export interface Became extends Range {
   readonly isMoved: boolean
 }
 
-/** One base unit, or several that stay together because a side joined them or neither side changed them. */
+/** One base segment, or several that stay together because a side joined them or neither side changed them. */
 export interface Block extends Range {
   /** Null: that side deleted the block. */
   readonly committed: Became | null
@@ -19,8 +19,12 @@ export interface Block extends Range {
 }
 
 export function blocksOf(versions: TextVersions): readonly Block[] {
-  const [base, committed, own] = [versions.base.units, versions.committed.units, versions.own.units]
-  const linksTo = (side: TextVersion, rival: readonly Unit[]) =>
+  const [base, committed, own] = [
+    versions.base.segments,
+    versions.committed.segments,
+    versions.own.segments,
+  ]
+  const linksTo = (side: TextVersion, rival: readonly Segment[]) =>
     linksByEntry(versions.base, side, (old, other) => linksBetween(old, other, rival))
   const [all, allOwn] = [linksTo(versions.committed, own), linksTo(versions.own, committed)]
   const links = withoutMovesBetween(base, all, own, allOwn)
@@ -54,9 +58,9 @@ function withRuns(versions: TextVersions, blocks: readonly Block[]): readonly Bl
 function isUntouched({ base, committed, own }: TextVersions, block: Block): boolean {
   if (block.committed === null || block.own === null) return false
   if (block.to - block.from !== 1 || block.committed.isMoved || block.own.isMoved) return false
-  const text = base.units[block.from]?.text
-  const isSame = ({ units }: TextVersion, { from, to }: Range) =>
-    to - from === 1 && units[from]?.text === text
+  const text = base.segments[block.from]?.text
+  const isSame = ({ segments }: TextVersion, { from, to }: Range) =>
+    to - from === 1 && segments[from]?.text === text
   return isSame(committed, block.committed) && isSame(own, block.own)
 }
 
@@ -78,24 +82,24 @@ function together(last: Block, next: Block): Block {
 }
 
 /**
- * If one side joined units and the other moved text between them, links the joined text only to the units before the moved text.
+ * If one side joined segments and the other moved text between them, links the joined text only to the segments before the moved text.
  * Otherwise the moved text would become part of their block.
  */
 function withoutMovesBetween(
-  base: readonly Unit[],
+  base: readonly Segment[],
   links: readonly UnitLink[],
-  other: readonly Unit[],
+  other: readonly Segment[],
   otherLinks: readonly UnitLink[],
 ): readonly UnitLink[] {
   if (links.every(({ from, to }) => to - from === 1)) return links
   const linkOf = new Map<number, UnitLink>()
   for (const link of otherLinks) for (let at = link.from; at < link.to; at++) linkOf.set(at, link)
-  const gone = new Set(base.flatMap((unit, at) => (linkOf.has(at) ? [] : [wordsIn(unit)])))
+  const gone = new Set(base.flatMap((segment, at) => (linkOf.has(at) ? [] : [wordsIn(segment)])))
   gone.delete('')
   const isMovedBetween = (one: UnitLink | undefined, next: UnitLink | undefined) =>
     one !== undefined &&
     next !== undefined &&
-    other.slice(one.otherTo, next.otherFrom).some((unit) => gone.has(wordsIn(unit)))
+    other.slice(one.otherTo, next.otherFrom).some((segment) => gone.has(wordsIn(segment)))
   return links.map((link) => {
     let to = link.from + 1
     while (to < link.to && !isMovedBetween(linkOf.get(to - 1), linkOf.get(to))) to++
@@ -129,16 +133,16 @@ function becameIn(ranges: readonly Range[], links: readonly UnitLink[]): (Became
   })
 }
 
-/** Detects moves: deleted units whose words reappear as new units. */
+/** Detects moves: deleted segments whose words reappear as new segments. */
 function withMoves(
-  base: readonly Unit[],
-  side: readonly Unit[],
+  base: readonly Segment[],
+  side: readonly Segment[],
   ranges: readonly Range[],
   became: readonly (Became | null)[],
 ): readonly (Became | null)[] {
   const isTaken = new Uint8Array(side.length)
   for (const range of became) if (range !== null) isTaken.fill(1, range.from, range.to)
-  const words = side.map((unit, at) => (isTaken[at] === 1 ? '' : wordsIn(unit)))
+  const words = side.map((segment, at) => (isTaken[at] === 1 ? '' : wordsIn(segment)))
   const newOnes = new Map<string, number[]>()
   words.forEach((said, at) => {
     if (said === '') return
@@ -162,13 +166,13 @@ function withMoves(
   const free = words.flatMap((said, at) => (said === '' || isTaken[at] === 1 ? [] : at))
   if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
   return ranges.map(({ from, to }, at) => {
-    const [known = null, unit] = [found[at], base[from] as Unit]
+    const [known = null, segment] = [found[at], base[from] as Segment]
     if (known !== null || to - from > 1) return known
-    const said = wordsIn(unit)
+    const said = wordsIn(segment)
     const [place, rival] = free.filter(
       (each) =>
         isTaken[each] === 0 &&
-        side[each]?.form === unit.form &&
+        side[each]?.form === segment.form &&
         isWrittenInto(said, words[each] as string),
     )
     if (place === undefined || rival !== undefined) return null
@@ -177,7 +181,7 @@ function withMoves(
   })
 }
 
-/** Pairs of a deleted and a new unit that are compared, to find units that were moved and written into. */
+/** Pairs of a deleted and a new segment that are compared, to find segments that were moved and written into. */
 export const movedPairsMax = 10_000
 
 /** Whether `longer` has all words of `said` in order, and at most one more for every three of them. */
@@ -189,7 +193,7 @@ function isWrittenInto(said: string, longer: string): boolean {
 }
 
 /** A row gets a prefix, so that it matches only other rows. */
-function wordsIn({ form, text }: Unit): string {
+function wordsIn({ form, text }: Segment): string {
   const words = tokensOf(text).flatMap((token) => (isWord(token) ? [token.text] : []))
   return words.length > 0 && form === 'row' ? `| ${words.join(' ')}` : words.join(' ')
 }

@@ -13,28 +13,28 @@ function withBullets(
   blocks: readonly Block[],
 ): TextVersion {
   const rival = side === 'own' ? 'committed' : 'own'
-  const { units } = versions[side]
-  const isKnown = new Uint8Array(units.length)
-  /** The other side's new bullet, by unit index. */
+  const { segments } = versions[side]
+  const isKnown = new Uint8Array(segments.length)
+  /** The other side's new bullet, by segment index. */
   const changed = new Map<number, string>()
   for (const { from, [side]: became, [rival]: other } of blocks) {
     if (became === null) continue
     isKnown.fill(1, became.from, became.to)
     if (other === null || other.to - other.from !== 1) continue
-    const before = bulletOf(versions.base.units[from]?.text)
-    const after = bulletOf(versions[rival].units[other.from]?.text)
+    const before = bulletOf(versions.base.segments[from]?.text)
+    const after = bulletOf(versions[rival].segments[other.from]?.text)
     if (before !== '' && after !== '' && before !== after) changed.set(became.from, after)
   }
   if (changed.size === 0) return versions[side]
-  const found = [...units]
-  units.forEach((unit, at) => {
-    const [bullet, above] = [bulletOf(unit.text), changed.get(at - 1)]
+  const found = [...segments]
+  segments.forEach((segment, at) => {
+    const [bullet, above] = [bulletOf(segment.text), changed.get(at - 1)]
     if (isKnown[at] === 1 || above === undefined || bullet === '') return
-    if (bullet !== bulletOf(units[at - 1]?.text)) return
-    found[at] = { ...unit, text: unit.text.replace(bullet, above) }
+    if (bullet !== bulletOf(segments[at - 1]?.text)) return
+    found[at] = { ...segment, text: segment.text.replace(bullet, above) }
     changed.set(at, above)
   })
-  return { ...versions[side], units: found }
+  return { ...versions[side], segments: found }
 }
 
 /** The bullet with its checkbox, unticked; '' if the text is not a list item. */

@@ -5,7 +5,7 @@
 import { linksBetween } from './correspondence.ts'
 import { mergeWords } from './merge-words.ts'
 import type { TextVersions } from './pieces.ts'
-import { isHeadOfTable, type Unit } from './units.ts'
+import { isHeadOfTable, type Segment } from './segments.ts'
 
 /** Wider tables are merged as they are. */
 export const columnsMax = 200
@@ -13,7 +13,7 @@ export const columnsMax = 200
 interface Table {
   /** Index of its first row. */
   readonly from: number
-  readonly rows: readonly Unit[]
+  readonly rows: readonly Segment[]
   readonly cells: readonly (readonly string[])[]
 }
 
@@ -26,14 +26,14 @@ interface Version {
 }
 
 export function withSameColumns(versions: TextVersions): TextVersions {
-  const tables = tablesIn(versions.base.units)
+  const tables = tablesIn(versions.base.segments)
   if (tables.length === 0) return versions
-  const committed = tablesFrom(tables, tablesIn(versions.committed.units))
-  const own = tablesFrom(tables, tablesIn(versions.own.units))
-  const units = {
-    base: [...versions.base.units],
-    committed: [...versions.committed.units],
-    own: [...versions.own.units],
+  const committed = tablesFrom(tables, tablesIn(versions.committed.segments))
+  const own = tablesFrom(tables, tablesIn(versions.own.segments))
+  const segments = {
+    base: [...versions.base.segments],
+    committed: [...versions.committed.segments],
+    own: [...versions.own.segments],
   }
   tables.forEach((table, at) => {
     const [one, other] = [committed.get(at), own.get(at)]
@@ -47,11 +47,11 @@ export function withSameColumns(versions: TextVersions): TextVersions {
     for (const side of ['base', 'committed', 'own'] as const) {
       const rows = rowsWith(all, sides[side], [base, sides.committed, sides.own])
       rows.forEach((row, index) => {
-        units[side][sides[side].table.from + index] = row
+        segments[side][sides[side].table.from + index] = row
       })
     }
   })
-  const version = (side: keyof TextVersions) => ({ ...versions[side], units: units[side] })
+  const version = (side: keyof TextVersions) => ({ ...versions[side], segments: segments[side] })
   return { base: version('base'), committed: version('committed'), own: version('own') }
 }
 
@@ -83,13 +83,13 @@ function isRule(cell: string): boolean {
   return /^\s*:?-+:?\s*$/.test(cell)
 }
 
-function tablesIn(units: readonly Unit[]): readonly Table[] {
+function tablesIn(segments: readonly Segment[]): readonly Table[] {
   const tables: Table[] = []
-  units.forEach((_, from) => {
-    if (!isHeadOfTable(units, from)) return
+  segments.forEach((_, from) => {
+    if (!isHeadOfTable(segments, from)) return
     let to = from + 1
-    while (units[to]?.form === 'row' && units[to]?.head === from) to++
-    const rows = units.slice(from, to)
+    while (segments[to]?.form === 'row' && segments[to]?.head === from) to++
+    const rows = segments.slice(from, to)
     tables.push({ from, rows, cells: rows.map(({ text }) => cellsIn(text).cells) })
   })
   return tables
@@ -187,7 +187,7 @@ function rowsWith(
   all: readonly Column[],
   side: Version,
   versions: readonly [Version, Version, Version],
-): readonly Unit[] {
+): readonly Segment[] {
   const [base] = versions
   const baseRows = new Map<number, number>()
   if (side !== base) {
@@ -200,14 +200,14 @@ function rowsWith(
     const known = isHead ? row : from === base ? baseRows.get(row) : undefined
     return from.table.cells[known ?? -1]?.[from.columns.indexOf(column)] ?? '  '
   }
-  return side.table.rows.map((unit, row) => {
-    const { cells, indentation } = cellsIn(unit.text)
+  return side.table.rows.map((segment, row) => {
+    const { cells, indentation } = cellsIn(segment.text)
     const cellOf = (column: Column) => {
       const at = side.columns.indexOf(column)
       return at < 0 ? added(column, row) : (cells[at] ?? '  ')
     }
     const further = cells.slice(side.columns.length)
-    return { ...unit, text: textOf({ indentation, cells: [...all.map(cellOf), ...further] }) }
+    return { ...segment, text: textOf({ indentation, cells: [...all.map(cellOf), ...further] }) }
   })
 }
 

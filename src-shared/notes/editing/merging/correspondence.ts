@@ -1,22 +1,22 @@
-/** Finds the counterpart of each unit in a later version of the text. */
+/** Finds the counterpart of each segment in a later version of the text. */
 import type { UnitLink } from './entries.ts'
 import { type Item, match, type Pair } from './matching.ts'
+import { type Segment, untickedText } from './segments.ts'
 import { countsOf, type SharedWords, withoutStrays } from './stray-words.ts'
 import { isWord, lettersOf, tokensOf } from './tokens.ts'
-import { type Unit, untickedText } from './units.ts'
 
-/** In order. Units without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
+/** In order. Segments without a link were deleted from the old text or added to the new one. `rival` is the other side's version. */
 export function linksBetween(
-  old: readonly Unit[],
-  other: readonly Unit[],
-  rival: readonly Unit[] = old,
+  old: readonly Segment[],
+  other: readonly Segment[],
+  rival: readonly Segment[] = old,
 ): readonly UnitLink[] {
   const names = new Map<string, number>()
-  const counts = [old, other].map((units) => countsOf(units.map(untickedText)))
-  const items = (units: readonly Unit[]) =>
-    units.map((unit) => {
-      const isRepeated = counts.some((each) => (each.get(untickedText(unit)) ?? 0) > 1)
-      return itemFor(names, unit.text, unit.text.length * (isRepeated ? repeatedWeight : 1))
+  const counts = [old, other].map((segments) => countsOf(segments.map(untickedText)))
+  const items = (segments: readonly Segment[]) =>
+    segments.map((segment) => {
+      const isRepeated = counts.some((each) => (each.get(untickedText(segment)) ?? 0) > 1)
+      return itemFor(names, segment.text, segment.text.length * (isRepeated ? repeatedWeight : 1))
     })
   const links: (readonly UnitLink[])[] = []
   let [at, otherAt] = [0, 0]
@@ -24,8 +24,8 @@ export function linksBetween(
   const same = match(all, others)
   const moved = movedAmong(all, others, same)
   const left = new Set(moved.old.size === 0 ? [] : rival.map(({ text }) => text))
-  const changedOf = (units: readonly Unit[], places: ReadonlySet<number>) =>
-    new Set([...places].filter((place) => !left.has((units[place] as Unit).text)))
+  const changedOf = (segments: readonly Segment[], places: ReadonlySet<number>) =>
+    new Set([...places].filter((place) => !left.has((segments[place] as Segment).text)))
   const contested = { old: changedOf(old, moved.old), other: changedOf(other, moved.other) }
   for (const [from, otherFrom] of [...same, [old.length, other.length] as const]) {
     const between = { from: at, to: from, otherFrom: otherAt, otherTo: otherFrom }
@@ -48,7 +48,7 @@ function itemFor(names: Map<string, number>, text: string, weight: number): Item
   return { name, weight }
 }
 
-/** Units that were moved unchanged. They are excluded from similarity matching. */
+/** Segments that were moved unchanged. They are excluded from similarity matching. */
 interface Moved {
   readonly old: ReadonlySet<number>
   readonly other: ReadonlySet<number>
@@ -74,28 +74,30 @@ interface Word {
   readonly text: string
   readonly letters: number
   readonly isAddress: boolean
-  /** Index of its unit. */
-  readonly unit: number
+  /** Index of its segment. */
+  readonly segment: number
 }
 
-/** Links between the units of a stretch in which no two are equal: those that share enough of their letters. */
+/** Links between the segments of a stretch in which no two are equal: those that share enough of their letters. */
 function reworded(
-  old: readonly Unit[],
-  other: readonly Unit[],
+  old: readonly Segment[],
+  other: readonly Segment[],
   range: UnitLink,
   { moved, contested }: Readonly<Record<'moved' | 'contested', Moved>>,
 ): readonly UnitLink[] {
   const { from, to, otherFrom, otherTo } = range
   if (from === to || otherFrom === otherTo) return []
-  const words = wordsOf(old, from, to).filter(({ unit }) => !moved.old.has(unit))
-  const otherWords = wordsOf(other, otherFrom, otherTo).filter(({ unit }) => !moved.other.has(unit))
+  const words = wordsOf(old, from, to).filter(({ segment }) => !moved.old.has(segment))
+  const otherWords = wordsOf(other, otherFrom, otherTo).filter(
+    ({ segment }) => !moved.other.has(segment),
+  )
   const shared = new Map<string, SharedWords>()
   for (const [at, otherAt] of samePlaces(words, otherWords)) {
     const [word, otherWord] = [words[at] as Word, otherWords[otherAt] as Word]
-    const key = `${word.unit} ${otherWord.unit}`
+    const key = `${word.segment} ${otherWord.segment}`
     const both = shared.get(key) ?? {
-      unit: word.unit,
-      other: otherWord.unit,
+      segment: word.segment,
+      other: otherWord.segment,
       letters: 0,
       words: [],
     }
@@ -105,41 +107,42 @@ function reworded(
   }
   const [letters, otherLetters] = [lettersIn(words), lettersIn(otherWords)]
   const isEnough = (shared: number, all: number, both: SharedWords) =>
-    shared >= all * shareOf(old[both.unit] as Unit, other[both.other] as Unit)
-  const unsplit = withoutStrays([...shared.values()], 'unit', other)
+    shared >= all * shareOf(old[both.segment] as Segment, other[both.other] as Segment)
+  const unsplit = withoutStrays([...shared.values()], 'segment', other)
   const pairs = withOneRowEach(withoutStrays(unsplit, 'other', old), old, other)
   const alike = new Set(
     pairs.filter((both) => {
-      const fewest = Math.min(letters.get(both.unit) ?? 0, otherLetters.get(both.other) ?? 0)
+      const fewest = Math.min(letters.get(both.segment) ?? 0, otherLetters.get(both.other) ?? 0)
       return isEnough(both.letters, fewest, both)
     }),
   )
-  // A unit may be split and each part extended. Then only the parts together are similar to it.
-  const known = new Set([...alike].map(({ unit }) => unit))
+  // A segment may be split and each part extended. Then only the parts together are similar to it.
+  const known = new Set([...alike].map(({ segment }) => segment))
   const parts = new Map<number, number>()
-  for (const { unit, letters } of pairs) parts.set(unit, (parts.get(unit) ?? 0) + letters)
+  for (const { segment, letters } of pairs) parts.set(segment, (parts.get(segment) ?? 0) + letters)
   const linked = pairs.filter((both) => {
-    const { unit } = both
-    const isPart = !known.has(unit) && isEnough(parts.get(unit) ?? 0, letters.get(unit) ?? 0, both)
+    const { segment } = both
+    const isPart =
+      !known.has(segment) && isEnough(parts.get(segment) ?? 0, letters.get(segment) ?? 0, both)
     return isPart || alike.has(both)
   })
   const links: UnitLink[] = []
-  for (const both of withoutMovesInside(linked, contested)) add(links, both.unit, both.other)
+  for (const both of withoutMovesInside(linked, contested)) add(links, both.segment, both.other)
   return withRows(old, other, range, links)
 }
 
 /**
- * The parts of a split or joined unit must not enclose a moved unit that the other side changed, or the change would not follow
+ * The parts of a split or joined segment must not enclose a moved segment that the other side changed, or the change would not follow
  * the move. Of two such parts only the more similar one stays linked.
  */
 function withoutMovesInside(pairs: readonly SharedWords[], moved: Moved): readonly SharedWords[] {
-  const hasBetween = (units: ReadonlySet<number>, from: number, to: number) => {
-    for (let at = from + 1; at < to; at++) if (units.has(at)) return true
+  const hasBetween = (segments: ReadonlySet<number>, from: number, to: number) => {
+    for (let at = from + 1; at < to; at++) if (segments.has(at)) return true
     return false
   }
   const encloses = (last: SharedWords, next: SharedWords) =>
-    (last.unit === next.unit && hasBetween(moved.other, last.other, next.other)) ||
-    (last.other === next.other && hasBetween(moved.old, last.unit, next.unit))
+    (last.segment === next.segment && hasBetween(moved.other, last.other, next.other)) ||
+    (last.other === next.other && hasBetween(moved.old, last.segment, next.segment))
   const kept: SharedWords[] = []
   for (const next of pairs) {
     const rivals = kept.splice(kept.findLastIndex((last) => !encloses(last, next)) + 1)
@@ -152,46 +155,46 @@ function withoutMovesInside(pairs: readonly SharedWords[], moved: Moved): readon
 /** Rows match one to one, best match first: users do not split or join rows, and rows of numbers all look similar. */
 function withOneRowEach(
   pairs: readonly SharedWords[],
-  old: readonly Unit[],
-  other: readonly Unit[],
+  old: readonly Segment[],
+  other: readonly Segment[],
 ): readonly SharedWords[] {
   const isRows = (both: SharedWords) =>
-    old[both.unit]?.form === 'row' && other[both.other]?.form === 'row'
+    old[both.segment]?.form === 'row' && other[both.other]?.form === 'row'
   const [taken, otherTaken] = [new Set<number>(), new Set<number>()]
   const chosen = new Set<SharedWords>()
   for (const both of pairs.filter(isRows).sort((a, b) => b.letters - a.letters)) {
-    if (taken.has(both.unit) || otherTaken.has(both.other)) continue
-    taken.add(both.unit)
+    if (taken.has(both.segment) || otherTaken.has(both.other)) continue
+    taken.add(both.segment)
     otherTaken.add(both.other)
     chosen.add(both)
   }
   return pairs.filter((both) => !isRows(both) || chosen.has(both))
 }
 
-/** The fraction of the shorter unit's letters that two units must share to be linked. */
-function shareOf(unit: Unit, other: Unit): number {
-  if (unit.form === 'row' && other.form === 'row') return 0
-  if (unit.form === 'row' || other.form === 'row') return Infinity
-  return unit.form === 'task' && other.form === 'task' ? 0.7 : 0.5
+/** The fraction of the shorter segment's letters that two segments must share to be linked. */
+function shareOf(segment: Segment, other: Segment): number {
+  if (segment.form === 'row' && other.form === 'row') return 0
+  if (segment.form === 'row' || other.form === 'row') return Infinity
+  return segment.form === 'task' && other.form === 'task' ? 0.7 : 0.5
 }
 
-/** Links are added in order. Two links that share a unit are joined. */
-function add(links: UnitLink[], unit: number, other: number): void {
+/** Links are added in order. Two links that share a segment are joined. */
+function add(links: UnitLink[], segment: number, other: number): void {
   const last = links.at(-1)
-  if (last !== undefined && (unit < last.to || other < last.otherTo)) {
-    const to = Math.max(last.to, unit + 1)
+  if (last !== undefined && (segment < last.to || other < last.otherTo)) {
+    const to = Math.max(last.to, segment + 1)
     links[links.length - 1] = { ...last, to, otherTo: Math.max(last.otherTo, other + 1) }
-  } else links.push({ from: unit, to: unit + 1, otherFrom: other, otherTo: other + 1 })
+  } else links.push({ from: segment, to: segment + 1, otherFrom: other, otherTo: other + 1 })
 }
 
 /** If both sides have the same number of rows and none are similar, links the rows by position. */
 function withRows(
-  old: readonly Unit[],
-  other: readonly Unit[],
+  old: readonly Segment[],
+  other: readonly Segment[],
   { from, to, otherFrom, otherTo }: UnitLink,
   links: readonly UnitLink[],
 ): readonly UnitLink[] {
-  const areRows = (units: readonly Unit[]) => units.every(({ form }) => form === 'row')
+  const areRows = (segments: readonly Segment[]) => segments.every(({ form }) => form === 'row')
   const isTable = areRows(old.slice(from, to)) && areRows(other.slice(otherFrom, otherTo))
   if (links.length > 0 || !isTable || to - from !== otherTo - otherFrom) return links
   return Array.from({ length: to - from }, (_, at) => ({
@@ -202,13 +205,13 @@ function withRows(
   }))
 }
 
-function wordsOf(units: readonly Unit[], from: number, to: number): readonly Word[] {
+function wordsOf(segments: readonly Segment[], from: number, to: number): readonly Word[] {
   const words: Word[] = []
-  for (let unit = from; unit < to; unit++) {
-    for (const token of tokensOf((units[unit] as Unit).text)) {
+  for (let segment = from; segment < to; segment++) {
+    for (const token of tokensOf((segments[segment] as Segment).text)) {
       if (!isWord(token)) continue
       const { text, kind } = token
-      words.push({ text, letters: lettersOf(token), isAddress: kind === 'address', unit })
+      words.push({ text, letters: lettersOf(token), isAddress: kind === 'address', segment })
     }
   }
   return words
@@ -217,12 +220,12 @@ function wordsOf(units: readonly Unit[], from: number, to: number): readonly Wor
 function lettersIn(words: readonly Word[]): ReadonlyMap<number, number> {
   const letters = new Map<number, number>()
   for (const word of words) {
-    letters.set(word.unit, (letters.get(word.unit) ?? 0) + word.letters)
+    letters.set(word.segment, (letters.get(word.segment) ?? 0) + word.letters)
   }
   return letters
 }
 
-/** A word that each side has once identifies its unit better than the words that all items of a list share. */
+/** A word that each side has once identifies its segment better than the words that all items of a list share. */
 const uniqueWeight = 3
 
 /**
@@ -245,13 +248,13 @@ function samePlaces(
   const places: (readonly [number, number])[] = []
   let [at, otherAt] = [0, 0]
   for (const [next, otherNext] of [...equal, [words.length, others.length] as const]) {
-    // If the gaps differ in length, compare them only up to the end of the current unit.
+    // If the gaps differ in length, compare them only up to the end of the current segment.
     const isWhole = next - at === otherNext - otherAt
     const end = isWhole ? next : endOfUnit(words, at, next)
     const otherEnd = isWhole ? otherNext : endOfUnit(others, otherAt, otherNext)
     for (; end - at === otherEnd - otherAt && at < end; at++, otherAt++) {
       const [one, other] = [words[at] as Word, others[otherAt] as Word]
-      const isLabelled = places.at(-1)?.[0] === at - 1 && words[at - 1]?.unit === one.unit
+      const isLabelled = places.at(-1)?.[0] === at - 1 && words[at - 1]?.segment === one.segment
       const isRelinked = isLabelled && one.isAddress && other.isAddress
       const isRecounted = isNumber(one.text) && isNumber(other.text)
       if (isRelinked || isRecounted || isCorrection(one.text, other.text))
@@ -264,10 +267,10 @@ function samePlaces(
   return places
 }
 
-/** Where the unit of the word before ends. */
+/** Where the segment of the word before ends. */
 function endOfUnit(words: readonly Word[], from: number, to: number): number {
   let end = from
-  while (end < to && words[end]?.unit === words[from - 1]?.unit) end++
+  while (end < to && words[end]?.segment === words[from - 1]?.segment) end++
   return end
 }
 

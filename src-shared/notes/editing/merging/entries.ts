@@ -3,10 +3,10 @@
  * to entry, so only the first line tells which of several equal lines is meant.
  */
 import { isBreakBefore, type TextVersion } from './pieces.ts'
+import { isListed, type Segment, untickedText } from './segments.ts'
 import { countsOf } from './stray-words.ts'
-import { isListed, type Unit, untickedText } from './units.ts'
 
-/** Units [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
+/** Segments [from, to) of the old text became [otherFrom, otherTo) of the new one: as they were, reworded, split or joined. */
 export interface UnitLink {
   readonly from: number
   readonly to: number
@@ -14,7 +14,7 @@ export interface UnitLink {
   readonly otherTo: number
 }
 
-type Linker = (old: readonly Unit[], other: readonly Unit[]) => readonly UnitLink[]
+type Linker = (old: readonly Segment[], other: readonly Segment[]) => readonly UnitLink[]
 
 /**
  * Links two versions with `link`, and then keeps each entry's lines within that entry. Matching by text alone would pair a line
@@ -25,26 +25,28 @@ export function linksByEntry(
   other: TextVersion,
   link: Linker,
 ): readonly UnitLink[] {
-  const counts = [old, other].map(({ units }) => countsOf(units.map(({ text }) => text)))
-  const isUnique = ({ text }: Unit) => counts.every((each) => (each.get(text) ?? 0) <= 1)
+  const counts = [old, other].map(({ segments }) => countsOf(segments.map(({ text }) => text)))
+  const isUnique = ({ text }: Segment) => counts.every((each) => (each.get(text) ?? 0) <= 1)
   const [before, after] = [entriesOf(old, isUnique), entriesOf(other, isUnique)]
-  const added = confined(link(old.units, other.units), before, after, link)
+  const added = confined(link(old.segments, other.segments), before, after, link)
   const backwards: Linker = (one, another) => link(another, one).map(reversed)
   return confined(added.map(reversed), after, before, backwards).map(reversed)
 }
 
 interface Entries {
-  readonly units: readonly Unit[]
-  /** The first unit of each entry, ascending. */
+  readonly segments: readonly Segment[]
+  /** The first segment of each entry, ascending. */
   readonly starts: readonly number[]
 }
 
-function entriesOf(version: TextVersion, isUnique: (unit: Unit) => boolean): Entries {
-  const { units } = version
-  const starts = units.flatMap((unit, at) =>
-    !isListed(unit) && unit.head < 0 && isUnique(unit) && isBreakBefore(version, at) ? [at] : [],
+function entriesOf(version: TextVersion, isUnique: (segment: Segment) => boolean): Entries {
+  const { segments } = version
+  const starts = segments.flatMap((segment, at) =>
+    !isListed(segment) && segment.head < 0 && isUnique(segment) && isBreakBefore(version, at)
+      ? [at]
+      : [],
   )
-  return { units, starts }
+  return { segments, starts }
 }
 
 function reversed({ from, to, otherFrom, otherTo }: UnitLink): UnitLink {
@@ -58,7 +60,7 @@ function confined(
   other: Entries,
   link: Linker,
 ): readonly UnitLink[] {
-  const isLinked = new Uint8Array(other.units.length)
+  const isLinked = new Uint8Array(other.segments.length)
   for (const { otherFrom, otherTo } of links) isLinked.fill(1, otherFrom, otherTo)
   const newStarts = other.starts.filter((at) => isLinked[at] === 0)
   if (newStarts.length === 0) return links
@@ -77,9 +79,9 @@ function confined(
     while ((newStarts[nextNew] ?? Infinity) < otherFrom) nextNew++
     const otherTo = newStarts[nextNew] ?? Infinity
     const strays = own.filter((each) => each.otherFrom > otherTo)
-    const areTwins = (each: UnitLink) => isSameLine(each, one.units, other.units)
+    const areTwins = (each: UnitLink) => isSameLine(each, one.segments, other.segments)
     if (strays.length === 0 || !strays.every(areTwins)) return own
-    const again = link(one.units.slice(from, to), other.units.slice(otherFrom, otherTo)).map(
+    const again = link(one.segments.slice(from, to), other.segments.slice(otherFrom, otherTo)).map(
       (each) => shifted(each, from, otherFrom),
     )
     // Without twins of the strays here, a new first line was only put above them.
@@ -87,16 +89,20 @@ function confined(
     return 2 * found.length >= strays.length && found.every(areTwins) ? again : own
   }
   for (const [at, from] of one.starts.entries()) {
-    found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.units.length))
+    found.push(takeBefore(from), linksOfEntry(from, one.starts[at + 1] ?? one.segments.length))
   }
   return [...found.flat(), ...links.slice(next)]
 }
 
-/** Whether a link joins two single units that are equal but for a tick, or for words added at the end. */
-function isSameLine(link: UnitLink, units: readonly Unit[], others: readonly Unit[]): boolean {
+/** Whether a link joins two single segments that are equal but for a tick, or for words added at the end. */
+function isSameLine(
+  link: UnitLink,
+  segments: readonly Segment[],
+  others: readonly Segment[],
+): boolean {
   if (link.to - link.from !== 1 || link.otherTo - link.otherFrom !== 1) return false
-  const [one, other] = [units[link.from], others[link.otherFrom]].map(
-    (unit) => `${untickedText(unit as Unit)} `,
+  const [one, other] = [segments[link.from], others[link.otherFrom]].map(
+    (segment) => `${untickedText(segment as Segment)} `,
   ) as [string, string]
   return one.startsWith(other) || other.startsWith(one)
 }
@@ -115,27 +121,27 @@ function shifted(link: UnitLink, by: number, otherBy: number): UnitLink {
 interface Run {
   readonly from: number
   to: number
-  /** Its units that are not indented under another. */
+  /** Its segments that are not indented under another. */
   tops: number
   readonly form: 'list' | 'table' | 'other'
 }
 
 /**
- * For each unit of a side, whether it is an item or row of a list or table that the base has too. A blank line begins another
+ * For each segment of a side, whether it is an item or row of a list or table that the base has too. A blank line begins another
  * list, except between single items, which are one loose list.
  */
 export function inOldLists(version: TextVersion, isOld: (at: number) => boolean): Uint8Array {
-  const { units } = version
+  const { segments } = version
   const runs: Run[] = []
-  units.forEach((unit, at) => {
-    const form = isListed(unit) ? 'list' : unit.form === 'row' ? 'table' : 'other'
+  segments.forEach((segment, at) => {
+    const form = isListed(segment) ? 'list' : segment.form === 'row' ? 'table' : 'other'
     if (isBreakBefore(version, at)) runs.push({ from: at, to: at, tops: 0, form })
     const run = runs.at(-1) as Run
     run.to = at + 1
-    if (unit.head < 0) run.tops++
+    if (segment.head < 0) run.tops++
   })
   const isLoose = (at: number) => runs[at]?.form === 'list' && runs[at].tops === 1
-  const found = new Uint8Array(units.length)
+  const found = new Uint8Array(segments.length)
   for (let first = 0, last = 0; first < runs.length; first = ++last) {
     while (isLoose(last) && isLoose(last + 1)) last++
     const [{ from, form }, { to }] = [runs[first], runs[last]] as [Run, Run]

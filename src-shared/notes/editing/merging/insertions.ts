@@ -5,13 +5,13 @@ import type { Block } from './blocks.ts'
 import { inOldLists } from './entries.ts'
 import { sharesLineWith, type TextVersion, type TextVersions } from './pieces.ts'
 
-/** The block index of each unit of a side; -1 for a new unit. */
+/** The block index of each segment of a side; -1 for a new segment. */
 function blocksBySide(
-  { units }: TextVersion,
+  { segments }: TextVersion,
   side: 'committed' | 'own',
   blocks: readonly Block[],
 ): Int32Array {
-  const blockOf = new Int32Array(units.length).fill(-1)
+  const blockOf = new Int32Array(segments.length).fill(-1)
   blocks.forEach((block, index) => {
     const became = block[side]
     if (became !== null) blockOf.fill(index, became.from, became.to)
@@ -19,7 +19,7 @@ function blocksBySide(
   return blockOf
 }
 
-/** Units that one side added to a section or line that the other side moved. They move too. Keyed by the preceding block. */
+/** Segments that one side added to a section or line that the other side moved. They move too. Keyed by the preceding block. */
 export function followersOf(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -50,7 +50,7 @@ interface Settled {
   readonly followers: ReadonlyMap<number, readonly Addition[]>
 }
 
-/** One side's insertions before each block, and after the last: new units and moved blocks. */
+/** One side's insertions before each block, and after the last: new segments and moved blocks. */
 export function additionsOf(
   versions: TextVersions,
   side: 'committed' | 'own',
@@ -66,7 +66,7 @@ export function additionsOf(
     (at) => blocks[blockOf[at] as number]?.[side]?.isMoved === false,
   )
   let point = 0
-  versions[side].units.forEach((_, at) => {
+  versions[side].segments.forEach((_, at) => {
     const index = blockOf[at] as number
     const block = blocks[index]
     const addition = (): Addition => ({
@@ -76,7 +76,7 @@ export function additionsOf(
     if (block === undefined) {
       if (!isGone.has(at)) found[point]?.push(addition())
     } else if (block[side]?.isMoved !== true) point = index + 1
-    // A moved block goes to the position of its first unit. If both sides moved it, the committed move wins.
+    // A moved block goes to the position of its first segment. If both sides moved it, the committed move wins.
     else if (block[side].from === at && (side === 'committed' || !block.committed?.isMoved)) {
       const moved = movedTo(versions, addition(), block, results[index] as Result)
       const along = (followers.get(index) ?? []).flatMap(({ pieces }) => pieces)

@@ -2,9 +2,9 @@
 import type { Became, Block } from './blocks.ts'
 import type { TextVersion, TextVersions } from './pieces.ts'
 import { isBreakBefore, textOfRange } from './pieces.ts'
+import { isListed, levelOf, type Segment } from './segments.ts'
 import { countsOf } from './stray-words.ts'
 import { isWord, saidBy, tokensOf } from './tokens.ts'
-import { isListed, levelOf, type Unit } from './units.ts'
 
 type Side = 'committed' | 'own'
 
@@ -24,15 +24,15 @@ function keptFor(
   blocks: readonly Block[],
 ): readonly number[] {
   if (blocks.every((block) => block[deleter] !== null)) return []
-  const base = versions.base.units
+  const base = versions.base.segments
   const outline = outlineOf(base)
   const leads = leadsOf(base)
   const blockOf = new Int32Array(base.length)
   blocks.forEach(({ from, to }, at) => {
     blockOf.fill(at, from, to)
   })
-  const isGone = (unit: number) => blocks[blockOf[unit] as number]?.[deleter] === null
-  // Prefix sums of deleted units, for range queries.
+  const isGone = (segment: number) => blocks[blockOf[segment] as number]?.[deleter] === null
+  // Prefix sums of deleted segments, for range queries.
   const gone = new Int32Array(base.length + 1)
   for (let at = 0; at < base.length; at++)
     gone[at + 1] = (gone[at] as number) + (isGone(at) ? 1 : 0)
@@ -40,36 +40,41 @@ function keptFor(
     (gone[to] as number) - (gone[from] as number) === to - from
 
   const kept = new Set<number>()
-  const keepHeadings = (unit: number) => {
-    let at = unit
+  const keepHeadings = (segment: number) => {
+    let at = segment
     while (at >= 0 && areGone(at, outline.sectionEnd[at] as number) && !kept.has(at)) {
       kept.add(at)
       at = outline.heading[at] as number
     }
   }
-  const keepWithAll = (unit: number) => {
-    if (kept.has(unit)) return
-    for (let at = unit; at < (outline.end[unit] as number); at++) kept.add(at)
+  const keepWithAll = (segment: number) => {
+    if (kept.has(segment)) return
+    for (let at = segment; at < (outline.end[segment] as number); at++) kept.add(at)
   }
   /** An item that comes back alone would otherwise join the list above, under another date or name. */
   const keepLabel = (item: number) => {
     const label = leads[item] as number
     if (kept.has(label)) return
-    if (!isListed(base[item] as Unit) || base[item]?.head !== -1 || !isLabel(versions.base, label))
+    if (
+      !isListed(base[item] as Segment) ||
+      base[item]?.head !== -1 ||
+      !isLabel(versions.base, label)
+    )
       return
-    if (!isListed(base[label - 1] as Unit) || !areGone(label, item + 1)) return
+    if (!isListed(base[label - 1] as Segment) || !areGone(label, item + 1)) return
     // If the deleter wrote something in its place, that parts the lists.
     const above = blocks.slice(0, blockOf[label]).findLast((block) => block[deleter] !== null)
     const end = above?.[deleter]?.to ?? 0
     const isReplaced =
-      end < versions[deleter].units.length && !blocks.some((block) => block[deleter]?.from === end)
+      end < versions[deleter].segments.length &&
+      !blocks.some((block) => block[deleter]?.from === end)
     if (!isReplaced) kept.add(label)
   }
-  const keepWhole = (unit: number) => {
-    let root = unit
-    for (let at = unit; at >= 0 && areGone(at, outline.end[at] as number); ) {
+  const keepWhole = (segment: number) => {
+    let root = segment
+    for (let at = segment; at >= 0 && areGone(at, outline.end[at] as number); ) {
       root = at
-      at = (base[at] as Unit).head
+      at = (base[at] as Segment).head
     }
     keepWithAll(root)
     keepLabel(root)
@@ -97,19 +102,19 @@ function keptFor(
     if (head >= 0 && areGone(head, outline.end[head] as number)) keepWhole(head)
     else if (above >= 0 && isGone(above)) {
       if (isItem) keepLabel(above)
-      let heading = levelOf(base[above] as Unit) > 0 ? above : (outline.heading[above] as number)
+      let heading = levelOf(base[above] as Segment) > 0 ? above : (outline.heading[above] as number)
       // A new heading ends the sections of its own level and below.
-      while (heading >= 0 && levelOf(base[heading] as Unit) >= newLevel)
+      while (heading >= 0 && levelOf(base[heading] as Segment) >= newLevel)
         heading = outline.heading[heading] as number
       keepHeadings(heading)
     }
   }
-  return [...kept].map((unit) => blockOf[unit] as number)
+  return [...kept].map((segment) => blockOf[segment] as number)
 }
 
 /** A line of prose that is a paragraph by itself, and not the first one. */
 function isLabel(version: TextVersion, at: number): boolean {
-  return at > 0 && version.units[at]?.form === 'sentence' && isBreakBefore(version, at)
+  return at > 0 && version.segments[at]?.form === 'sentence' && isBreakBefore(version, at)
 }
 
 /** Of the words that occur only in this part of `base`, the share that `later` still has: 0 to 1. */
@@ -134,19 +139,19 @@ function movesOf(
   side: Side,
   blocks: readonly Block[],
 ): (block: Block, became: Became) => boolean {
-  const [base, units] = [versions.base.units, versions[side].units]
+  const [base, segments] = [versions.base.segments, versions[side].segments]
   const isStill = new Uint8Array(base.length)
-  const baseOf = new Int32Array(units.length).fill(-2)
+  const baseOf = new Int32Array(segments.length).fill(-2)
   for (const { from, to, [side]: became } of blocks) {
     if (became === null) continue
     for (let at = became.from; at < became.to; at++) {
       const old = Math.min(from + at - became.from, to - 1)
-      if (roleOf(base[old]) !== roleOf(units[at])) continue
+      if (roleOf(base[old]) !== roleOf(segments[at])) continue
       baseOf[at] = old
       isStill[old] = 1
     }
   }
-  const [above, aboveNow] = [leadsOf(base), leadsOf(units)]
+  const [above, aboveNow] = [leadsOf(base), leadsOf(segments)]
   return ({ from }, became) => {
     const [before, lead] = [above[from] as number, aboveNow[became.from] as number]
     const now = lead < 0 ? lead : (baseOf[lead] as number)
@@ -155,61 +160,65 @@ function movesOf(
   }
 }
 
-/** Changing a line's role (to a heading, an item or an indented line) does not count as moving the units under it. */
-function roleOf(unit: Unit | undefined): 'item' | 'heading' | 'part' | 'text' {
-  if (unit === undefined) return 'text'
-  if (isListed(unit)) return 'item'
-  if (levelOf(unit) > 0) return 'heading'
-  return unit.head >= 0 ? 'part' : 'text'
+/** Changing a line's role (to a heading, an item or an indented line) does not count as moving the segments under it. */
+function roleOf(segment: Segment | undefined): 'item' | 'heading' | 'part' | 'text' {
+  if (segment === undefined) return 'text'
+  if (isListed(segment)) return 'item'
+  if (levelOf(segment) > 0) return 'heading'
+  return segment.head >= 0 ? 'part' : 'text'
 }
 
-/** For each unit its parent, else the line above its list, else its heading; -1: none. */
-function leadsOf(units: readonly Unit[]): Int32Array {
-  const { heading } = outlineOf(units)
+/** For each segment its parent, else the line above its list, else its heading; -1: none. */
+function leadsOf(segments: readonly Segment[]): Int32Array {
+  const { heading } = outlineOf(segments)
   let last = -1
-  return Int32Array.from(units, (unit, at) => {
-    if (unit.head >= 0) return unit.head
-    if (isListed(unit)) return last
+  return Int32Array.from(segments, (segment, at) => {
+    if (segment.head >= 0) return segment.head
+    if (isListed(segment)) return last
     last = at
     return heading[at] as number
   })
 }
 
 interface Outline {
-  /** The first unit after a unit and its descendants. */
+  /** The first segment after a segment and its descendants. */
   readonly end: Int32Array
-  /** The first unit after a heading's section. */
+  /** The first segment after a heading's section. */
   readonly sectionEnd: Int32Array
-  /** The heading of the unit's section; -1: none. */
+  /** The heading of the segment's section; -1: none. */
   readonly heading: Int32Array
 }
 
-function outlineOf(units: readonly Unit[]): Outline {
-  const end = Int32Array.from(units, (_, at) => at + 1)
-  const sectionEnd = new Int32Array(units.length)
-  const heading = new Int32Array(units.length)
-  for (let at = units.length - 1; at >= 0; at--) {
-    const { head } = units[at] as Unit
+function outlineOf(segments: readonly Segment[]): Outline {
+  const end = Int32Array.from(segments, (_, at) => at + 1)
+  const sectionEnd = new Int32Array(segments.length)
+  const heading = new Int32Array(segments.length)
+  for (let at = segments.length - 1; at >= 0; at--) {
+    const { head } = segments[at] as Segment
     if (head >= 0) end[head] = Math.max(end[head] as number, end[at] as number)
   }
   const open: number[] = []
-  units.forEach((unit, at) => {
-    const level = levelOf(unit)
-    while (level > 0 && open.length > 0 && levelOf(units[open.at(-1) as number] as Unit) >= level) {
+  segments.forEach((segment, at) => {
+    const level = levelOf(segment)
+    while (
+      level > 0 &&
+      open.length > 0 &&
+      levelOf(segments[open.at(-1) as number] as Segment) >= level
+    ) {
       sectionEnd[open.pop() as number] = at
     }
     heading[at] = open.at(-1) ?? -1
     if (level > 0) open.push(at)
   })
-  for (const at of open) sectionEnd[at] = units.length
+  for (const at of open) sectionEnd[at] = segments.length
   return { end, sectionEnd, heading }
 }
 
-/** The position of a new unit, as base indexes; -1: none. */
+/** The position of a new segment, as base indexes; -1: none. */
 interface Addition {
-  /** The parent unit. */
+  /** The parent segment. */
   readonly head: number
-  /** The preceding unit. */
+  /** The preceding segment. */
   readonly above: number
   /** The level of the most important new heading between the two; Infinity: there is none. */
   readonly newLevel: number
@@ -217,14 +226,14 @@ interface Addition {
   readonly isItem: boolean
 }
 
-/** New and moved units, except headings. */
+/** New and moved segments, except headings. */
 function additionsOf(
-  { units }: TextVersion,
+  { segments }: TextVersion,
   side: Side,
   blocks: readonly Block[],
   isElsewhere: (block: Block, became: Became) => boolean,
 ): readonly Addition[] {
-  const baseOf = new Int32Array(units.length).fill(-1)
+  const baseOf = new Int32Array(segments.length).fill(-1)
   for (const block of blocks) {
     const became = block[side]
     if (became === null || isElsewhere(block, became)) continue
@@ -234,13 +243,13 @@ function additionsOf(
   }
   const additions: Addition[] = []
   let place = { above: -1, newLevel: Infinity }
-  units.forEach((unit, at) => {
-    const [known, level] = [baseOf[at] as number, levelOf(unit)]
+  segments.forEach((segment, at) => {
+    const [known, level] = [baseOf[at] as number, levelOf(segment)]
     if (known >= 0) place = { above: known, newLevel: Infinity }
     else if (level > 0) place = { ...place, newLevel: Math.min(place.newLevel, level) }
     else {
-      const isItem = isListed(unit) && baseOf[at - 1] === place.above
-      additions.push({ head: baseOf[unit.head] ?? -1, ...place, isItem })
+      const isItem = isListed(segment) && baseOf[at - 1] === place.above
+      additions.push({ head: baseOf[segment.head] ?? -1, ...place, isItem })
     }
   })
   return additions

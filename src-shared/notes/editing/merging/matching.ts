@@ -11,7 +11,7 @@ export interface Item {
 export const cellsMax = 250_000
 const effortMax = 500
 /** Scales weights above the sum of all substitution bonuses, so that those only break ties. */
-const unit = 2 * cellsMax
+const segment = 2 * cellsMax
 
 export type Pair = readonly [number, number]
 
@@ -63,7 +63,7 @@ function heaviest(one: readonly Item[], other: readonly Item[]): readonly Pair[]
 }
 
 function gain(one: Item, other: Item): number {
-  return one.name === other.name ? one.weight * unit : 1
+  return one.name === other.name ? one.weight * segment : 1
 }
 
 function longest(one: readonly Item[], other: readonly Item[]): readonly Pair[] {

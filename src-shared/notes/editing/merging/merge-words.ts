@@ -1,4 +1,4 @@
-/** Merges two edits of the same units word by word. */
+/** Merges two edits of the same segments word by word. */
 import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, match } from './matching.ts'
 import {

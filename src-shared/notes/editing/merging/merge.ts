@@ -27,11 +27,11 @@ import {
   stretchAt,
 } from './points.ts'
 import { listsOf, restoredLines, rewordedBy } from './repeated-lines.ts'
-import { unitsOf } from './units.ts'
+import { segmentsOf } from './segments.ts'
 import { written } from './write-text.ts'
 
 /**
- * Merges by words and whole units, never by letters. `committed` is the group's text and comes first where both versions are
+ * Merges by words and whole segments, never by letters. `committed` is the group's text and comes first where both versions are
  * kept; `own` is this device's text.
  *
  * Pure and total: it never throws, and every word of the result comes from an input. If one side equals `base`, the result is the
@@ -40,7 +40,7 @@ import { written } from './write-text.ts'
 export function merge(base: string, committed: string, own: string): MergedText {
   if (committed === base || committed === own) return { text: own, places: [] }
   if (own === base) return { text: committed, places: [] }
-  const version = (text: string) => ({ text, units: withoutNumbers(unitsOf(text)) })
+  const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })
   const versions = withSameColumns({
     base: version(base),
     committed: version(committed),

@@ -2,7 +2,7 @@
  * The numbers of an ascending list are positions, not content. The list is merged without them and then renumbered. So a shifted
  * number is not an edit, and two new third items become the third and the fourth.
  */
-import { indentOf, isListed, type Unit } from './units.ts'
+import { indentOf, isListed, type Segment } from './segments.ts'
 
 /** Placeholder for the next number: a Unicode noncharacter, reserved for internal use. */
 const next = '\ufdd0'
@@ -23,19 +23,19 @@ function countBefore(open: Counts, indent: number): Count | undefined {
   return open.at(-1)?.indent === indent ? open.pop() : undefined
 }
 
-export function withoutNumbers(units: readonly Unit[]): readonly Unit[] {
+export function withoutNumbers(segments: readonly Segment[]): readonly Segment[] {
   const open: Counts = []
-  const found = [...units]
-  units.forEach((unit, at) => {
-    const { indent, number } = numberIn(unit.text)
+  const found = [...segments]
+  segments.forEach((segment, at) => {
+    const { indent, number } = numberIn(segment.text)
     const before = countBefore(open, indent)
-    if (number === null || unit.form === 'sentence') return
+    if (number === null || segment.form === 'sentence') return
     open.push({ indent, number: Number(number), at })
-    if (isListed(unit) && number === String((before?.number ?? 0) + 1)) {
-      found[at] = { ...unit, text: unit.text.replace(number, next) }
+    if (isListed(segment) && number === String((before?.number ?? 0) + 1)) {
+      found[at] = { ...segment, text: segment.text.replace(number, next) }
     } else if (before !== undefined && before.number === Number(number)) {
       // The list repeats one number (1. 1. 1.), so its numbers are kept.
-      found[before.at] = units[before.at] as Unit
+      found[before.at] = segments[before.at] as Segment
     }
   })
   return found

@@ -1,6 +1,6 @@
 /** The pieces of the merged text, and the white space between them. */
 import { assert } from '../../../base/assert.ts'
-import { isListed, type Unit } from './units.ts'
+import { isListed, type Segment } from './segments.ts'
 
 export interface Range {
   readonly from: number
@@ -9,7 +9,7 @@ export interface Range {
 
 export interface TextVersion {
   readonly text: string
-  readonly units: readonly Unit[]
+  readonly segments: readonly Segment[]
 }
 
 export interface TextVersions {
@@ -18,7 +18,7 @@ export interface TextVersions {
   readonly own: TextVersion
 }
 
-/** One or more units of the merged text, with the corresponding units of each version (null: none). */
+/** One or more segments of the merged text, with the corresponding segments of each version (null: none). */
 export interface Piece {
   readonly text: string
   readonly base: Range | null
@@ -55,32 +55,34 @@ export function spaceBetween(
 
 /** The white space before the first piece or after the last. */
 export function spaceAt(end: 'start' | 'end', { base, committed, own }: TextVersions): string {
-  const at = ({ text, units }: TextVersion) => {
-    if (end === 'start') return text.slice(0, units[0]?.from ?? 0)
-    return text.slice(units.at(-1)?.to ?? 0)
+  const at = ({ text, segments }: TextVersion) => {
+    if (end === 'start') return text.slice(0, segments[0]?.from ?? 0)
+    return text.slice(segments.at(-1)?.to ?? 0)
   }
   // A side that deleted all text does not decide the outer white space.
-  if (committed.units.length === 0) return at(own)
-  return at(committed) === at(base) && own.units.length > 0 ? at(own) : at(committed)
+  if (committed.segments.length === 0) return at(own)
+  return at(committed) === at(base) && own.segments.length > 0 ? at(own) : at(committed)
 }
 
-/** The white space between a unit and the one before it. */
-export function spaceBefore({ text, units }: TextVersion, at: number): string {
-  return text.slice(units[at - 1]?.to ?? 0, units[at]?.from ?? text.length)
+/** The white space between a segment and the one before it. */
+export function spaceBefore({ text, segments }: TextVersion, at: number): string {
+  return text.slice(segments[at - 1]?.to ?? 0, segments[at]?.from ?? text.length)
 }
 
-/** Whether a blank line, a heading, or the edge of a list, table or code block parts a unit from the one before it. */
+/** Whether a blank line, a heading, or the edge of a list, table or code block parts a segment from the one before it. */
 export function isBreakBefore(version: TextVersion, at: number): boolean {
-  const [last, next] = [version.units[at - 1], version.units[at]]
+  const [last, next] = [version.segments[at - 1], version.segments[at]]
   if (last === undefined || next === undefined) return true
   if (next.head >= 0 || next.indent >= 2) return false // inside an item or a code block
   if (last.form === 'heading' || next.form === 'heading') return true
   return structureOf(last) !== structureOf(next) || hasBlankLine(spaceBefore(version, at))
 }
 
-/** What a unit is a part of. */
-export function structureOf(unit: Unit): Unit['form'] {
-  return isListed(unit) || (unit.form === 'sentence' && unit.head >= 0) ? 'item' : unit.form
+/** What a segment is a part of. */
+export function structureOf(segment: Segment): Segment['form'] {
+  return isListed(segment) || (segment.form === 'sentence' && segment.head >= 0)
+    ? 'item'
+    : segment.form
 }
 
 function hasBlankLine(space: string): boolean {
@@ -105,9 +107,9 @@ function betweenVersions(
 function inOneList(versions: TextVersions, before: readonly Piece[], next: Piece): string | null {
   const [one, other] = [placeIn(before.at(-1) as Piece), placeIn(next)]
   const [above, below] = [versions[one.side], versions[other.side]]
-  const isItem = ({ units }: TextVersion, at: number) => {
-    const unit = units[at]
-    return unit !== undefined && isListed(unit)
+  const isItem = ({ segments }: TextVersion, at: number) => {
+    const segment = segments[at]
+    return segment !== undefined && isListed(segment)
   }
   if (!isItem(above, one.to - 1) || !isItem(below, other.from)) return null
   if (isItem(below, other.from - 1)) return spaceBefore(below, other.from)
@@ -145,23 +147,23 @@ function fitting(versions: TextVersions, last: Piece, next: Piece, space: string
   if (space.includes('\n')) return space
   const [one, other] = [placeIn(last), placeIn(next)]
   const [end, start] = [one.to - 1, other.from]
-  const units = [versions[one.side].units[end], versions[other.side].units[start]]
+  const segments = [versions[one.side].segments[end], versions[other.side].segments[start]]
   const lineEnd =
     isBeforeOldEnd(versions[one.side], end) || isBeforeOldEnd(versions[other.side], start)
       ? '\r\n'
       : '\n'
   // Without a blank line, text next to a table would be parsed as a row.
-  if ((units[0]?.form === 'row') !== (units[1]?.form === 'row')) return lineEnd + lineEnd
-  if (units.some((unit) => unit?.form !== 'sentence')) return lineEnd
+  if ((segments[0]?.form === 'row') !== (segments[1]?.form === 'row')) return lineEnd + lineEnd
+  if (segments.some((segment) => segment?.form !== 'sentence')) return lineEnd
   if (space !== '') return space
   if (!sharesLine(versions[one.side], end) && !sharesLine(versions[other.side], start))
     return lineEnd
   return /[。！？．｡」』）”’》】]$/.test(last.text) ? '' : ' '
 }
 
-/** Whether CRLF follows the unit. */
-function isBeforeOldEnd({ text, units }: TextVersion, at: number): boolean {
-  return text.startsWith('\r\n', units[at]?.to)
+/** Whether CRLF follows the segment. */
+function isBeforeOldEnd({ text, segments }: TextVersion, at: number): boolean {
+  return text.startsWith('\r\n', segments[at]?.to)
 }
 
 function placeIn({ committed, own }: Piece): Range & { readonly side: 'committed' | 'own' } {
@@ -174,15 +176,15 @@ function sharesLine(version: TextVersion, at: number): boolean {
   return sharesLineWith(version, at, at - 1) || sharesLineWith(version, at, at + 1)
 }
 
-/** Whether two neighbouring units stand on one line. */
+/** Whether two neighbouring segments stand on one line. */
 export function sharesLineWith(version: TextVersion, at: number, other: number): boolean {
   const last = Math.max(at, other)
-  if (last === 0 || last >= version.units.length) return false
+  if (last === 0 || last >= version.segments.length) return false
   return !spaceBefore(version, last).includes('\n')
 }
 
 export function textOfRange(version: TextVersion, { from, to }: Range): string {
-  const parts = version.units.slice(from, to).map(({ text }, at) => {
+  const parts = version.segments.slice(from, to).map(({ text }, at) => {
     return at === 0 ? text : spaceBefore(version, from + at) + text
   })
   return parts.join('')

@@ -4,7 +4,7 @@ import { type Stretch, spanOf } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import type { Range } from './pieces.ts'
 import { type Piece, structureOf, type TextVersion, type TextVersions } from './pieces.ts'
-import type { Unit } from './units.ts'
+import type { Segment } from './segments.ts'
 
 /** The insertions and conflicting versions at one position of the base. */
 export interface Point {
@@ -46,13 +46,13 @@ function shareUnit(some: readonly Addition[], others: readonly Addition[]): bool
   return others.some((each) => names.has(nameOf(each)))
 }
 
-/** Whether a list, table, section or prose begins at a unit. A conflict block ends there: its rows would leave their table. */
-export function beginsStructure({ units }: TextVersion, at: number): boolean {
-  const [last, next] = [units[at - 1], units[at] as Unit]
+/** Whether a list, table, section or prose begins at a segment. A conflict block ends there: its rows would leave their table. */
+export function beginsStructure({ segments }: TextVersion, at: number): boolean {
+  const [last, next] = [segments[at - 1], segments[at] as Segment]
   return last !== undefined && last.form !== 'heading' && structureOf(last) !== structureOf(next)
 }
 
-/** Whether a paragraph ends among the new units at the end of the point. */
+/** Whether a paragraph ends among the new segments at the end of the point. */
 export function hasBreakAfterNew(point: Point): boolean {
   return (['committed', 'own'] as const).some((side) =>
     point[side]
@@ -75,7 +75,7 @@ export function stretchAt(versions: TextVersions, point: Point): Stretch {
 /** Null if there is no conflict: the sides changed no common block here, or the result equals one side. */
 function placeAt(versions: TextVersions, point: Point, pieces: readonly Piece[]): Stretch['place'] {
   const isMoved = [...point.committed, ...point.own].some(({ isShared }) => isShared)
-  const isShared = point.blocks.length > 0 || versions.base.units.length === 0
+  const isShared = point.blocks.length > 0 || versions.base.segments.length === 0
   const areAllOf = (side: 'committed' | 'own') => pieces.every((piece) => piece[side] !== null)
   const isMixed = isMoved || (isShared && !areAllOf('committed') && !areAllOf('own'))
   if (!isMixed && !point.isShortened) return null

@@ -3,7 +3,7 @@ import { type Lists, lineOf, type Placed } from './additions.ts'
 import { isHeading, isMoved, versionsIn } from './block-result.ts'
 import type { Block } from './blocks.ts'
 import { type TextVersions, textOfRange } from './pieces.ts'
-import { isListed } from './units.ts'
+import { isListed } from './segments.ts'
 
 /** Whether an added line is one that its side deleted nearby, and that the other side's edit brings back. */
 export function restoredLines(
@@ -42,7 +42,8 @@ export function rewordedBy(
     if (textOfRange(versions[rival], left) !== before) return []
     if (textOfRange(versions[side], changed) === before) return []
     const old = new Set<string | null>()
-    for (let unit = block.from; unit < block.to; unit++) old.add(lineOf(versions.base, unit))
+    for (let segment = block.from; segment < block.to; segment++)
+      old.add(lineOf(versions.base, segment))
     return versionsIn(versions, side, block)
       .filter(({ line }) => !old.has(line))
       .map((addition) => ({ ...addition, place: 2 * at + 1 }))
@@ -52,8 +53,8 @@ export function rewordedBy(
 /** The context of the position before each block, and after the last. */
 export function listsOf(versions: TextVersions, blocks: readonly Block[]): readonly Lists[] {
   let open = -1
-  const listAt = versions.base.units.map((unit, at) => {
-    if (!isListed(unit) && unit.head < 0) open = -1
+  const listAt = versions.base.segments.map((segment, at) => {
+    if (!isListed(segment) && segment.head < 0) open = -1
     else if (open < 0) open = at
     return open
   })

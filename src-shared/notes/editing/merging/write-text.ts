@@ -11,7 +11,7 @@ import {
   type TextVersion,
   type TextVersions,
 } from './pieces.ts'
-import type { Unit } from './units.ts'
+import type { Segment } from './segments.ts'
 
 export function written(versions: TextVersions, stretches: readonly Stretch[]): MergedText {
   const before: Piece[] = []
@@ -52,12 +52,12 @@ function isSameLine(versions: TextVersions, last: Piece, next: Piece, mayBegin: 
   return line !== null && line.indent === other?.indent
 }
 
-/** The unit, if it fills its line. Null in a code block, where equal lines are not duplicates. */
-function lineAt(version: TextVersion, range: Range | null): Unit | null {
-  const unit = version.units[range?.from ?? -1]
-  if (range === null || unit === undefined || unit.form === 'code') return null
+/** The segment, if it fills its line. Null in a code block, where equal lines are not duplicates. */
+function lineAt(version: TextVersion, range: Range | null): Segment | null {
+  const segment = version.segments[range?.from ?? -1]
+  if (range === null || segment === undefined || segment.form === 'code') return null
   const isAlone = [range.from - 1, range.from + 1].every(
     (at) => !sharesLineWith(version, range.from, at),
   )
-  return isAlone ? unit : null
+  return isAlone ? segment : null
 }

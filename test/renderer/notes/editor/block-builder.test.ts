@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { boundedMarkdown } from '../../../../src-renderer/notes/editor/bounded-markdown.ts'
 import { blockBuilder } from '../../../../src-renderer/notes/editor/preview/block-builder.ts'
 import {
-  numberedUnitsMax,
+  numberedLengthMax,
   numberOf,
 } from '../../../../src-renderer/notes/editor/preview/footnotes.ts'
 import { livePreview } from '../../../../src-renderer/notes/editor/preview/live-preview.ts'
@@ -86,14 +86,14 @@ test('drawing only the changed blocks gives what drawing everything gives', () =
   fc.assert(property, { numRuns: 700, seed: 1, endOnFailure: true })
 })
 
-test('a footnote is numbered in a note of up to `numberedUnitsMax` units, and shows its label in a longer one', () => {
+test('a footnote is numbered in a note of up to `numberedLengthMax` units, and shows its label in a longer one', () => {
   const shownIn = (units: number) => {
     const doc = '[^rye]\n\n'.padEnd(units, `${'word '.repeat(200)}\n\n`)
     const state = parsed(EditorState.create({ doc, extensions }))
     const reference = ensureSyntaxTree(state, units)?.topNode.firstChild?.firstChild
     return reference && numberOf(state, reference)
   }
-  expect([shownIn(numberedUnitsMax), shownIn(numberedUnitsMax + 1)]).toEqual(['1', 'rye'])
+  expect([shownIn(numberedLengthMax), shownIn(numberedLengthMax + 1)]).toEqual(['1', 'rye'])
 })
 
 test('a style keeps colours and alignment, and nothing that loads or positions', () => {

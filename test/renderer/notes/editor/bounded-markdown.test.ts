@@ -4,17 +4,17 @@ import { EditorState } from '@codemirror/state'
 import { type SyntaxNode, TreeFragment } from '@lezer/common'
 import { expect, test } from 'vitest'
 import {
-  blockUnitsMax,
+  blockLengthMax,
   boundedMarkdown,
+  colouredLengthMax,
   colouredLinesMax,
-  colouredUnitsMax,
+  lineLengthMax,
   linesMax,
-  lineUnitsMax,
   nestingMax,
-  paragraphUnitsMax,
+  paragraphLengthMax,
 } from '../../../../src-renderer/notes/editor/bounded-markdown.ts'
 import {
-  codeLineUnitsMax,
+  codeLineLengthMax,
   colouredLanguages,
 } from '../../../../src-renderer/notes/editor/code-colours.ts'
 
@@ -33,9 +33,9 @@ function around(doc: string, at: number): string[] {
 }
 
 test('a line above the limit is plain, and what stands around it is still Markdown', () => {
-  const atLimit = `*${'x'.repeat(lineUnitsMax - 2)}*`
+  const atLimit = `*${'x'.repeat(lineLengthMax - 2)}*`
   expect(around(atLimit, 5)).toContain('Emphasis')
-  const doc = `# One\n\nbefore it *a*\n*${'x'.repeat(lineUnitsMax)}*\n*b* after it\n\n## Two\n`
+  const doc = `# One\n\nbefore it *a*\n*${'x'.repeat(lineLengthMax)}*\n*b* after it\n\n## Two\n`
   expect(around(doc, 3)).toContain('ATXHeading1')
   expect(around(doc, doc.indexOf('*a*') + 1)).toContain('Emphasis')
   expect(around(doc, 1_000)).toEqual(['Paragraph', 'Document'])
@@ -45,8 +45,8 @@ test('a line above the limit is plain, and what stands around it is still Markdo
 
 test('a paragraph ends before the line that would take it beyond the limit', () => {
   const withLine = (units: number) => `*a\n${'x'.repeat(units)}*`
-  expect(around(withLine(paragraphUnitsMax - 3), 10)).toContain('Emphasis')
-  expect(around(withLine(paragraphUnitsMax - 2), 10)).not.toContain('Emphasis')
+  expect(around(withLine(paragraphLengthMax - 3), 10)).toContain('Emphasis')
+  expect(around(withLine(paragraphLengthMax - 2), 10)).not.toContain('Emphasis')
 })
 
 test('what is nested too deeply is plain from there on', () => {
@@ -70,7 +70,7 @@ test.each(['>>', '> - ', '  1. * '])('a line that begins with %j counts twice', 
 })
 
 test('code in a fence is code, with a long line in it too', () => {
-  const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineUnitsMax)}\n# b\n\`\`\`\n\n# c\n`
+  const doc = `\`\`\`\n# a\n${'x'.repeat(2 * lineLengthMax)}\n# b\n\`\`\`\n\n# c\n`
   expect(around(doc, doc.indexOf('# b') + 1)).toContain('FencedCode')
   expect(around(doc, doc.indexOf('# c') + 2)).toContain('ATXHeading1')
 })
@@ -84,8 +84,8 @@ async function inFence(name: string, code: string): Promise<string | undefined> 
 
 test('code is highlighted unless one of its lines is above the limit', async () => {
   const withComment = (units: number) => `let a\n${'// a note'.padEnd(units)}`
-  expect(await inFence('js', withComment(codeLineUnitsMax))).toBe('let')
-  expect(await inFence('js', withComment(codeLineUnitsMax + 1))).toBe('CodeText')
+  expect(await inFence('js', withComment(codeLineLengthMax))).toBe('let')
+  expect(await inFence('js', withComment(codeLineLengthMax + 1))).toBe('CodeText')
 })
 
 test('code is highlighted unless the note has more than `colouredLinesMax` lines', async () => {
@@ -102,7 +102,7 @@ test('only the listed languages are highlighted, and Markdown is none of them', 
 })
 
 const prose = 'a line of words that somebody wrote, and then some more to fill it up\n'
-const many = prose.repeat(Math.ceil((colouredUnitsMax + 1) / prose.length))
+const many = prose.repeat(Math.ceil((colouredLengthMax + 1) / prose.length))
 
 test.each([
   '```\r\ncode\r\n```\r\n',
@@ -161,8 +161,8 @@ test.each([
     longest = Math.max(longest, parse.parsedPos - at)
     at = parse.parsedPos
   }
-  expect(at).toBeGreaterThan(blockUnitsMax)
-  expect(longest).toBeLessThanOrEqual(blockUnitsMax)
+  expect(at).toBeGreaterThan(blockLengthMax)
+  expect(longest).toBeLessThanOrEqual(blockLengthMax)
 })
 
 test('typing at the end of a long line does not rescan the line', () => {

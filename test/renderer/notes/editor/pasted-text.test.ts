@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import {
   cellsIn,
   fitted,
-  htmlUnitsMax,
+  htmlLengthMax,
   isWorthConverting,
 } from '../../../../src-renderer/notes/editor/clipboard/pasted-text.ts'
 
@@ -29,8 +29,8 @@ test.each([
 })
 
 test('HTML is converted up to its limit, unless it is one cell of a spreadsheet', () => {
-  expect(isWorthConverting('<b>'.padEnd(htmlUnitsMax))).toBe(true)
-  expect(isWorthConverting('<b>'.padEnd(htmlUnitsMax + 1))).toBe(false)
+  expect(isWorthConverting('<b>'.padEnd(htmlLengthMax))).toBe(true)
+  expect(isWorthConverting('<b>'.padEnd(htmlLengthMax + 1))).toBe(false)
   expect(isWorthConverting('<google-sheets-html-origin><table><tr><td>1</td></tr></table>')).toBe(
     false,
   )

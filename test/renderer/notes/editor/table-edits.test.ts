@@ -21,7 +21,7 @@ import {
   textOf,
 } from '../../../../src-renderer/notes/editor/tables/table-model.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
-import { tableRowsMax, tableUnitsMax } from '../../../../src-shared/markdown/syntax/tables.ts'
+import { tableLengthMax, tableRowsMax } from '../../../../src-shared/markdown/syntax/tables.ts'
 
 function tableOf(text: string): Table {
   let found: Table | undefined
@@ -125,6 +125,6 @@ test('a table may have white space behind its dashes, and grows up to its limit'
     tableOf(`| a |\n| - |${`\n| ${'x'.repeat(length - 5)} |`.repeat(count)}`).rowCount - 1
   for (const more of [0, 1]) {
     expect(parsed(tableRowsMax + more, 20)).toBe(tableRowsMax)
-    expect(parsed(tableUnitsMax / 100 + more, 100)).toBe(tableUnitsMax / 100)
+    expect(parsed(tableLengthMax / 100 + more, 100)).toBe(tableLengthMax / 100)
   }
 })

@@ -1,9 +1,9 @@
 import { Text } from '@codemirror/state'
 import { expect, test } from 'vitest'
 import {
+  chunkLengthMax,
   countDocument,
   countWords,
-  pieceUnitsMax,
 } from '../../../../src-renderer/notes/outline/count-words.ts'
 
 test.each([
@@ -17,12 +17,12 @@ test.each([
 })
 
 test('a long note is counted whole, before and after an edit, unless the count is aborted', async () => {
-  const lines = [...Array(3_000).fill('the same four words'), 'word '.repeat(pieceUnitsMax)]
+  const lines = [...Array(3_000).fill('the same four words'), 'word '.repeat(chunkLengthMax)]
   const doc = Text.of(lines)
   const { signal } = new AbortController()
   expect(await countDocument(doc, AbortSignal.abort())).toBeNull()
-  expect((await countDocument(doc, signal))?.words).toBe(12_000 + pieceUnitsMax)
+  expect((await countDocument(doc, signal))?.words).toBe(12_000 + chunkLengthMax)
   expect((await countDocument(doc.replace(0, 0, Text.of(['one '])), signal))?.words).toBe(
-    12_001 + pieceUnitsMax,
+    12_001 + chunkLengthMax,
   )
 })

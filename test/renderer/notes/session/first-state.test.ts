@@ -1,7 +1,7 @@
 import { EditorState, Text } from '@codemirror/state'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { textOf } from '../../../../src-renderer/notes/session/difference.ts'
-import { firstState, pieceUnits } from '../../../../src-renderer/notes/session/first-state.ts'
+import { chunkLength, firstState } from '../../../../src-renderer/notes/session/first-state.ts'
 import { Authority, View } from './session-scene.ts'
 
 async function opened(text: string) {
@@ -11,19 +11,19 @@ async function opened(text: string) {
   return { doc, pauses }
 }
 
-test('only a text above `pieceUnits` takes several turns', async () => {
-  expect((await opened('x'.repeat(pieceUnits))).pauses).toBe(0)
-  expect((await opened('x'.repeat(pieceUnits + 1))).pauses).toBeGreaterThan(0)
+test('only a text above `chunkLength` takes several turns', async () => {
+  expect((await opened('x'.repeat(chunkLength))).pauses).toBe(0)
+  expect((await opened('x'.repeat(chunkLength + 1))).pauses).toBeGreaterThan(0)
 })
 
 test.each(['\n', '\r', '\r\n', '\n\n', '😀'])('a piece may end at or inside %j', async (mark) => {
-  for (const before of [pieceUnits - 2, pieceUnits - 1, pieceUnits]) {
+  for (const before of [chunkLength - 2, chunkLength - 1, chunkLength]) {
     const text = `${'x'.repeat(before)}${mark}`.repeat(3)
     expect((await opened(text)).doc.toJSON()).toEqual(textOf(text).toJSON())
   }
 })
 
-const long = 'a line\n'.repeat(pieceUnits)
+const long = 'a line\n'.repeat(chunkLength)
 
 /** The device has answered, and the session has made its first pause. */
 async function halfOpen() {
@@ -76,7 +76,7 @@ test.each(['', 'new '])(
     onTestFinished(() => splits.mockRestore())
     void session.resume()
     await authority.settle()
-    expect(splits.mock.calls.some(([lines]) => lines.length > pieceUnits)).toBe(more !== '')
+    expect(splits.mock.calls.some(([lines]) => lines.length > chunkLength)).toBe(more !== '')
     new View(session).type(0, '!')
     await authority.settle()
     expect(authority.text.toString() === `!${more}${long}`).toBe(true)

@@ -4,7 +4,7 @@ import {
   numbering,
   withoutNumbers,
 } from '../../../../src-shared/notes/editing/merging/numbering.ts'
-import { unitsOf } from '../../../../src-shared/notes/editing/merging/units.ts'
+import { segmentsOf } from '../../../../src-shared/notes/editing/merging/segments.ts'
 
 test('a text that nobody changed gets its numbers back, whatever its lists are like', () => {
   const line = fc.constantFrom(
@@ -15,7 +15,7 @@ test('a text that nobody changed gets its numbers back, whatever its lists are l
     fc.property(fc.array(line, { maxLength: 12 }), (lines) => {
       const given = lines.join('\n')
       const numbered = numbering()
-      const units = unitsOf(given)
+      const units = segmentsOf(given)
       let text = ''
       withoutNumbers(units).forEach((unit, at) => {
         const space = given.slice(units[at - 1]?.to ?? 0, unit.from)
@@ -28,7 +28,7 @@ test('a text that nobody changed gets its numbers back, whatever its lists are l
 })
 
 test('a list that counts up is counted, and one whose numbers are all 1 is not', () => {
-  const textsOf = (text: string) => withoutNumbers(unitsOf(text)).map(({ text }) => text)
+  const textsOf = (text: string) => withoutNumbers(segmentsOf(text)).map(({ text }) => text)
   expect(textsOf('1. a\n2. b\n')).not.toContain('2. b')
   expect(textsOf('1. a\n1. b\n')).toEqual(['1. a', '1. b'])
 })

@@ -1,11 +1,11 @@
 /**
- * Splits text into units, the smallest parts that are kept whole in a conflict: a sentence in prose, otherwise a line (item,
- * task, heading, table row, line of code). White space between units belongs to no unit.
+ * Splits text into segments, the smallest parts that are kept whole in a conflict: a sentence in prose, otherwise a line (item,
+ * task, heading, table row, line of code). White space between segments belongs to no segment.
  */
 
 export type Form = 'sentence' | 'line' | 'item' | 'task' | 'heading' | 'row' | 'code' | 'field'
 
-export interface Unit {
+export interface Segment {
   readonly form: Form
   /** From the start of the indentation to the last visible character. UTF-16 units. */
   readonly from: number
@@ -13,7 +13,7 @@ export interface Unit {
   readonly text: string
   /** In columns. */
   readonly indent: number
-  /** Index of the parent unit, such as the item above a sub-item or the header of a table; -1: none. */
+  /** Index of the parent segment, such as the item above a sub-item or the header of a table; -1: none. */
   readonly head: number
 }
 
@@ -23,33 +23,33 @@ interface Line {
   readonly indent: number
 }
 
-export function unitsOf(text: string): readonly Unit[] {
+export function segmentsOf(text: string): readonly Segment[] {
   const lines = linesOf(text)
-  const units: Unit[] = []
+  const segments: Segment[] = []
   const matterEnd = endOfFrontMatter(lines)
   let fence: { readonly mark: string; readonly head: number } | null = null
   lines.forEach((line, at) => {
-    const add = (form: Form, head: number) => units.push(unitOf(line, form, head))
+    const add = (form: Form, head: number) => segments.push(segmentOf(line, form, head))
     const opens = /^\s*(`{3,}|~{3,})/.exec(line.text)?.[1]
-    if (at <= matterEnd) add('field', at === 0 ? -1 : Math.max(0, headAbove(units, line)))
+    if (at <= matterEnd) add('field', at === 0 ? -1 : Math.max(0, headAbove(segments, line)))
     else if (fence !== null) {
       add('code', fence.head)
       if (opens?.startsWith(fence.mark) === true && line.text.trim() === opens) fence = null
     } else if (opens !== undefined) {
-      fence = { mark: opens, head: units.length }
-      add('code', headAbove(units, line))
-    } else if (isRow(line, rowAbove(units, line, text), lines[at + 1])) {
-      const above = rowAbove(units, line, text)
-      add('row', above === undefined ? headAbove(units, line) : headOfTable(units, above))
+      fence = { mark: opens, head: segments.length }
+      add('code', headAbove(segments, line))
+    } else if (isRow(line, rowAbove(segments, line, text), lines[at + 1])) {
+      const above = rowAbove(segments, line, text)
+      add('row', above === undefined ? headAbove(segments, line) : headOfTable(segments, above))
     } else {
       const form = formOf(line.text)
-      const head = headAbove(units, line)
+      const head = headAbove(segments, line)
       if (form === 'sentence' && head < 0) {
-        for (const unit of sentencesOf(line)) units.push(unit)
+        for (const segment of sentencesOf(line)) segments.push(segment)
       } else add(form === 'sentence' ? 'line' : form, head)
     }
   })
-  return units
+  return segments
 }
 
 /** Skips blank lines. */
@@ -70,7 +70,7 @@ export function indentOf(line: string): number {
   return space.replaceAll('\t', '    ').length
 }
 
-function unitOf({ from, text, indent }: Line, form: Form, head: number): Unit {
+function segmentOf({ from, text, indent }: Line, form: Form, head: number): Segment {
   return { form, from, to: from + text.length, text, indent, head }
 }
 
@@ -92,29 +92,29 @@ function formOf(text: string): Form {
 const underHead = /^\s*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)*\|?$/
 
 /** `above`: the row right above; undefined: there is none. */
-function isRow({ text }: Line, above: Unit | undefined, below: Line | undefined): boolean {
+function isRow({ text }: Line, above: Segment | undefined, below: Line | undefined): boolean {
   if (/^\s*\|/.test(text)) return true
   if (!text.includes('|')) return false
   return above !== undefined || (below?.text.includes('|') === true && underHead.test(below.text))
 }
 
 /** The table row directly above the line. */
-function rowAbove(units: readonly Unit[], line: Line, text: string): Unit | undefined {
-  const last = units.at(-1)
+function rowAbove(segments: readonly Segment[], line: Line, text: string): Segment | undefined {
+  const last = segments.at(-1)
   if (last?.form !== 'row') return undefined
   return text.indexOf('\n', last.to) === line.from - 1 ? last : undefined
 }
 
 /** The first row of the table that a row belongs to. */
-function headOfTable(units: readonly Unit[], row: Unit): number {
-  return units[row.head]?.form === 'row' ? row.head : units.length - 1
+function headOfTable(segments: readonly Segment[], row: Segment): number {
+  return segments[row.head]?.form === 'row' ? row.head : segments.length - 1
 }
 
 /** The parent of an indented line is the nearest earlier line with less indentation. */
-function headAbove(units: readonly Unit[], { indent }: Line): number {
+function headAbove(segments: readonly Segment[], { indent }: Line): number {
   if (indent < 2) return -1
-  let at = units.length - 1
-  while (at >= 0 && (units[at] as Unit).indent >= indent) at = (units[at] as Unit).head
+  let at = segments.length - 1
+  while (at >= 0 && (segments[at] as Segment).indent >= indent) at = (segments[at] as Segment).head
   return at
 }
 
@@ -122,14 +122,14 @@ function headAbove(units: readonly Unit[], { indent }: Line): number {
 const sentenceEnd =
   /[。！？．｡]+[」』）”’》】]*|[!?…]+["'”’»)\]*_~]*(?=\s)|\.["'”’»)\]*_~]*(?=\s)/gu
 
-function sentencesOf(line: Line): readonly Unit[] {
-  const units: Unit[] = []
+function sentencesOf(line: Line): readonly Segment[] {
+  const segments: Segment[] = []
   const { text } = line
   let from = 0
   const cut = (to: number) => {
     const said = text.slice(from, to)
     const start = from === 0 ? 0 : from + said.length - said.trimStart().length
-    if (start < to) units.push(sentence(line, start, to))
+    if (start < to) segments.push(sentence(line, start, to))
     from = to
   }
   for (const match of text.matchAll(sentenceEnd)) {
@@ -141,10 +141,10 @@ function sentencesOf(line: Line): readonly Unit[] {
       cut(to)
   }
   cut(text.length)
-  return units
+  return segments
 }
 
-function sentence(line: Line, from: number, to: number): Unit {
+function sentence(line: Line, from: number, to: number): Segment {
   const text = line.text.slice(from, to)
   const indent = from === 0 ? line.indent : 0
   return { form: 'sentence', from: line.from + from, to: line.from + to, text, indent, head: -1 }
@@ -163,26 +163,26 @@ const closingSign = /[\])*_~`"”»%\p{Sc}]$/u
 /** English words of two letters that often end a sentence. */
 const shortWord = /^(?:be|by|do|go|in|is|it|me|of|on|so|to|up|us)$/
 
-/** Whether the unit is a table's header: a row followed by a delimiter row. */
-export function isHeadOfTable(units: readonly Unit[], at: number): boolean {
-  const [unit, below] = [units[at], units[at + 1]]
-  return unit?.form === 'row' && below?.head === at && underHead.test(below.text)
+/** Whether the segment is a table's header: a row followed by a delimiter row. */
+export function isHeadOfTable(segments: readonly Segment[], at: number): boolean {
+  const [segment, below] = [segments[at], segments[at + 1]]
+  return segment?.form === 'row' && below?.head === at && underHead.test(below.text)
 }
 
-export function isListed({ form }: Unit): boolean {
+export function isListed({ form }: Segment): boolean {
   return form === 'item' || form === 'task'
 }
 
-/** 1 to 6; 0 if the unit is not a heading. */
-export function levelOf({ form, text }: Unit): number {
+/** 1 to 6; 0 if the segment is not a heading. */
+export function levelOf({ form, text }: Segment): number {
   return form === 'heading' ? text.trimStart().search(/[^#]|$/) : 0
 }
 
-/** The front matter key; null for other units and for continuation lines. */
-export function keyOf({ form, text }: Unit): string | null {
+/** The front matter key; null for other segments and for continuation lines. */
+export function keyOf({ form, text }: Segment): string | null {
   return form === 'field' ? (/^([^\s:#-][^:]*):/.exec(text)?.[1] ?? null) : null
 }
 
-export function untickedText({ form, text }: Unit): string {
+export function untickedText({ form, text }: Segment): string {
   return form === 'task' ? text.replace(/\[[xX]\]/, '[ ]') : text
 }
