@@ -8,7 +8,7 @@ import { errorText } from '../src-shared/i18n/fields.ts'
 import { t } from '../src-shared/i18n/translate.ts'
 import type { Bridge } from '../src-shared/ipc/calls.ts'
 import type { CommandId } from '../src-shared/ipc/commands.ts'
-import type { FileFacts, Refusal } from '../src-shared/ipc/contract.ts'
+import type { CallError, FileFacts } from '../src-shared/ipc/contract.ts'
 import type {
   DesktopBridge,
   DesktopPreferences,
@@ -106,7 +106,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     savePdf: async (title) => exported(await desktop.savePdf(title)),
     chooseFolder: () => desktop.chooseFolder(),
     opensFile: ({ path }) => mayBeOpened(path),
-    openFile: (file) => refusalOf(desktop.openFile(file)),
+    openFile: (file) => errorMessageOf(desktop.openFile(file)),
     openLink: (address) => {
       if (desktop.openLink === undefined) openOutside(address)
       else void desktop.openLink(address.href)
@@ -118,7 +118,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
   }
 }
 
-function exported(saved: Outcome<string | null, Refusal>): Exported {
+function exported(saved: Outcome<string | null, CallError>): Exported {
   if (!saved.ok) return { kind: 'failed', message: errorText(saved.error) }
   return saved.value === null ? { kind: 'cancelled' } : { kind: 'saved', name: saved.value }
 }
@@ -312,7 +312,9 @@ export function inWords(error: unknown): string {
 /** An error message for the user; null on success. */
 export type WhyNot = string | null
 
-export async function refusalOf(answering: Promise<Outcome<null, Refusal>>): Promise<WhyNot> {
+export async function errorMessageOf(
+  answering: Promise<Outcome<null, CallError>>,
+): Promise<WhyNot> {
   try {
     const answer = await answering
     return answer.ok ? null : errorText(answer.error)

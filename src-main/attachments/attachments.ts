@@ -24,21 +24,21 @@ import { isAwake } from '../../src-shared/notes/resting.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { FilesOut } from './exported-files.ts'
 import { Fetcher, type FetcherPorts } from './fetcher.ts'
 import { Holders } from './holders.ts'
 import { Naming, type NamingPorts, proposeAgainMs } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
 import { newlyLinked } from './rescue.ts'
-import type { AddRefused, ByteSource, Content, Contents } from './storage/contents.ts'
+import type { AddFileError, ByteSource, Content, Contents } from './storage/contents.ts'
 
 export interface AttachmentsPorts
   extends Pick<NamingPorts, 'isLed' | 'propose' | 'isClosed' | 'savedCommit'> {
   /** This membership is beside the current one, and shares its contents. */
   readonly isBeside: boolean
   /** Why writes are refused now; null: they are allowed. */
-  refusal(): Refused | null
+  writeBlocker(): ApiError | null
   /** The membership's directory. */
   readonly disk: Disk
   readonly contents: Contents
@@ -327,7 +327,11 @@ export class Attachments {
    * Stores a file under a free name in the note's folder. Resolves when bytes and name are durable on this device; only then may
    * the caller write the link.
    */
-  async add(home: LinkHome, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
+  async add(
+    home: LinkHome,
+    name: string,
+    bytes: ByteSource,
+  ): Promise<Outcome<AddedFile, ApiError>> {
     const clean = portableFileName(name)
     const path = home.folder === '' ? clean : `${home.folder}/${clean}`
     const added = await this.put({ source: home.source, path }, bytes)
@@ -340,18 +344,18 @@ export class Attachments {
   async put(
     named: Pick<NamedFile, 'source' | 'path'>,
     bytes: ByteSource,
-  ): Promise<Outcome<NamedFile, Refused>> {
+  ): Promise<Outcome<NamedFile, ApiError>> {
     const content = await this.store(named.path, bytes)
     if (!content.ok) return content
     try {
       const file = await this.naming.name({ ...named, ...content.value })
       // Once this device moves to another group, a new name may stay behind.
-      const refused = this.#ports.refusal()
-      return refused === null ? ok(file) : fail(refused)
+      const error = this.#ports.writeBlocker()
+      return error === null ? ok(file) : fail(error)
     } catch (error) {
-      const refused = this.#ports.isClosed() ? this.#ports.refusal() : null
-      if (refused === null) throw error
-      return fail(refused)
+      const failure = this.#ports.isClosed() ? this.#ports.writeBlocker() : null
+      if (failure === null) throw error
+      return fail(failure)
     } finally {
       this.named(content.value.hash)
     }
@@ -360,8 +364,8 @@ export class Attachments {
   /** Gives stored contents these free names. Rejects if they may stay behind, because this device moves to another group. */
   async nameAll(files: readonly NamedFile[]): Promise<void> {
     await this.naming.giveAll(files)
-    const refused = files.length === 0 ? null : this.#ports.refusal()
-    if (refused?.kind === 'not-now') throw new TextError(causeOf(refused))
+    const error = files.length === 0 ? null : this.#ports.writeBlocker()
+    if (error?.kind === 'not-now') throw new TextError(causeOf(error))
   }
 
   named(hash: string): void {
@@ -369,12 +373,12 @@ export class Attachments {
   }
 
   /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
-  async store(name: string, bytes: ByteSource): Promise<Outcome<Content, Refused>> {
+  async store(name: string, bytes: ByteSource): Promise<Outcome<Content, ApiError>> {
     const added = await this.#ports.contents.add(name, bytes)
     if (!added.ok) return fail(inWords(name, added.error))
-    const refused = this.#ports.refusal() // the bytes may have taken minutes to arrive
-    if (refused !== null) this.named(added.value.hash)
-    return refused === null ? added : fail(refused)
+    const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
+    if (error !== null) this.named(added.value.hash)
+    return error === null ? added : fail(error)
   }
 
   /** For an export. */
@@ -387,7 +391,7 @@ export class Attachments {
     }
   }
 
-  async mark(record: FileRecord, as: FileRecord['state']): Promise<Outcome<null, Refused>> {
+  async mark(record: FileRecord, as: FileRecord['state']): Promise<Outcome<null, ApiError>> {
     if (as === 'purged') this.#purging.add(fileKey(record))
     const isMarked = await this.naming.mark(record, as)
     this.#purging.delete(fileKey(record))
@@ -421,7 +425,7 @@ const scanPauseMs = 30
 /** Ticks for which a verified content is trusted: an hour, or ten at rest. A device may run for months. */
 const verifiedTicks = 36_000
 
-const notAgreed: Refused = userError(
+const notAgreed: ApiError = userError(
   'not-now',
   message(
     'attachment.not-changed',
@@ -429,8 +433,8 @@ const notAgreed: Refused = userError(
   ),
 )
 
-function inWords(name: string, refused: AddRefused): Refused {
-  switch (refused.kind) {
+function inWords(name: string, error: AddFileError): ApiError {
+  switch (error.kind) {
     case 'too-large':
       return userError(
         'too-large',
@@ -447,13 +451,13 @@ function inWords(name: string, refused: AddRefused): Refused {
         }),
       )
     case 'disk':
-      return userError('stopped', diskWords(name, refused.failure))
+      return userError('stopped', diskWords(name, error.failure))
   }
 }
 
 function diskWords(
   name: string,
-  failure: Extract<AddRefused, { kind: 'disk' }>['failure'],
+  failure: Extract<AddFileError, { kind: 'disk' }>['failure'],
 ): Message {
   if (failure === 'full') {
     return message(

@@ -5,7 +5,7 @@ import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { type FileRecord, fileBytesMax, isHash } from '../../src-shared/files/file.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { paceMs } from '../net/limits.ts'
-import type { AskRefused } from '../net/member-messages.ts'
+import type { PeerError } from '../net/member-messages.ts'
 import type { PeerNetwork } from '../net/peer-network.ts'
 import type { Peers } from '../net/peer-requests.ts'
 import { widening } from '../net/send-window.ts'
@@ -259,6 +259,6 @@ export class Fetcher {
   }
 }
 
-const notGiven: AskRefused = { kind: 'not-given', message: 'These bytes are not given this way.' }
+const notGiven: PeerError = { kind: 'not-given', message: 'These bytes are not given this way.' }
 
 const wantedMax = 1_000

@@ -17,7 +17,7 @@ import { textsBefore } from '../history/storage/note-history.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { type UploadPiece, Uploads } from '../requests/uploads.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
@@ -31,7 +31,7 @@ import { type WebPicture, webPicture } from './web/web-image.ts'
 /** What the calls about attachments need of the current membership. */
 export interface FileParts {
   readonly attachments: Attachments
-  readonly self: Pick<LocalMember, 'refusal'>
+  readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get'>
   readonly texts: Pick<RestingTexts, 'wakeAll'>
@@ -83,7 +83,7 @@ export class FileApi {
   }
 
   /** Returns null while more pieces are expected. */
-  addPiece(piece: AttachmentPiece, window: WindowId): Promise<Outcome<AddedFile | null, Refused>> {
+  addPiece(piece: AttachmentPiece, window: WindowId): Promise<Outcome<AddedFile | null, ApiError>> {
     return this.#uploads.add(piece, window)
   }
 
@@ -149,7 +149,7 @@ export class FileApi {
     return Object.fromEntries(unused)
   }
 
-  async open(address: string): Promise<Outcome<OpenedFile, Refused>> {
+  async open(address: string): Promise<Outcome<OpenedFile, ApiError>> {
     const { attachments } = await this.#parts()
     const record = attachments.at(address)
     if (record === null) return fail(noSuchFile)
@@ -165,12 +165,12 @@ export class FileApi {
   }
 
   /** Fetches a web picture without storing it. Call only at the user's request. */
-  fromWeb(address: string): Promise<Outcome<WebPicture, Refused>> {
+  fromWeb(address: string): Promise<Outcome<WebPicture, ApiError>> {
     return webPicture(address, { proxyFor: this.#proxyFor })
   }
 
   /** Fetches a web picture and stores it as an attachment of the note. */
-  async keepFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, Refused>> {
+  async keepFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, ApiError>> {
     const picture = await this.fromWeb(address)
     return picture.ok ? this.#add(note, picture.value.name, picture.value.bytes) : picture
   }
@@ -185,10 +185,10 @@ export class FileApi {
   }
 
   /** Stores under this name, or under a similar one if different content already has it. */
-  async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, Refused>> {
+  async put(address: string, bytes: ByteSource, wait: Wait): Promise<Outcome<PutFile, ApiError>> {
     const member = await this.#parts()
-    const refused = member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
     const fault = pathFault(address)
     if (fault !== null)
       return fail(userError('malformed', `This file name can’t be used: ${fault}.`))
@@ -211,20 +211,20 @@ export class FileApi {
   }
 
   /** Trashes, restores or purges a file. */
-  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, Refused>> {
+  async mark(address: string, as: FileRecord['state']): Promise<Outcome<FileFacts, ApiError>> {
     const member = await this.#parts()
-    const refused = member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
     const record = member.attachments.at(address)
     if (record === null) return fail(noSuchFile)
     const marked = await member.attachments.mark(record, as)
     return marked.ok ? ok(member.attachments.facts({ ...record, state: as })) : marked
   }
 
-  async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, Refused>> {
+  async #add(note: NoteId, name: string, bytes: ByteSource): Promise<Outcome<AddedFile, ApiError>> {
     const member = await this.#parts()
-    const refused = member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
     return member.attachments.add(homeIn(member, note), name, bytes)
   }
 }
@@ -267,17 +267,17 @@ async function mentions(member: FileParts): Promise<ReadonlyMap<FileRecord, read
 /** Other calls get a turn after this much text is read, in UTF-16 units. */
 const turnLength = 65_536
 
-const givenUp: Refused = userError(
+const givenUp: ApiError = userError(
   'not-now',
   message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
 )
 
-const noSuchFile: Refused = userError(
+const noSuchFile: ApiError = userError(
   'no-such-file',
   message('attachment.not-found', 'This file doesn’t exist.'),
 )
 
-function notHere({ path, on, addedOn }: FileFacts): Refused {
+function notHere({ path, on, addedOn }: FileFacts): ApiError {
   return userError(
     'not-now',
     on.length === 0

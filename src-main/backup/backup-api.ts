@@ -25,7 +25,7 @@ import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { bringFiles } from '../pairing/migration/migrate-attachments.ts'
 import type { Replica } from '../replica/replica.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 import type { StateMachine } from '../state/machine.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
@@ -45,7 +45,7 @@ export interface BackupParts {
   writes(): Writes
 }
 
-type Result<T> = Promise<Outcome<T, Refused>>
+type Result<T> = Promise<Outcome<T, ApiError>>
 
 const saved = { ms: 0 }
 
@@ -205,7 +205,7 @@ async function withFilesRestored(
   }
 }
 
-function idOf(written: Outcome<Written, Refused>): NoteId {
+function idOf(written: Outcome<Written, ApiError>): NoteId {
   if (!written.ok) throw new BackupError(causeOf(written.error))
   return written.value.id
 }

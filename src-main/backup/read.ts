@@ -10,7 +10,7 @@ import {
   finishReading,
   noteIn,
   readRecord,
-  type SnapshotRefused,
+  type SnapshotError,
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import { exchangeNote, type NotesState } from '../../src-shared/notes/replicated/state.ts'
@@ -99,7 +99,7 @@ async function readState(disk: NodeDisk) {
   return { state: state.value, pending: [...pending.values()], pendingFiles, spans }
 }
 
-function unreadable(error: SnapshotRefused): BackupError {
+function unreadable(error: SnapshotError): BackupError {
   return new BackupError(
     error.kind === 'newer'
       ? message(

@@ -11,12 +11,12 @@ import {
   addressLengthMax,
   type MemberEntry,
 } from '../../src-shared/members/member.ts'
-import type { AskRefused } from '../net/member-messages.ts'
+import type { PeerError } from '../net/member-messages.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
-import { refusalToRemove } from './removal.ts'
+import { removalBlocker } from './removal.ts'
 import { changeToVote, type GroupRoles, nextRoleChange, type RoleChange, stepsIn } from './roles.ts'
 import type { MemberView } from './status-sentence.ts'
 
@@ -96,7 +96,7 @@ export class GroupChanges {
     this.#on('group/lead', memberSchema, async ({ id }) => {
       if (await this.#handedTo(id)) return ok(null)
       return fail(
-        refusal(
+        peerError(
           'not-now',
           message(
             'group.transfer-timeout',
@@ -153,7 +153,7 @@ export class GroupChanges {
       if (this.#isMember(member.id)) return ok(null)
       if (this.#ports.record(member.id) !== undefined) {
         return fail(
-          refusal(
+          peerError(
             'removed',
             message('group.rejoin', 'That device was removed. Add it again with a new code.'),
           ),
@@ -161,7 +161,7 @@ export class GroupChanges {
       }
       if (this.#ports.members().length >= membersMax) {
         return fail(
-          refusal(
+          peerError(
             'not-now',
             message('group.full', 'A group can have at most {max} devices.', { max: membersMax }),
           ),
@@ -177,19 +177,19 @@ export class GroupChanges {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.
       const before = this.#whyNotRemove(id)
-      if (before !== null) return fail(refusal('not-now', before))
+      if (before !== null) return fail(peerError('not-now', before))
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
       if (!this.#isMember(id)) return ok(null)
       const why = this.#whyNotRemove(id)
-      if (why !== null) return fail(refusal('not-now', why))
+      if (why !== null) return fail(peerError('not-now', why))
       const members = this.#ports.members()
       if (members.length === 1)
-        return fail(refusal('not-now', message('group.only-device', 'This is the only device.')))
+        return fail(peerError('not-now', message('group.only-device', 'This is the only device.')))
       if (id === selfId) return this.#handOver()
       const next = await this.#whenReady(successor, (roles) => stepsIn(roles, id, successor))
       if (successor !== null && next === null && !this.#votes(successor)) {
-        return fail(refusal('not-now', this.#whyNotStepIn(successor)))
+        return fail(peerError('not-now', this.#whyNotStepIn(successor)))
       }
       return next === null ? this.#takeOut(id, by) : this.#replace({ id, next, by })
     })
@@ -202,7 +202,7 @@ export class GroupChanges {
       if (!confirmed.ok || this.#votes(id)) return confirmed
       const change = await this.#whenReady(id, (roles) => changeToVote(roles, id))
       if (change !== null) return this.#changeRole(change, by)
-      return fail(refusal('not-now', this.#whyNotStepIn(id)))
+      return fail(peerError('not-now', this.#whyNotStepIn(id)))
     })
   }
 
@@ -229,7 +229,7 @@ export class GroupChanges {
     const members = this.#ports.members()
     const target = members.find((member) => member.id === id)
     if (target === undefined) return null
-    return refusalToRemove({ members, leaderId: this.#ports.selfId }, target)
+    return removalBlocker({ members, leaderId: this.#ports.selfId }, target)
   }
 
   #takeOut(id: DeviceId, by: DeviceId): Promise<Answer> {
@@ -289,14 +289,14 @@ export class GroupChanges {
       .sort((a, b) => b.match - a.match)[0]
     if (best === undefined)
       return fail(
-        refusal(
+        peerError(
           'not-now',
           message('group.no-successor', 'No other device can take over as leader right now.'),
         ),
       )
     if (await this.#handedTo(best.id)) return fail(notLeader)
     return fail(
-      refusal(
+      peerError(
         'not-now',
         message(
           'group.successor-timeout',
@@ -323,7 +323,7 @@ export class GroupChanges {
   async #confirm(): Promise<Answer> {
     const read = await this.#ports.read(confirmTicks)
     if (read.ok) return ok(null)
-    return fail(refusal('not-now', tooFewOnline))
+    return fail(peerError('not-now', tooFewOnline))
   }
 
   async #change(
@@ -348,7 +348,7 @@ export class GroupChanges {
     if (!proposed.ok) return fail(notLeader)
     if (await this.#ports.conditions.until(isDone, changeMs)) return ok(null)
     return fail(
-      refusal(
+      peerError(
         'not-now',
         message(
           'group.change-timeout',
@@ -376,13 +376,13 @@ export class GroupChanges {
   }
 }
 
-export const notLeader: AskRefused = { kind: 'not-leader', message: 'This device does not lead.' }
+export const notLeader: PeerError = { kind: 'not-leader', message: 'This device does not lead.' }
 
 export const tooFewOnline = message(
   'group.too-few-online',
   'Not enough devices are online to make this change. Try again when more of them are back.',
 )
 
-function refusal(kind: Refused['kind'], text: Text): AskRefused {
+function peerError(kind: ApiError['kind'], text: Text): PeerError {
   return userError(kind, text)
 }

@@ -6,9 +6,9 @@ import { message } from '../../src-shared/i18n/message.ts'
 import type { RenameDevice, WishVoters } from '../../src-shared/members/command.ts'
 import type { MemberEntry, VotersMost, VotersWish } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
-import type { AskRefused } from '../net/member-messages.ts'
+import type { PeerError } from '../net/member-messages.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 import { changeMs, type NewMember, notLeader, tooFewOnline, transferMs } from './group-changes.ts'
 import type { MemberView } from './status-sentence.ts'
@@ -52,13 +52,13 @@ export class Group {
   }
 
   /** Whether a change could commit now. Has no side effects. */
-  async canChange(): Promise<Outcome<null, Refused>> {
+  async canChange(): Promise<Outcome<null, ApiError>> {
     const answered = await this.#askLeader('group/can-change', null)
     return answered.ok ? ok(null) : answered
   }
 
   /** Resolves once the addition is committed and applied on this device. */
-  async add(member: NewMember): Promise<Outcome<null, Refused>> {
+  async add(member: NewMember): Promise<Outcome<null, ApiError>> {
     const asked = await this.#askLeader('group/add', member)
     const isIn = () => this.#isMember(member.id)
     // The change may have committed even if the reply was lost, so check the applied state.
@@ -68,7 +68,7 @@ export class Group {
   }
 
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
-  async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, Refused>> {
+  async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, ApiError>> {
     if (!this.#isMember(id)) return fail(unknownDevice)
     const asked = await this.#askLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
@@ -85,7 +85,7 @@ export class Group {
     return asked.ok ? fail(notSyncedYet) : asked
   }
 
-  async lead(id: DeviceId): Promise<Outcome<null, Refused>> {
+  async lead(id: DeviceId): Promise<Outcome<null, ApiError>> {
     const target = this.#ports.members().find((member) => member.id === id)
     if (target === undefined) return fail(unknownDevice)
     if (this.#ports.leaderId() === id) return ok(null)
@@ -123,7 +123,7 @@ export class Group {
   }
 
   /** Promotes a learner. If the voter limit is reached, it replaces the voter with the least uptime. */
-  async letVote(id: DeviceId): Promise<Outcome<null, Refused>> {
+  async letVote(id: DeviceId): Promise<Outcome<null, ApiError>> {
     const votes = () =>
       this.#ports.members().some((member) => member.id === id && member.role === 'voter')
     if (!this.#isMember(id)) return fail(unknownDevice)
@@ -134,7 +134,7 @@ export class Group {
     return asked.ok ? fail(notSyncedYet) : asked
   }
 
-  rename(id: DeviceId, name: string): Promise<Outcome<null, Refused>> {
+  rename(id: DeviceId, name: string): Promise<Outcome<null, ApiError>> {
     const { record, selfId, wall } = this.#ports
     return this.#agree(() => {
       const known = record(id)
@@ -146,7 +146,7 @@ export class Group {
   }
 
   /** Sets the voter limit. The leader then adjusts the roles. */
-  wishVoters(most: VotersMost): Promise<Outcome<null, Refused>> {
+  wishVoters(most: VotersMost): Promise<Outcome<null, ApiError>> {
     const { wish, selfId, wall } = this.#ports
     return this.#agree(() => {
       const known = wish()
@@ -158,8 +158,8 @@ export class Group {
 
   /** Proposes an ordinary command (any member may) and retries until its effect is visible. */
   async #agree(
-    missing: () => RenameDevice | WishVoters | Outcome<null, Refused>,
-  ): Promise<Outcome<null, Refused>> {
+    missing: () => RenameDevice | WishVoters | Outcome<null, ApiError>,
+  ): Promise<Outcome<null, ApiError>> {
     const { conditions, proposeEntry } = this.#ports
     for (let tries = 0; tries < renameTries; tries++) {
       const command = missing()
@@ -184,7 +184,7 @@ export class Group {
   }
 
   /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
-  async #askLeader(name: string, body: unknown): Promise<Outcome<unknown, Refused>> {
+  async #askLeader(name: string, body: unknown): Promise<Outcome<unknown, ApiError>> {
     const { conditions, selfId } = this.#ports
     let last: DeviceId | null = null
     for (let tries = 0; tries < leadersTried; tries++) {
@@ -198,7 +198,7 @@ export class Group {
           ? await this.#ports.peers.answer(selfId, name, body)
           : await this.#askOther(leader, name, body)
       if (answer.ok) return answer
-      if (answer.error.kind !== notLeader.kind) return fail(asRefused(answer.error))
+      if (answer.error.kind !== notLeader.kind) return fail(toApiError(answer.error))
     }
     return fail(notNow(tooFewOnline))
   }
@@ -215,25 +215,22 @@ export class Group {
   }
 }
 
-const silent: AskRefused = userError(
+const silent: PeerError = userError(
   'unavailable',
   message('group.leader-silent', 'The leader didn’t respond. Try again.'),
 )
-const unknownDevice: Refused = userError(
+const unknownDevice: ApiError = userError(
   'unknown-device',
   message('group.unknown-device', 'That device isn’t in this group.'),
 )
 
-const notSyncedYet: Refused = userError(
+const notSyncedYet: ApiError = userError(
   'unavailable',
   message('group.not-synced-yet', 'The change was made, but hasn’t synced to this device yet.'),
 )
 
 /** Another version of the app may send refusal kinds that this version does not know. */
-function asRefused(refused: AskRefused): Refused {
-  const { kind } = refused
-  return userError(
-    kind === 'removed' || kind === 'unavailable' ? kind : 'not-now',
-    causeOf(refused),
-  )
+function toApiError(error: PeerError): ApiError {
+  const { kind } = error
+  return userError(kind === 'removed' || kind === 'unavailable' ? kind : 'not-now', causeOf(error))
 }

@@ -3,14 +3,14 @@ import type { TransientFailure } from '../disk/disk.ts'
 import type { HashesVerdict } from '../state/state-hashes.ts'
 import { differenceTrouble, diskTroubles, outdated, type Trouble, updateFirst } from './failure.ts'
 
-type DiskRefusal = TransientFailure | null
+type DiskWriteFailure = TransientFailure | null
 
 /** A membership's troubles. Each is kept by itself, so that none hides or ends another. */
 export class Health {
   #stopped: Trouble | null = null
   #difference: Trouble | null = null
   /** Why the disk currently refuses writes to the log and to the outbox. */
-  readonly #refusing: Record<'log' | 'outbox', DiskRefusal> = { log: null, outbox: null }
+  readonly #diskFailures: Record<'log' | 'outbox', DiskWriteFailure> = { log: null, outbox: null }
   #isOutdated = false
 
   /** The gravest one. An outdated app is last, because it is the only trouble that still allows edits. */
@@ -18,8 +18,8 @@ export class Health {
     if (this.#stopped !== null) return this.#stopped
     const difference = this.#difference
     if (difference !== null) return this.#isOutdated ? updateFirst(difference) : difference
-    const refusal = this.#refusing.log ?? this.#refusing.outbox
-    if (refusal !== null) return diskTroubles[refusal]
+    const error = this.#diskFailures.log ?? this.#diskFailures.outbox
+    if (error !== null) return diskTroubles[error]
     return this.#isOutdated ? outdated : null
   }
 
@@ -34,8 +34,8 @@ export class Health {
   }
 
   /** The outbox may have space where the log, which needs more, has none. */
-  blocked(writer: 'log' | 'outbox', why: DiskRefusal): void {
-    this.#refusing[writer] = why
+  blocked(writer: 'log' | 'outbox', why: DiskWriteFailure): void {
+    this.#diskFailures[writer] = why
   }
 
   /** Takes the result of a state comparison. False: the trouble is unchanged. */

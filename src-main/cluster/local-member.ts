@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { Removal } from './conf-state.ts'
 import type { Trouble } from './failure.ts'
 import { isLeftBehind, rejectionOf } from './failure.ts'
@@ -37,7 +37,7 @@ export class LocalMember {
   }
 
   /** Why this device refuses writes now; null: they are allowed. */
-  refusal(): Refused | null {
+  writeBlocker(): ApiError | null {
     if (this.isLeaving) {
       return userError(
         'not-now',

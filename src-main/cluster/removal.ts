@@ -43,8 +43,8 @@ export function removalConsequences(view: RemovalView): Consequences {
     ])
   }
   const others = view.members.filter((member) => member !== target)
-  const refusal = others.length === 0 ? onlyDevice : refusalToRemove(view, target)
-  if (refusal !== null) return consequences(false, [refusal])
+  const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
+  if (error !== null) return consequences(false, [error])
   const lines = target.isSelf ? leaveLines(view) : removeLines(target)
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
   if (target.role === 'voter' && learners.length > 0) {
@@ -107,7 +107,7 @@ function removeLines({ name, online }: MemberView): Message[] {
 }
 
 /** Null when it may be removed: the remaining voters that can be reached are a majority, before the change and after it. */
-export function refusalToRemove(
+export function removalBlocker(
   { members, leaderId }: Pick<RemovalView, 'members' | 'leaderId'>,
   target: MemberView,
 ): Message | null {

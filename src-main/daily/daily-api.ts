@@ -12,7 +12,7 @@ import type { Documents } from '../notes/editing/documents.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import { tickEdits } from '../tasks/note-tasks.ts'
@@ -38,7 +38,7 @@ export class DailyApi {
     this.#parts = parts
   }
 
-  async open(day: Calls['daily/open']['ask'], wait: Wait): Promise<Outcome<OpenedDay, Refused>> {
+  async open(day: Calls['daily/open']['ask'], wait: Wait): Promise<Outcome<OpenedDay, ApiError>> {
     const member = await this.#parts()
     const { clock, view, documents, links } = member
     const writes = member.writes()
@@ -71,7 +71,7 @@ export class DailyApi {
   async tick(
     { id, key, done }: Calls['tasks/tick']['ask'],
     wait: Wait,
-  ): Promise<Outcome<Written, Refused>> {
+  ): Promise<Outcome<Written, ApiError>> {
     const writes = (await this.#parts()).writes()
     return writes.change(
       id,

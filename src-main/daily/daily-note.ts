@@ -11,10 +11,10 @@ import { tagsMax } from '../../src-shared/notes/replicated/limits.ts'
 import { sha256Hex } from '../../src-shared/notes/replicated/sha256.ts'
 import { isInNotebook } from '../../src-shared/notes/scope.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 
 type Listed = Pick<NoteSummary, 'id' | 'title' | 'notebook' | 'tags' | 'trashed'>
-type Writing = Promise<Outcome<Written, Refused>>
+type Writing = Promise<Outcome<Written, ApiError>>
 
 export interface DailyPorts {
   all(): readonly Listed[]
@@ -43,7 +43,7 @@ export function dailyNoteId(date: string, attempt: number): NoteId {
 export async function openDailyNote(
   ports: DailyPorts,
   now: LocalTime,
-): Promise<Outcome<OpenedDay, Refused>> {
+): Promise<Outcome<OpenedDay, ApiError>> {
   const { date } = now
   let attempt = 0
   const isPurged = (id: NoteId): boolean => ports.isGiven(id) && ports.note(id) === null

@@ -30,7 +30,7 @@ export interface KeptRemoval {
   readonly by: string | null
 }
 
-export type SettingsRefused =
+export type SettingsError =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
 
@@ -54,7 +54,7 @@ const schema = z.object({
 /** Null if there is no file yet. Unknown keys are dropped. */
 export async function readSettings(
   disk: Disk,
-): Promise<Outcome<DeviceSettings | null, SettingsRefused>> {
+): Promise<Outcome<DeviceSettings | null, SettingsError>> {
   const bytes = await readSmallFile(disk, settingsFile)
   if (bytes === null) return ok(null)
   let data: unknown

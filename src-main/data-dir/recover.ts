@@ -11,8 +11,8 @@ import { AddressHints } from '../cluster/discovery/address-hints.ts'
 import { PeerRecords } from '../cluster/peer-records.ts'
 import { Hours, hourMs } from '../cluster/uptime.ts'
 import type { Disk } from '../disk/disk.ts'
+import { advices } from '../journal/errors.ts'
 import { openJournal } from '../journal/open.ts'
-import { advices } from '../journal/refused.ts'
 import { type Outbox, type OutboxOpened, openOutbox } from '../outbox/outbox.ts'
 import { type ConfState, type Entry, nobody, type SnapshotMetadata } from '../raft/entry.ts'
 import { emptyConfState, MemoryStorage } from '../raft/log/memory-storage.ts'
@@ -48,7 +48,7 @@ export interface Recovery {
 }
 
 /** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
-export interface RecoverRefused extends Translatable<'message'> {
+export interface RecoverError extends Translatable<'message'> {
   readonly kind: 'damaged' | 'newer' | 'disk'
   /** Which file, what was found, what to do: for a person. */
   readonly message: string
@@ -75,7 +75,7 @@ export interface RecoverOptions {
 }
 
 /** Opens a membership's log, snapshot, outbox and note files, and restores the state machine. */
-export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverRefused>> {
+export async function recover(options: RecoverOptions): Promise<Outcome<Recovery, RecoverError>> {
   const { disk, clock, random, log, machine } = options
   const notices: string[] = []
   const onNotice = ({ file, message }: { file: string; message: string }) => {
@@ -126,7 +126,7 @@ const nothingLogged: Omit<Logged, 'notices'> = {
 async function openFiles(
   { disk, clock, log, limits, offload }: RecoverOptions,
   { journal, recovered, isForgetful, notices }: Logged,
-): Promise<Outcome<Recovery, RecoverRefused>> {
+): Promise<Outcome<Recovery, RecoverError>> {
   const peerRecords = await PeerRecords.open({ disk, clock, log })
   if (!peerRecords.ok) return closing(journal, newerFile('identity/met.json'))
   const outbox = await openOutbox(disk, {
@@ -135,7 +135,7 @@ async function openFiles(
     offload,
     garbageBytesMax: limits?.outboxGarbageBytes,
   })
-  if (!outbox.ok) return closing(journal, refusedFile('outbox', outbox.error))
+  if (!outbox.ok) return closing(journal, fromFileError('outbox', outbox.error))
   const store = new NoteFileStore(disk, {
     putOffMs: limits?.putOffMs,
     clock,
@@ -193,32 +193,32 @@ function packed(entries: readonly Entry[]): readonly Entry[] {
   })
 }
 
-function finish(restoring: Restoring, snapshot: SnapshotMetadata): Outcome<null, RecoverRefused> {
+function finish(restoring: Restoring, snapshot: SnapshotMetadata): Outcome<null, RecoverError> {
   try {
     restoring.finish(snapshot)
     return ok(null)
   } catch (error) {
     if (!(error instanceof SnapshotUnreadable)) throw error
-    const kind = error.refused.kind === 'newer' ? 'newer' : 'damaged'
+    const kind = error.error.kind === 'newer' ? 'newer' : 'damaged'
     return fail(userError(kind, fileError('snap', error.message)))
   }
 }
 
 async function closing(
   journal: Journal,
-  refused: RecoverRefused,
-): Promise<Outcome<never, RecoverRefused>> {
+  error: RecoverError,
+): Promise<Outcome<never, RecoverError>> {
   await journal.close()
-  return fail(refused)
+  return fail(error)
 }
 
-type FileRefused =
+type FileError =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
 
-function refusedFile(folder: string, refused: FileRefused): RecoverRefused {
-  if (refused.kind === 'newer') return newerFile(refused.file)
-  return userError('disk', fileError(`${folder}: ${refused.file}`, refused.message))
+function fromFileError(folder: string, error: FileError): RecoverError {
+  if (error.kind === 'newer') return newerFile(error.file)
+  return userError('disk', fileError(`${folder}: ${error.file}`, error.message))
 }
 
 function logError(file: string, cause: string, advice: Text): Message {
@@ -229,7 +229,7 @@ function fileError(file: string, cause: string): Message {
   return message('start.file', 'Couldn’t open {file}: {cause}.', { file, cause })
 }
 
-export function newerFile(file: string): RecoverRefused {
+export function newerFile(file: string): RecoverError {
   return userError(
     'newer',
     message(

@@ -12,7 +12,7 @@ import {
 } from '../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import type { Documents } from '../notes/editing/documents.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote } from '../requests/errors.ts'
 import type { PastFetcher } from './history-fetcher.ts'
 import { type ReviewedPast, withMerges } from './remerge.ts'
@@ -45,7 +45,7 @@ export class PastView {
     this.#ports = ports
   }
 
-  async versions(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, Refused>> {
+  async versions(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
     const before = ask.cursor === null ? Number.POSITIVE_INFINITY : Number(ask.cursor)
     if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
     const past = await this.#whole(id)
@@ -60,7 +60,7 @@ export class PastView {
     return ok({ versions, cursor, isComplete, kept: keptOf(past) })
   }
 
-  async version(id: NoteId, rev: number): Promise<Outcome<PastText, Refused>> {
+  async version(id: NoteId, rev: number): Promise<Outcome<PastText, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (rev < 1 || rev > note.rev) return fail(noSuchVersion(rev, note.rev))
@@ -74,7 +74,7 @@ export class PastView {
   }
 
   /** The wish that forgets the versions before `before`. It carries the hash of the oldest text that is kept. */
-  async toForget(id: NoteId, before: number): Promise<Outcome<Wish, Refused>> {
+  async toForget(id: NoteId, before: number): Promise<Outcome<Wish, ApiError>> {
     const note = await this.#ports.note(id)
     if (note === undefined) return fail(noSuchNote)
     if (before < 1 || before > note.rev) {
@@ -87,7 +87,7 @@ export class PastView {
     return ok({ kind: 'forget', before, text: textHash(kept.value.text) })
   }
 
-  async reviews(id: NoteId): Promise<Outcome<readonly Review[], Refused>> {
+  async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
     const { documents } = this.#ports
     const note = await this.#ports.note(id)
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
@@ -127,7 +127,7 @@ function keptOf({ note, known }: NotePast): KeptPast {
   return { from, at, policy: from === 1 ? 'everything' : 'since' }
 }
 
-function noSuchVersion(rev: number, newest: number): Refused {
+function noSuchVersion(rev: number, newest: number): ApiError {
   return userError(
     'not-found',
     message('history.no-revision', 'There is no revision {rev}; the newest is {newest}.', {
@@ -145,18 +145,18 @@ const none: HistoryPage = {
   kept: { from: 1, at: null, policy: 'everything' },
 }
 
-const forgotten: Refused = userError(
+const forgotten: ApiError = userError(
   'not-found',
   message('history.deleted', 'This version was deleted from all devices.'),
 )
-const reviewFirst: Refused = userError(
+const reviewFirst: ApiError = userError(
   'not-now',
   message(
     'history.conflict-first',
     'A conflict in this note needs these versions. Review the conflict first.',
   ),
 )
-const notHere: Refused = userError(
+const notHere: ApiError = userError(
   'not-now',
   message(
     'history.offline',

@@ -19,7 +19,7 @@ import {
 import type { Written } from '../notes/writes/write-requests.ts'
 import { reviewedElsewhere } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { Conflict, ReviewedPast } from './remerge.ts'
 import { changesBetween, type NotePast, pastWith } from './storage/note-history.ts'
@@ -127,7 +127,7 @@ export function resolveReview(
   past: ReviewedPast,
   { review: id, as, places }: ResolveReview,
   wait: Wait,
-): Promise<Outcome<Written, Refused>> {
+): Promise<Outcome<Written, ApiError>> {
   const choose = (document: Document, at: string) =>
     withChoice(past, document, { id, as, places }, at)
   return writes.changeAmended(past.note.id, choose, wait)
@@ -139,7 +139,7 @@ export function withChoice(
   document: Document,
   { id, as, places }: Ask,
   at: string,
-): Outcome<Document, Refused> {
+): Outcome<Document, ApiError> {
   const receipt = document.note?.receipts.find((each) => reviewId(each) === id)
   if (receipt === undefined) return fail(reviewedElsewhere)
   const isChosen = places !== undefined || as === 'mine' || as === 'theirs'
@@ -180,7 +180,7 @@ function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | 
   return typeof as === 'object' ? as.text : now
 }
 
-const notKnown: Refused = userError(
+const notKnown: ApiError = userError(
   'not-now',
   message(
     'conflict.not-comparable',

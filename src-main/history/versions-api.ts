@@ -3,7 +3,7 @@ import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { HistoryPage, PastText, Review, WindowId } from '../../src-shared/ipc/contract.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
@@ -27,17 +27,17 @@ export class VersionsApi {
   }
 
   /** Newest first. */
-  async list(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, Refused>> {
+  async list(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
     return (await this.#parts()).past.versions(id, ask)
   }
 
   /** The text at a revision. */
-  async read(id: NoteId, rev: number): Promise<Outcome<PastText, Refused>> {
+  async read(id: NoteId, rev: number): Promise<Outcome<PastText, ApiError>> {
     return (await this.#parts()).past.version(id, rev)
   }
 
   /** A new change that brings the text at a revision back. */
-  async revert(id: NoteId, rev: number, wait: Wait): Promise<Outcome<Written, Refused>> {
+  async revert(id: NoteId, rev: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
     const version = await member.past.version(id, rev)
     if (!version.ok) return version
@@ -46,14 +46,14 @@ export class VersionsApi {
   }
 
   /** Forgets the versions before `before`, for ever and on every device. */
-  async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, Refused>> {
+  async forget(id: NoteId, before: number, wait: Wait): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
     const wanted = await member.past.toForget(id, before)
     return wanted.ok ? member.writes().wish(id, wanted.value, wait) : wanted
   }
 
   /** Merges that nobody has reviewed yet, oldest first. */
-  async reviews(id: NoteId): Promise<Outcome<readonly Review[], Refused>> {
+  async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
     return (await this.#parts()).past.reviews(id)
   }
 
@@ -63,7 +63,7 @@ export class VersionsApi {
     ask: ResolveReview,
     wait: Wait,
     by?: WindowId,
-  ): Promise<Outcome<Written, Refused>> {
+  ): Promise<Outcome<Written, ApiError>> {
     const member = await this.#parts()
     const note = await member.texts.note(id)
     if (note === undefined) return fail(noSuchNote)

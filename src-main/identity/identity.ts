@@ -32,7 +32,7 @@ export interface Identity {
   readonly bootCounter: number
 }
 
-export interface IdentityRefused {
+export interface IdentityError {
   /** damaged: malformed or wrong checksum. newer: an unknown format. older: see `isFirstRelease`. locked: the vault does not release the key. */
   readonly kind: 'damaged' | 'newer' | 'older' | 'locked'
   readonly file: string
@@ -67,7 +67,7 @@ export function soloIdentity(random: Random, name: string): Omit<Identity, 'boot
 export async function openIdentity(
   disk: Disk,
   vault: Vault,
-): Promise<Outcome<Identity | null, IdentityRefused>> {
+): Promise<Outcome<Identity | null, IdentityError>> {
   const read = await readIdentity(disk, vault)
   if (!read.ok || read.value === null) return read
   const started = { ...read.value, bootCounter: read.value.bootCounter + 1 }
@@ -76,24 +76,24 @@ export async function openIdentity(
 }
 
 /** Returns a refusal if the directory has a newer format, else null. Needs no key and writes nothing. */
-export async function newerDirectory(disk: Disk): Promise<IdentityRefused | null> {
-  const refused = await refusalOf(disk)
-  return refused?.kind === 'newer' ? refused : null
+export async function newerDirectory(disk: Disk): Promise<IdentityError | null> {
+  const error = await checkIdentityFile(disk)
+  return error?.kind === 'newer' ? error : null
 }
 
 /** Whether release 7101224 wrote the directory, which must then be converted (../upgrade). */
 export async function isFirstRelease(disk: Disk): Promise<boolean> {
-  return (await refusalOf(disk))?.kind === 'older'
+  return (await checkIdentityFile(disk))?.kind === 'older'
 }
 
 /** The identity in a directory of release 7101224, without its key. */
 export async function readFirstIdentity(
   disk: Disk,
-): Promise<Outcome<Omit<Identity, 'credential'>, IdentityRefused>> {
+): Promise<Outcome<Omit<Identity, 'credential'>, IdentityError>> {
   return keptIn((await readWhole(disk)) ?? new Uint8Array(0), first)
 }
 
-async function refusalOf(disk: Disk): Promise<IdentityRefused | null> {
+async function checkIdentityFile(disk: Disk): Promise<IdentityError | null> {
   const bytes = await readWhole(disk)
   const kept = bytes === null ? null : keptIn(bytes)
   return kept === null || kept.ok ? null : kept.error
@@ -103,7 +103,7 @@ async function refusalOf(disk: Disk): Promise<IdentityRefused | null> {
 export async function readIdentity(
   disk: Disk,
   vault: Vault,
-): Promise<Outcome<Identity | null, IdentityRefused>> {
+): Promise<Outcome<Identity | null, IdentityError>> {
   const bytes = await readWhole(disk)
   return bytes === null ? ok(null) : parse(bytes, vault)
 }
@@ -115,7 +115,7 @@ export async function readIdentity(
 export async function identityWithoutKey(
   disk: Disk,
   random: Random,
-): Promise<Outcome<Identity | null, IdentityRefused>> {
+): Promise<Outcome<Identity | null, IdentityError>> {
   const bytes = await readWhole(disk)
   if (bytes === null) return ok(null)
   const kept = keptIn(bytes)
@@ -152,7 +152,7 @@ async function replace(disk: Disk, vault: Vault, identity: Identity): Promise<vo
   await replaceFile(disk, identityFile, bytes)
 }
 
-async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity, IdentityRefused>> {
+async function parse(bytes: Uint8Array, vault: Vault): Promise<Outcome<Identity, IdentityError>> {
   const kept = keptIn(bytes)
   if (!kept.ok) return kept
   const { key, ...fields } = kept.value
@@ -174,46 +174,46 @@ const keySchema = z.object({
   sealed: textSchema(sealedLengthMax),
 })
 
-function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityRefused> {
+function keptIn(bytes: Uint8Array, known = { format, version }): Outcome<Kept, IdentityError> {
   const value = readJson(bytes)
-  if (!isFields(value)) return refuse('damaged', 'it is not an identity file')
+  if (!isFields(value)) return reject('damaged', 'it is not an identity file')
   if (value.format !== known.format) {
     return value.format === first.format
-      ? refuse('older', 'an earlier release wrote it, and it is not converted yet')
-      : refuse('damaged', 'it is not an identity file')
+      ? reject('older', 'an earlier release wrote it, and it is not converted yet')
+      : reject('damaged', 'it is not an identity file')
   }
   if (isCount(value.version) && value.version > known.version) {
-    return refuse(
+    return reject(
       'newer',
       `it has version ${value.version}, but this version of Quire reads ${known.version}`,
     )
   }
   const inner = value.identity
   if (value.version !== known.version || !isFields(inner)) {
-    return refuse('damaged', 'it is not an identity file')
+    return reject('damaged', 'it is not an identity file')
   }
   if (crc32(writeJson(inner)) !== value.crc32) {
-    return refuse('damaged', 'it does not match its checksum')
+    return reject('damaged', 'it does not match its checksum')
   }
   const fields = fieldsSchema.safeParse(inner)
-  if (!fields.success) return refuse('damaged', 'it has no valid device id')
+  if (!fields.success) return reject('damaged', 'it has no valid device id')
   return ok({ ...fields.data, key: inner.key })
 }
 
 /** An unencrypted key is accepted with any vault: every start rewrites the file, which seals the key. */
-async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, IdentityRefused>> {
+async function unseal(key: unknown, given: Vault): Promise<Outcome<Credential, IdentityError>> {
   const parsed = keySchema.safeParse(key)
-  if (!parsed.success) return refuse('damaged', 'it has no key')
+  if (!parsed.success) return reject('damaged', 'it has no key')
   const { vault: name, sealed } = parsed.data
   const vault = name === fileVault.name ? fileVault : given
   const secret = await vault.open(new Uint8Array(Buffer.from(sealed, 'base64')), name)
-  if (secret === null) return refuse('locked', `“${name}” did not release the key`)
-  return isSecret(secret) ? ok(credentialOf(secret)) : refuse('damaged', 'its key is invalid')
+  if (secret === null) return reject('locked', `“${name}” did not release the key`)
+  return isSecret(secret) ? ok(credentialOf(secret)) : reject('damaged', 'its key is invalid')
 }
 
-function refuse(
-  kind: IdentityRefused['kind'],
+function reject(
+  kind: IdentityError['kind'],
   message: string,
-): { readonly ok: false; readonly error: IdentityRefused } {
+): { readonly ok: false; readonly error: IdentityError } {
   return fail({ kind, file: identityFile, message })
 }

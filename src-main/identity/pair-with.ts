@@ -3,6 +3,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { causeOf, type Text, userError } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { Conversation, type Silence } from './conversation.ts'
+import { pairingErrorMessages, updateFirst } from './error-messages.ts'
 import {
   askedMs,
   type CodeCheck,
@@ -12,12 +13,11 @@ import {
   joiningMs,
   longCodeDigits,
   type PairedNewcomer,
-  type PairingRefused,
-  type PairingRefusedKind,
+  type PairingError,
+  type PairingErrorKind,
   stepMs,
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
-import { refusalMessages, updateFirst } from './refusal-messages.ts'
 
 export interface PairWith {
   /** "HOST:PORT" of the newcomer's peer listener. */
@@ -32,16 +32,16 @@ export interface PairWith {
 }
 
 /** The side where the code is typed: proves the code and receives the other device's description. */
-export async function pairWith(ask: PairWith): Promise<Outcome<PairedNewcomer, PairingRefused>> {
+export async function pairWith(ask: PairWith): Promise<Outcome<PairedNewcomer, PairingError>> {
   const code = ask.code.replace(/[\s-]/g, '')
   if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
-    return refuse(
+    return reject(
       'malformed',
       message('pairing.code-length', 'Enter the code’s six or ten digits.'),
     )
   }
   const dialled = await ask.dial(ask.address)
-  if (!dialled.ok) return refuse(dialled.error.kind, causeOf(dialled.error))
+  if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
   const talk = new Conversation(dialled.value, ask.clock)
   const met = await prove(talk, ask, code)
   if (!met.ok) talk.close()
@@ -52,7 +52,7 @@ async function prove(
   talk: Conversation,
   ask: PairWith,
   code: string,
-): Promise<Outcome<PairedNewcomer, PairingRefused>> {
+): Promise<Outcome<PairedNewcomer, PairingError>> {
   const { link } = talk
   const typed = ask.check.typed(code, {
     typedPin: ask.pin,
@@ -63,17 +63,17 @@ async function prove(
   const shared = await answerTo(talk, 'share', stepMs)
   if (!shared.ok) return shared
   const proof = typed.prove(shared.value.share)
-  if (proof === null) return refuse('malformed', notOurs)
+  if (proof === null) return reject('malformed', notOurs)
   talk.say({ kind: 'proof', proof })
   const welcome = await answerTo(talk, 'welcome', stepMs)
   if (!welcome.ok) return welcome
   const { newcomer, proof: theirs } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
-  if (!typed.accepts(theirs)) return refuse('malformed', notOurs)
-  if (newcomer.pin !== link.pin) return refuse('malformed', notOurs)
+  if (!typed.accepts(theirs)) return reject('malformed', notOurs)
+  if (newcomer.pin !== link.pin) return reject('malformed', notOurs)
   if (link.isPeerOutdated()) {
     talk.say({ kind: 'abandon' })
-    return refuse('not-allowed', updateFirst(newcomer.name))
+    return reject('not-allowed', updateFirst(newcomer.name))
   }
   return ok({
     newcomer,
@@ -97,14 +97,14 @@ async function prove(
         return ok(heard.value)
       }
       talk.close()
-      if (!heard.ok) return refuse(...silence(heard.error))
+      if (!heard.ok) return reject(...silence(heard.error))
       const { value } = heard
-      if (value.kind !== 'refused') return refuse('malformed', notOurs)
+      if (value.kind !== 'refused') return reject('malformed', notOurs)
       return fail({ kind: value.refused, message: value.message, triesLeft: null })
     },
-    joined: (refusal) => {
-      if (refusal === null) talk.say({ kind: 'joined' })
-      else talk.say({ kind: 'refused', refused: 'failed', message: refusal, triesLeft: null })
+    joined: (error) => {
+      if (error === null) talk.say({ kind: 'joined' })
+      else talk.say({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
       talk.close()
     },
   })
@@ -114,7 +114,7 @@ async function prove(
 export async function invited(
   talk: Conversation,
   invitation: Invitation,
-): Promise<Outcome<null, PairingRefused>> {
+): Promise<Outcome<null, PairingError>> {
   talk.say({ kind: 'invitation', invitation })
   const heard = await talk.next(joiningMs)
   talk.close()
@@ -129,19 +129,19 @@ async function answerTo<K extends PairingMessage['kind']>(
   talk: Conversation,
   kind: K,
   ms: number,
-): Promise<Outcome<Answer<K>, PairingRefused>> {
+): Promise<Outcome<Answer<K>, PairingError>> {
   const heard = await talk.next(ms)
-  if (!heard.ok) return refuse(...silence(heard.error))
+  if (!heard.ok) return reject(...silence(heard.error))
   const answer = heard.value
   if (answer.kind === kind) return ok(answer as Answer<K>)
-  if (answer.kind !== 'refused') return refuse('malformed', notOurs)
+  if (answer.kind !== 'refused') return reject('malformed', notOurs)
   return fail({ kind: answer.refused, message: answer.message, triesLeft: answer.triesLeft })
 }
 
 function settled(
   talk: Conversation,
-  outcome: Outcome<unknown, PairingRefused>,
-): Outcome<null, PairingRefused> {
+  outcome: Outcome<unknown, PairingError>,
+): Outcome<null, PairingError> {
   if (outcome.ok) return ok(null)
   talk.close()
   return outcome
@@ -152,7 +152,7 @@ const notOurs = message(
   'The device at that address didn’t respond like Quire. Check the address.',
 )
 
-function silence(why: Silence): [PairingRefusedKind, Message] {
+function silence(why: Silence): [PairingErrorKind, Message] {
   switch (why) {
     case 'gone':
       return [
@@ -160,15 +160,15 @@ function silence(why: Silence): [PairingRefusedKind, Message] {
         message('pairing.disconnected', 'The other device closed the connection. Try again.'),
       ]
     case 'timed-out':
-      return ['timed-out', refusalMessages['timed-out']]
+      return ['timed-out', pairingErrorMessages['timed-out']]
     case 'malformed':
       return ['malformed', notOurs]
   }
 }
 
-function refuse(
-  kind: PairingRefusedKind,
+function reject(
+  kind: PairingErrorKind,
   text: Text,
-): { readonly ok: false; readonly error: PairingRefused } {
+): { readonly ok: false; readonly error: PairingError } {
   return fail({ ...userError(kind, text), triesLeft: null })
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { cleanName } from './name.ts'
-import type { PairingRefusedKind } from './pairing.ts'
+import type { PairingErrorKind } from './pairing.ts'
 import {
   type Asking,
   type Host,
@@ -38,7 +38,7 @@ export type PairingMessage =
   | { readonly kind: 'joined' }
   | {
       readonly kind: 'refused'
-      readonly refused: PairingRefusedKind
+      readonly refused: PairingErrorKind
       readonly message: string
       readonly triesLeft: number | null
     }
@@ -48,7 +48,7 @@ const proofBytesMax = 256
 const messageLengthMax = 1_000
 const triesLeftMax = 9
 
-const refusedKinds = [
+const errorKinds = [
   'wrong-code',
   'burnt',
   'expired',
@@ -59,7 +59,7 @@ const refusedKinds = [
   'timed-out',
   'malformed',
   'failed',
-] as const satisfies readonly PairingRefusedKind[]
+] as const satisfies readonly PairingErrorKind[]
 
 const bytesSchema = textSchema(proofBytesMax * 2)
   .refine(isBase64)
@@ -104,7 +104,7 @@ const messageSchema: z.ZodType<PairingMessage> = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['abandon', 'confirmed', 'joined']) }),
   z.object({
     kind: z.literal('refused'),
-    refused: z.enum(refusedKinds),
+    refused: z.enum(errorKinds),
     message: textSchema(messageLengthMax),
     triesLeft: z.number().min(0).max(triesLeftMax).transform(Math.floor).nullable().catch(null),
   }),

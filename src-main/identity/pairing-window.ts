@@ -4,6 +4,7 @@ import type { Random } from '../../src-shared/base/random.ts'
 import { englishOf, type Text } from '../../src-shared/i18n/fields.ts'
 
 import { Conversation } from './conversation.ts'
+import { pairingErrorMessages, unfinished, updateFirst, wrongInvitation } from './error-messages.ts'
 import { Turns } from './fair-turns.ts'
 import { invited } from './pair-with.ts'
 import {
@@ -17,15 +18,14 @@ import {
   longCodeDigits,
   longTryMs,
   type NewcomerFacts,
+  type PairingErrorKind,
   type PairingLink,
-  type PairingRefusedKind,
   type PairingWindowState,
   provenMs,
   stepMs,
   triesMax,
   windowMs,
 } from './pairing.ts'
-import { refusalMessages, unfinished, updateFirst, wrongInvitation } from './refusal-messages.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -115,8 +115,8 @@ export class PairingWindow {
     const host = hostOf(talk)
     if (this.#options.isLong) await this.#turns.next(host, talk.closed)
     if (talk.isOver) return // it has learned nothing, and may not have waited for its turn
-    const refused = this.#refusal()
-    if (refused !== null) return this.#refuse(talk, refused)
+    const error = this.#pairingBlocker()
+    if (error !== null) return this.#reject(talk, error)
     // Count before responding, so that disconnecting after our share costs a try like a wrong guess.
     this.#tries += 1
     const wasWrong = this.#hosts.has(host)
@@ -130,17 +130,17 @@ export class PairingWindow {
       exported: (label, length) => talk.link.exported(label, length),
     })
     const share = shown.answer(attempt.value.share)
-    if (share === null) return this.#refuse(talk, 'wrong-code')
+    if (share === null) return this.#reject(talk, 'wrong-code')
     talk.say({ kind: 'share', share })
     const answer = await talk.next(stepMs)
     if (!answer.ok || answer.value.kind !== 'proof') return
     const proof = shown.check(answer.value.proof)
-    if (proof === null) return this.#refuse(talk, 'wrong-code')
+    if (proof === null) return this.#reject(talk, 'wrong-code')
     this.#tries -= 1 // A correct code does not use up a try.
     if (!wasWrong) this.#hosts.delete(host)
     talk.link.proven()
     this.#tell()
-    if (this.#isRefused(talk)) return
+    if (this.#rejectIfBlocked(talk)) return
     const newcomer = this.#options.describe()
     talk.say({ kind: 'welcome', proof, newcomer })
     await this.#confirmed(talk, newcomer)
@@ -148,12 +148,12 @@ export class PairingWindow {
 
   async #confirmed(talk: Conversation, newcomer: NewcomerFacts): Promise<void> {
     const answer = await talk.next(provenMs)
-    if (!answer.ok || this.#isRefused(talk)) return
+    if (!answer.ok || this.#rejectIfBlocked(talk)) return
     if (talk.link.isPeerOutdated()) {
       // The confirmation is its first message with a name, and it changes its group only after our response.
       if (answer.value.kind !== 'confirm') return
       this.#outdated = answer.value.host.name
-      this.#refuse(talk, 'not-allowed', updateFirst(this.#outdated).text)
+      this.#reject(talk, 'not-allowed', updateFirst(this.#outdated).text)
       return this.#tell()
     }
     const { admit } = this.#options
@@ -181,14 +181,14 @@ export class PairingWindow {
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
     // The newcomer must join with the key that it proved on this connection.
-    if (newcomer.pin !== talk.link.pin) return this.#refuse(talk, 'malformed')
+    if (newcomer.pin !== talk.link.pin) return this.#reject(talk, 'malformed')
     this.#become({ kind: 'asked', newcomer })
     await admit({
       newcomer,
       bring,
       complete: (invitation) => invited(talk, invitation),
       linked: (host) => talk.say({ kind: 'linked', host }),
-      refuse: (message) => this.#refuse(talk, 'not-allowed', message),
+      reject: (message) => this.#reject(talk, 'not-allowed', message),
     })
   }
 
@@ -199,7 +199,7 @@ export class PairingWindow {
     const { host, newcomer, invitation } = met
     if (invitation.id !== newcomer.id || invitation.bring !== host.bring) {
       this.#become({ kind: 'failed', reason: wrongInvitation(host.name) })
-      return this.#refuse(talk, 'malformed')
+      return this.#reject(talk, 'malformed')
     }
     const joined = await this.#options.join(invitation, host)
     if (joined.ok) {
@@ -207,25 +207,25 @@ export class PairingWindow {
       talk.say({ kind: 'joined' })
       return
     }
-    this.#refuse(talk, 'failed', englishOf(joined.error))
+    this.#reject(talk, 'failed', englishOf(joined.error))
     // The state change may close the port, so first wait until the peer has read the refusal and disconnects.
     await talk.next(stepMs)
     this.#become({ kind: 'failed', reason: joined.error })
   }
 
   /** After a correct code: tells the peer the reason if pairing is not possible now. */
-  #isRefused(talk: Conversation): boolean {
+  #rejectIfBlocked(talk: Conversation): boolean {
     if (this.#state.kind !== 'waiting') {
-      this.#refuse(talk, this.#refusal() ?? 'closed')
+      this.#reject(talk, this.#pairingBlocker() ?? 'closed')
       return true
     }
     const why = this.#options.whyNot()
-    if (why !== null) this.#refuse(talk, 'not-allowed', why)
+    if (why !== null) this.#reject(talk, 'not-allowed', why)
     return why !== null
   }
 
   /** Why no try is allowed now; null if one is. */
-  #refusal(): PairingRefusedKind | null {
+  #pairingBlocker(): PairingErrorKind | null {
     switch (this.#state.kind) {
       case 'waiting':
         // Only exchanges that began in time keep the code waiting.
@@ -243,13 +243,13 @@ export class PairingWindow {
     }
   }
 
-  #refuse(
+  #reject(
     talk: Conversation,
-    refused: PairingRefusedKind,
-    text = refusalMessages[refused].text,
+    error: PairingErrorKind,
+    text = pairingErrorMessages[error].text,
   ): void {
-    const triesLeft = refused === 'wrong-code' ? this.#triesLeft() : null
-    talk.say({ kind: 'refused', refused, message: text, triesLeft })
+    const triesLeft = error === 'wrong-code' ? this.#triesLeft() : null
+    talk.say({ kind: 'refused', refused: error, message: text, triesLeft })
   }
 
   /** Null: wrong tries do not use the code up. */

@@ -147,7 +147,7 @@ export interface Invitation {
   readonly parent: { readonly clusterId: ClusterId; readonly index: number } | null
 }
 
-export type PairingRefusedKind =
+export type PairingErrorKind =
   | 'wrong-code'
   | 'burnt'
   | 'expired'
@@ -160,8 +160,8 @@ export type PairingRefusedKind =
   | 'failed'
 
 /** As the local API says it: wrong-code 403; burnt, expired, closed 410; malformed code 400; the rest 409. */
-export interface PairingRefused extends Translatable<'message'> {
-  readonly kind: PairingRefusedKind
+export interface PairingError extends Translatable<'message'> {
+  readonly kind: PairingErrorKind
   readonly message: string
   /** For `wrong-code`. */
   readonly triesLeft: number | null
@@ -170,16 +170,16 @@ export interface PairingRefused extends Translatable<'message'> {
 /** The member's side once the code was right. Until `confirm` the code is unspent, and `abandon` leaves it so. */
 export interface PairedNewcomer {
   readonly newcomer: NewcomerFacts
-  confirm(host: Host): Promise<Outcome<null, PairingRefused>>
+  confirm(host: Host): Promise<Outcome<null, PairingError>>
   /** Call after the addition is committed. Fails only if the newcomer refuses, not if it is silent. */
-  complete(invitation: Invitation): Promise<Outcome<null, PairingRefused>>
+  complete(invitation: Invitation): Promise<Outcome<null, PairingError>>
   abandon(): void
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
   linked(host: Host): void
   /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
-  askIn(asking: Asking): Promise<Outcome<AskedIn, PairingRefused>>
+  askIn(asking: Asking): Promise<Outcome<AskedIn, PairingError>>
   /** Null reports success; a string is the reason for failure, shown to the other device's user. */
-  joined(refusal: string | null): void
+  joined(error: string | null): void
 }
 
 /** A request to join, using a code that a member shows. */
@@ -198,7 +198,7 @@ export type AskedIn =
 export interface Answering extends Asking {
   complete: PairedNewcomer['complete']
   linked: PairedNewcomer['linked']
-  refuse(message: string): void
+  reject(message: string): void
 }
 
 /** The state of the device that shows the code, as its user sees it. */

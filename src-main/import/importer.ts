@@ -1,6 +1,6 @@
 import { TextError } from '../../src-shared/i18n/fields.ts'
 import type { Scratch } from './containers/scratch.ts'
-import type { ImportWarning, RefusedFile } from './refusal.ts'
+import type { ImportWarning, RejectedFile } from './rejected-file.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
 export interface SourceEntry {
@@ -67,7 +67,7 @@ export type ImportItem =
   | { readonly kind: 'note'; readonly note: ImportedNote; readonly source?: string }
   /** Read or skip its bytes before requesting the next item. */
   | { readonly kind: 'attachment'; readonly file: SourceAttachment; readonly source?: string }
-  | RefusedFile
+  | RejectedFile
   | ImportWarning
 
 export interface Importer {

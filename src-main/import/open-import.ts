@@ -6,13 +6,13 @@ import type { CodePageGuess, ImportFormat } from '../../src-shared/ipc/imports.t
 import { exportName, nameOf } from '../../src-shared/notes/file-path.ts'
 import { isArchiveName } from './archive-names.ts'
 import { isCodePage } from './containers/code-pages.ts'
-import { containerKind, ImportRefused, storedEntry } from './containers/listing.ts'
+import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
 import type { ByteRange, Scratch } from './containers/scratch.ts'
 import { exportPart, Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import type { ImportItem, SourceEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { uploadBytesMax, uploadTooLarge } from './limits.ts'
-import { warning } from './refusal.ts'
+import { warning } from './rejected-file.ts'
 
 /** What the user has handed over. It is in the scratch file. */
 export type Upload =
@@ -35,7 +35,7 @@ export interface OpenedImport {
 
 /** Nothing was imported. */
 export interface NotOpened extends Translatable<'message'> {
-  readonly kind: ImportRefused['kind']
+  readonly kind: ImportRejectedError['kind']
   /** One or two sentences for the user. */
   readonly message: string
 }
@@ -96,7 +96,7 @@ export async function openImport(
   try {
     return ok(await open(scratch, upload, options))
   } catch (cause) {
-    if (cause instanceof ImportRefused) return fail(userError(cause.kind, causeOf(cause)))
+    if (cause instanceof ImportRejectedError) return fail(userError(cause.kind, causeOf(cause)))
     throw cause
   }
 }
@@ -134,8 +134,9 @@ async function open(
     // What is left may be a zip with something in front of it.
     if (detected.length === 0) {
       const entries = await unpacking.archive(name, range, source).catch((cause: unknown) => {
-        const isUnknown = !isArchive && cause instanceof ImportRefused && cause.kind === 'malformed'
-        throw isUnknown ? new ImportRefused('malformed', unknownFormat) : cause
+        const isUnknown =
+          !isArchive && cause instanceof ImportRejectedError && cause.kind === 'malformed'
+        throw isUnknown ? new ImportRejectedError('malformed', unknownFormat) : cause
       })
       detected = await find(entries, false)
     }

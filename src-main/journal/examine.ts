@@ -1,9 +1,9 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import { readSnapshotFile } from './chain.ts'
+import { type JournalError, type JournalNotice, journalError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import { isMarkSettled, noticesOf, setAsideDir } from './mend.ts'
-import { type JournalNotice, type JournalRefused, refused } from './refused.ts'
 import { lastIndexOf } from './replay.ts'
 import { parseSegmentName } from './segment.ts'
 import { parseSnapshotName } from './shelf.ts'
@@ -54,8 +54,8 @@ export async function examineJournal(disk: Disk): Promise<Examination> {
   }
 }
 
-function damagedBy(refusal: JournalRefused): JournalFinding {
-  const { file, offset, entryIndex, message, advice } = refusal
+function damagedBy(error: JournalError): JournalFinding {
+  const { file, offset, entryIndex, message, advice } = error
   return { severity: 'damaged', file, offset, entryIndex, message, advice }
 }
 
@@ -71,7 +71,7 @@ function leftover(file: string): JournalFinding {
 const nowhere = { offset: null, entryIndex: null, advice: null } as const
 
 /** The survey stops at its first error, but recovery needs to know which snapshots are intact. */
-async function otherDamage(disk: Disk, first: JournalRefused): Promise<JournalFinding[]> {
+async function otherDamage(disk: Disk, first: JournalError): Promise<JournalFinding[]> {
   const found: JournalFinding[] = []
   for (const { name, size } of await listOrNothing(disk, 'snap')) {
     const file = `snap/${name}`
@@ -81,9 +81,11 @@ async function otherDamage(disk: Disk, first: JournalRefused): Promise<JournalFi
     } catch (cause) {
       if (cause instanceof SnapshotDamaged) {
         const { offset, message, kind } = cause
-        found.push(damagedBy(refused(kind, { file, offset }, `It is damaged: ${message}.`)))
+        found.push(damagedBy(journalError(kind, { file, offset }, `It is damaged: ${message}.`)))
       } else if (cause instanceof DiskFailed) {
-        found.push(damagedBy(refused('disk', { file }, `It cannot be read: ${cause.message}.`)))
+        found.push(
+          damagedBy(journalError('disk', { file }, `It cannot be read: ${cause.message}.`)),
+        )
       } else throw cause
     }
   }

@@ -126,7 +126,7 @@ export class JournalWriter {
         await this.#write(taken)
         this.#settle(taken)
       } catch (cause) {
-        this.#refuse(taken, cause)
+        this.#reject(taken, cause)
       }
     }
     this.#draining = null
@@ -236,7 +236,7 @@ export class JournalWriter {
     }
   }
 
-  #refuse(taken: readonly Waiting[], cause: unknown): void {
+  #reject(taken: readonly Waiting[], cause: unknown): void {
     const isSpace = isTransient(cause)
     // Queued appends depend on the failed batch, so they are rejected too.
     for (const waiting of taken) waiting.reject(cause)

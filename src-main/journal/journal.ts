@@ -11,11 +11,11 @@ import type {
   StagedSnapshot,
 } from '../replica/ports.ts'
 import type { Chain } from './chain.ts'
+import type { JournalNotice } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { spareCheckMs } from './limits.ts'
 import type { MarkKeeper } from './mark-keeper.ts'
-import type { JournalNotice } from './refused.ts'
 import { snapshotName } from './shelf.ts'
 import { FileReceiver, StagedFile } from './snapshot-receiver.ts'
 import { type SnapshotShelf, shelfOf } from './snapshot-shelf.ts'

@@ -1,6 +1,7 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient, readIfThere, replaceFile, syncOrFail, writeAll } from '../disk/durable.ts'
+import { type JournalError, journalError } from './errors.ts'
 import {
   decodeMark,
   encodeMark,
@@ -8,7 +9,6 @@ import {
   markFileBytes,
   markSlotBytes,
 } from './mark-format.ts'
-import { type JournalRefused, refused } from './refused.ts'
 import { bufferOf } from './u64.ts'
 
 export const markName = 'wal/mark'
@@ -26,7 +26,7 @@ export interface MarkRead {
 }
 
 /** Null when there is no mark: then there was never a log. */
-export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, JournalRefused>> {
+export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, JournalError>> {
   const read = await readIfThere(disk, markName, 0, markFileBytes + 1)
   if (read === null) return ok(null)
   const bytes = bufferOf(read)
@@ -36,17 +36,17 @@ export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, Jou
   const newer = slots.find((slot) => !slot.ok && slot.error.kind === 'newer-format')
   if (newer !== undefined) {
     const words = 'It has a format that this version does not know.'
-    return fail(refused('newer-format', { file: markName, offset: 0 }, words))
+    return fail(journalError('newer-format', { file: markName, offset: 0 }, words))
   }
   const marks = slots.flatMap((slot) => (slot.ok ? [slot.value] : []))
   const [first, second = first] = marks
   if (first === undefined || second === undefined || bytes.length !== markFileBytes) {
     const words = 'It has a wrong length, or neither of its two copies matches its checksum.'
-    return fail(refused('damaged', { file: markName, offset: 0 }, words))
+    return fail(journalError('damaged', { file: markName, offset: 0 }, words))
   }
   if (!first.journal.equals(second.journal)) {
     const words = 'Its two copies belong to different directories.'
-    return fail(refused('damaged', { file: markName, offset: 0 }, words))
+    return fail(journalError('damaged', { file: markName, offset: 0 }, words))
   }
   return ok({
     mark: first.sequence >= second.sequence ? first : second,

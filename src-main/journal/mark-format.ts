@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { checkPreamble, type PreambleRefused, preambleBytes, putPreamble } from './preamble.ts'
+import { checkPreamble, type PreambleError, preambleBytes, putPreamble } from './preamble.ts'
 import { journalIdBytes } from './segment.ts'
 import { getU64, putU64 } from './u64.ts'
 
@@ -40,7 +40,7 @@ export function encodeMark(mark: JournalMark): Buffer {
   return into
 }
 
-export function decodeMark(slot: Buffer): Outcome<JournalMark, PreambleRefused> {
+export function decodeMark(slot: Buffer): Outcome<JournalMark, PreambleError> {
   const preamble = checkPreamble(slot, 'QUIREMRK')
   if (!preamble.ok) return preamble
   const isWhole =

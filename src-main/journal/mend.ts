@@ -8,10 +8,10 @@ import {
   syncOrFail,
   unlessBusy,
 } from '../disk/durable.ts'
+import type { JournalNotice } from './errors.ts'
 import { setAsideFilesMax } from './limits.ts'
 import { endOf, markOf } from './log-end.ts'
 import { JournalMarkFile, markName } from './mark-file.ts'
-import type { JournalNotice } from './refused.ts'
 import { createReserve, reserveName, withRoom } from './reserve.ts'
 import type { SnapshotPointers } from './shelf.ts'
 import type { Survey } from './survey.ts'

@@ -5,6 +5,7 @@ import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient, syncDirOrFail } from '../disk/durable.ts'
 import type { Journal, Recovered } from '../replica/ports.ts'
 import { Batch } from './batch.ts'
+import { type JournalError, type JournalNotice, journalError } from './errors.ts'
 import { DiskJournal, type LiveSegment } from './journal.ts'
 import { createSegment, JournalWriter } from './journal-writer.ts'
 import { segmentBytesMax } from './limits.ts'
@@ -14,7 +15,6 @@ import { MarkKeeper } from './mark-keeper.ts'
 import { clean, mendDirectory, mendReserve, noticesOf } from './mend.ts'
 import type { Restore } from './read-shelf.ts'
 import { recoveredFrom } from './recovered.ts'
-import { type JournalNotice, type JournalRefused, refused } from './refused.ts'
 import { emptyHardState, type Replay } from './replay.ts'
 import { readReserve } from './reserve.ts'
 import { journalIdBytes } from './segment.ts'
@@ -51,7 +51,7 @@ export interface OpenedJournal {
 export async function openJournal(
   disk: Disk,
   options: JournalOptions,
-): Promise<Outcome<OpenedJournal, JournalRefused>> {
+): Promise<Outcome<OpenedJournal, JournalError>> {
   const surveyed = await surveyDirectory(disk, options.restore)
   if (!surveyed.ok) return surveyed
   try {
@@ -60,7 +60,9 @@ export async function openJournal(
     return ok(await goOn(disk, options, surveyed.value.survey))
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
-    return fail(refused('disk', { file: cause.file }, `It cannot be written: ${cause.message}.`))
+    return fail(
+      journalError('disk', { file: cause.file }, `It cannot be written: ${cause.message}.`),
+    )
   }
 }
 

@@ -17,11 +17,11 @@ export function putPreamble(into: Buffer, at: number, magic: Magic): void {
   into.writeUInt32LE(crc32(into.subarray(at, at + 12)), at + 12)
 }
 
-export type PreambleRefused =
+export type PreambleError =
   | { readonly kind: 'damaged' }
   | { readonly kind: 'newer-format'; readonly version: number }
 
-export function checkPreamble(bytes: Buffer, magic: Magic): Outcome<void, PreambleRefused> {
+export function checkPreamble(bytes: Buffer, magic: Magic): Outcome<void, PreambleError> {
   if (bytes.length < preambleBytes) return fail({ kind: 'damaged' })
   const isWhole = bytes.readUInt32LE(12) === crc32(bytes.subarray(0, 12))
   if (!isWhole || bytes.toString('latin1', 0, 8) !== magic) return fail({ kind: 'damaged' })

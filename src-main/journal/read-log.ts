@@ -1,5 +1,6 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
+import { type JournalError, journalError } from './errors.ts'
 import {
   type RecordHead,
   type RecordLink,
@@ -9,7 +10,6 @@ import {
   recordTrailerBytes,
   recordTypes,
 } from './record.ts'
-import { type JournalRefused, refused } from './refused.ts'
 import { beginReplay, lastIndexOf, type Replay, replayRecord } from './replay.ts'
 import { readSegmentHeader, type SegmentHeader, segmentHeaderBytes } from './segment.ts'
 import { isCutShort, isTorn } from './torn.ts'
@@ -54,10 +54,10 @@ export async function readLog(
   disk: Disk,
   files: readonly SegmentFile[],
   durable: number,
-): Promise<Outcome<JournalRead, JournalRefused>> {
+): Promise<Outcome<JournalRead, JournalError>> {
   const { log, problem } = await readToProblem(disk, files, durable)
   if (log !== null) return ok(log)
-  return fail(problem ?? refused('damaged', { file: 'wal' }, 'The log has no file.'))
+  return fail(problem ?? journalError('damaged', { file: 'wal' }, 'The log has no file.'))
 }
 
 /** For salvage: replays the log up to the first error, ignoring the mark. Null if nothing is readable. */
@@ -70,7 +70,7 @@ export async function readableLog(
 
 interface Reading {
   readonly replay: Replay | null
-  readonly problem: JournalRefused | null
+  readonly problem: JournalError | null
   /** Null: there is a problem, or no file. */
   readonly log: JournalRead | null
 }
@@ -115,17 +115,18 @@ function checkHeader(
   file: SegmentFile,
   bytes: Buffer,
   before: { header: SegmentHeader; cursor: Cursor } | null,
-): Outcome<SegmentHeader, JournalRefused> {
+): Outcome<SegmentHeader, JournalError> {
   const read = readSegmentHeader(bytes)
   const place = { file: file.name, offset: 0, entryIndex: file.firstIndex }
   if (!read.ok && read.error.kind === 'newer-format') {
     const words = `It has format ${read.error.version}, which this version does not know.`
-    return fail(refused('newer-format', place, words))
+    return fail(journalError('newer-format', place, words))
   }
-  if (!read.ok) return fail(refused('damaged', place, 'Its header does not match its checksum.'))
+  if (!read.ok)
+    return fail(journalError('damaged', place, 'Its header does not match its checksum.'))
   const header = read.value
   if (header.number !== file.number || header.firstIndex !== file.firstIndex) {
-    return fail(refused('damaged', place, 'Its name and its header do not agree.'))
+    return fail(journalError('damaged', place, 'Its name and its header do not agree.'))
   }
   if (before === null) return read
   const { cursor } = before
@@ -135,10 +136,10 @@ function checkHeader(
     header.link.sequence === cursor.link.sequence &&
     header.link.checksum === cursor.link.checksum
   if (isNext) return read
-  return fail(refused('damaged', place, `It does not continue ${cursor.file.name}.`))
+  return fail(journalError('damaged', place, `It does not continue ${cursor.file.name}.`))
 }
 
-function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalRefused | null {
+function readSegment(cursor: Cursor, replay: Replay, durable: number): JournalError | null {
   const { bytes, file } = cursor
   for (let isFirst = true; cursor.at < bytes.length; isFirst = false) {
     const head = readHead(bytes, cursor.at)
@@ -180,7 +181,7 @@ function judgeTail(
   cursor: Cursor,
   replay: Replay,
   { head, isFirst, durable }: { head: RecordHead | null; isFirst: boolean; durable: number },
-): JournalRefused | null {
+): JournalError | null {
   const { bytes, at, link } = cursor
   const said = sayWhat(cursor, head)
   if (!cursor.isLast) return damaged(cursor, replay, said)
@@ -200,10 +201,10 @@ function judgeTail(
 
 const knownToMark = 'though wal/mark knows it was durable'
 
-function cutOff(cursor: Cursor, replay: Replay): JournalRefused {
+function cutOff(cursor: Cursor, replay: Replay): JournalError {
   const last = lastIndexOf(replay)
   const place = { file: cursor.file.name, offset: cursor.at, entryIndex: last + 1 }
-  return refused(
+  return journalError(
     'behind-its-mark',
     place,
     `The file ends within the record after entry ${last}, ${knownToMark}.`,
@@ -224,8 +225,8 @@ function findWitness(bytes: Buffer, from: number, sequence: number): number | nu
   return null
 }
 
-function damaged(cursor: Cursor, replay: Replay, said: string): JournalRefused {
+function damaged(cursor: Cursor, replay: Replay, said: string): JournalError {
   const entryIndex = lastIndexOf(replay) + 1
   const place = { file: cursor.file.name, offset: cursor.at, entryIndex }
-  return refused('damaged', place, `There is ${said}.`)
+  return journalError('damaged', place, `There is ${said}.`)
 }

@@ -1,8 +1,8 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { type Chain, readChain, type SnapshotFile, type Take } from './chain.ts'
+import { type JournalError, journalError } from './errors.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { type JournalRefused, refused } from './refused.ts'
 import { type Pointer, parseSnapshotName, type SnapshotPointers, snapshotName } from './shelf.ts'
 
 /** A snapshot file that does not read back, and why. */
@@ -38,7 +38,7 @@ export interface ShelfToRead {
 export async function readShelf(
   disk: Disk,
   { shelf, base, snap, restore, known = [] }: ShelfToRead,
-): Promise<Outcome<Shelved, JournalRefused>> {
+): Promise<Outcome<Shelved, JournalError>> {
   const sizes = new Map(snap.map((entry) => [`snap/${entry.name}`, entry.size]))
   const files = new Map(known.map((file) => [file.name, file]))
   const chains: Chain[] = []
@@ -51,13 +51,13 @@ export async function readShelf(
     const take = chains.length === 0 && restore !== null ? restore() : null
     const read = await tryChain(disk, pointer, { sizes, files, take })
     if (read.ok) chains.push(read.value)
-    else if (read.error.kind === 'newer-format') return fail(refusedSnapshot(read.error))
+    else if (read.error.kind === 'newer-format') return fail(snapshotError(read.error))
     else if (!spoiled.some((one) => one.file === read.error.file)) spoiled.push(read.error)
   }
   const begin = chains[0]?.[0]?.pointer.index ?? 0
   const [first] = spoiled
   if (first !== undefined && base > begin) {
-    return fail(refusedSnapshot({ ...first, kind: 'damaged' }))
+    return fail(snapshotError({ ...first, kind: 'damaged' }))
   }
   const wanted = new Set([...files.keys(), ...spoiled.map((one) => one.file)])
   const orphans = [...sizes.keys()].filter(
@@ -86,10 +86,10 @@ async function tryChain(
   }
 }
 
-function refusedSnapshot(flaw: ChainFlaw): JournalRefused {
+function snapshotError(flaw: ChainFlaw): JournalError {
   const words =
     flaw.kind === 'newer-format'
       ? 'It has a format that this version does not know.'
       : `The snapshot is damaged: ${flaw.message}. The log alone does not reach back far enough to do without it.`
-  return refused(flaw.kind, { file: flaw.file, offset: flaw.offset }, words)
+  return journalError(flaw.kind, { file: flaw.file, offset: flaw.offset }, words)
 }

@@ -60,7 +60,7 @@ function replayEntry(replay: Replay, payload: Uint8Array): string | null {
   // compacted.
   const reader = new Reader(payload, { unknownTypes: 'refuse' })
   const entry = readEntry(reader) as Entry
-  if (reader.refused !== null) return 'an entry that cannot be read'
+  if (reader.error !== null) return 'an entry that cannot be read'
   const last = lastIndexOf(replay)
   if (entry.index > last + 1) return `entry ${entry.index} follows entry ${last}`
   // The new leader's entries replace an uncommitted suffix (paper §5.3).

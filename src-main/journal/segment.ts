@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { checkPreamble, type PreambleRefused, preambleBytes, putPreamble } from './preamble.ts'
+import { checkPreamble, type PreambleError, preambleBytes, putPreamble } from './preamble.ts'
 import type { RecordLink } from './record.ts'
 import { getU64, putU64 } from './u64.ts'
 
@@ -53,7 +53,7 @@ export function putSegmentHeader(into: Buffer, header: SegmentHeader): void {
   into.writeUInt32LE(crc32(into.subarray(0, 60)), 60)
 }
 
-export function readSegmentHeader(bytes: Buffer): Outcome<SegmentHeader, PreambleRefused> {
+export function readSegmentHeader(bytes: Buffer): Outcome<SegmentHeader, PreambleError> {
   const preamble = checkPreamble(bytes, 'QUIREWAL')
   if (!preamble.ok) return preamble
   if (bytes.length < segmentHeaderBytes) return fail({ kind: 'damaged' })

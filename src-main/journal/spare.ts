@@ -1,9 +1,9 @@
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
+import type { JournalNotice } from './errors.ts'
 import type { JournalWriter } from './journal-writer.ts'
 import { clean, noticesOfShelf, setAsideSnapshot } from './mend.ts'
 import { readShelf } from './read-shelf.ts'
-import type { JournalNotice } from './refused.ts'
 import type { Replay } from './replay.ts'
 import { type SnapshotShelf, shelfOf } from './snapshot-shelf.ts'
 

@@ -3,10 +3,10 @@ import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import type { SnapshotMetadata } from '../raft/entry.ts'
 import type { Chain } from './chain.ts'
+import { type JournalError, journalError } from './errors.ts'
 import { type MarkRead, markName, readMark } from './mark-file.ts'
 import { type JournalRead, readLog, type SegmentFile } from './read-log.ts'
 import { type Restore, readShelf, type SpoiledSnapshot } from './read-shelf.ts'
-import { type JournalRefused, refused } from './refused.ts'
 import { lastIndexOf } from './replay.ts'
 import { readReserve, reserveName } from './reserve.ts'
 import { parseSegmentName } from './segment.ts'
@@ -47,19 +47,19 @@ export type Surveyed =
 export async function surveyDirectory(
   disk: Disk,
   restore: Restore | null = null,
-): Promise<Outcome<Surveyed, JournalRefused>> {
+): Promise<Outcome<Surveyed, JournalError>> {
   try {
     return await survey(disk, restore)
   } catch (cause) {
     if (!(cause instanceof DiskFailed)) throw cause
-    return fail(refused('disk', { file: cause.file }, `It cannot be read: ${cause.message}.`))
+    return fail(journalError('disk', { file: cause.file }, `It cannot be read: ${cause.message}.`))
   }
 }
 
 async function survey(
   disk: Disk,
   restore: Restore | null,
-): Promise<Outcome<Surveyed, JournalRefused>> {
+): Promise<Outcome<Surveyed, JournalError>> {
   const wal = await disk.list('wal')
   const snap = await disk.list('snap')
   const leftovers = [...leftoversIn('wal', wal), ...leftoversIn('snap', snap)]
@@ -68,7 +68,9 @@ async function survey(
   if (!mark.ok) return mark
   if (segments.length === 0) return judgeEmpty(mark.value, snap, leftovers)
   if (mark.value === null) {
-    return fail(refused('damaged', { file: markName }, 'It is missing, though there is a log.'))
+    return fail(
+      journalError('damaged', { file: markName }, 'It is missing, though there is a log.'),
+    )
   }
   const log = await readLog(disk, segments, mark.value.mark.sequence)
   if (!log.ok) return log
@@ -81,7 +83,7 @@ async function survey(
   const reserve = await readReserve(disk)
   if (reserve === 'newer') {
     const words = 'It has a format that this version does not know.'
-    return fail(refused('newer-format', { file: reserveName, offset: 0 }, words))
+    return fail(journalError('newer-format', { file: reserveName, offset: 0 }, words))
   }
   return ok({
     kind: 'log',
@@ -112,43 +114,47 @@ function judgeEmpty(
   mark: MarkRead | null,
   snap: readonly DiskEntry[],
   leftovers: readonly string[],
-): Outcome<Surveyed, JournalRefused> {
+): Outcome<Surveyed, JournalError> {
   const hasSnapshot = snap.some((entry) => parseSnapshotName(entry.name) !== null)
   if (!hasSnapshot && (mark === null || mark.mark.sequence === 0)) {
     return ok({ kind: 'unborn', unborn: { leftovers } })
   }
   const entryIndex = mark?.mark.lastIndex ?? null
   const words = 'The files of the log are missing, though there was one.'
-  return fail(refused('damaged', { file: 'wal', entryIndex }, words))
+  return fail(journalError('damaged', { file: 'wal', entryIndex }, words))
 }
 
-function judgeMark(log: JournalRead, { mark }: MarkRead): JournalRefused | null {
+function judgeMark(log: JournalRead, { mark }: MarkRead): JournalError | null {
   if (!mark.journal.equals(log.journal)) {
-    return refused('damaged', { file: markName, offset: 0 }, 'It belongs to another directory.')
+    return journalError(
+      'damaged',
+      { file: markName, offset: 0 },
+      'It belongs to another directory.',
+    )
   }
   if (mark.sequence < log.link.sequence) return null
   const last = lastIndexOf(log.replay)
   const words = `The log ends in good order after entry ${last}, but wal/mark knows that it once reached entry ${mark.lastIndex} (record ${mark.sequence}).`
   const place = { file: log.last.name, offset: log.end, entryIndex: last + 1 }
-  return refused('behind-its-mark', place, words)
+  return journalError('behind-its-mark', place, words)
 }
 
 /** Checks that the log is consistent with the snapshot that is restored. */
-function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalRefused | null {
+function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalError | null {
   const { replay } = log
   const last = lastIndexOf(replay)
   const start = snapshot?.index ?? 0
   const place = { file: log.last.name, entryIndex: last }
   if (replay.base > start) {
     const words = `The log begins after entry ${replay.base}, the snapshot ends at ${start}.`
-    return refused('damaged', { file: 'wal', entryIndex: start + 1 }, words)
+    return journalError('damaged', { file: 'wal', entryIndex: start + 1 }, words)
   }
   const atStart = replay.entries[start - replay.base - 1]
   if (atStart !== undefined && atStart.term !== snapshot?.term) {
     const words = `Entry ${start} has another term than the snapshot that ends with it.`
-    return refused('damaged', { ...place, entryIndex: start }, words)
+    return journalError('damaged', { ...place, entryIndex: start }, words)
   }
   if (replay.hardState.commit <= Math.max(last, start)) return null
   const words = `Entries up to ${replay.hardState.commit} are committed, the log ends at ${last}.`
-  return refused('damaged', place, words)
+  return journalError('damaged', place, words)
 }

@@ -17,7 +17,7 @@ const dist = join(root, 'dist')
 const lock = join(root, '.build.lock')
 const waitMsMax = 180_000
 const refusalsMax = 20
-let refusals = 0
+let errors = 0
 const modulesFile = 'modules.json'
 const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
 
@@ -51,7 +51,7 @@ function takeLock(): boolean {
     // Windows refuses to create a file that is still being deleted.
     if (
       code !== 'EEXIST' &&
-      !(code === 'EPERM' && process.platform === 'win32' && ++refusals < refusalsMax)
+      !(code === 'EPERM' && process.platform === 'win32' && ++errors < refusalsMax)
     ) {
       exitWith(
         `Couldn’t build Quire, because ${root} can’t be written to (${code}). Build it in a writable folder, or install the package.`,

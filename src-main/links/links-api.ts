@@ -7,7 +7,7 @@ import { paragraphsOf } from '../../src-shared/links/anchors.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote, notNow } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { RestingTexts } from '../state/text-eviction.ts'
@@ -35,7 +35,7 @@ export interface LinksApiParts {
 
 type Request<N extends keyof Calls> = Calls[N]['ask']
 type Response<N extends keyof Calls> = Promise<Calls[N]['answer']>
-type Renaming = Promise<Outcome<Renamed, Refused>>
+type Renaming = Promise<Outcome<Renamed, ApiError>>
 
 /** The API for links between notes, and for renames. */
 export class LinksApi {
@@ -45,7 +45,7 @@ export class LinksApi {
     this.#parts = parts
   }
 
-  async of(id: NoteId): Promise<Outcome<NoteLinks, Refused>> {
+  async of(id: NoteId): Promise<Outcome<NoteLinks, ApiError>> {
     const { links, attachments } = await this.#parts()
     const places = (text: string) => exportPlaces({ ...links, attachments }, id, text)
     const listed = await listLinks(links, id, places)
@@ -66,7 +66,7 @@ export class LinksApi {
     return findMentions(links, request)
   }
 
-  async linkMention(mention: Request<'links/link-mention'>): Promise<Outcome<null, Refused>> {
+  async linkMention(mention: Request<'links/link-mention'>): Promise<Outcome<null, ApiError>> {
     const { index, write } = await this.#links()
     await index.named()
     const written = await write(mention.note, (document, at) => {
@@ -76,7 +76,7 @@ export class LinksApi {
     return written.ok ? ok(null) : written
   }
 
-  async nameBlock(request: Request<'links/name-block'>): Promise<Outcome<null, Refused>> {
+  async nameBlock(request: Request<'links/name-block'>): Promise<Outcome<null, ApiError>> {
     const written = await (await this.#links()).write(request.id, (document, at) => {
       const found = paragraphsOf(document.text).find(({ source }) => source === request.paragraph)
       if (found === undefined) return fail(wordsGone)

@@ -45,7 +45,7 @@ export interface LinksPorts {
   readonly log: Log
   readonly offload: Offload
   readonly selfId: DeviceId
-  readonly self: Pick<LocalMember, 'isClosed' | 'refusal'>
+  readonly self: Pick<LocalMember, 'isClosed' | 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Documents
   readonly texts: Pick<RestingTexts, 'note' | 'whole'>
@@ -80,7 +80,7 @@ export function createLinks(member: LinksPorts): Links {
     slices: () => timeSlices(clock, () => offload.pause()),
     now: () => clock.wall(),
     newToken: () => newNoteId(random),
-    refusal: () => member.self.refusal(),
+    writeBlocker: () => member.self.writeBlocker(),
     indexOf: (id) => member.byIndex.indexOf(id),
     isFile: (link, origin) =>
       splitEnding(link.path).ending === '' &&

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { shownFields } from '../../src-shared/notes/fields.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { Renames } from './renames.ts'
 import type { TypedTitles } from './typed-titles.ts'
@@ -37,8 +37,8 @@ export function movesAmong(
 export async function withLinksRepaired(
   { renames }: Ports,
   moves: readonly Move[],
-  write: () => Promise<Outcome<unknown, Refused>>,
-): Promise<Outcome<null, Refused>> {
+  write: () => Promise<Outcome<unknown, ApiError>>,
+): Promise<Outcome<null, ApiError>> {
   const written = await (moves.length === 0 ? write() : renames.change(moves, { write }))
   return written.ok ? ok(null) : written
 }

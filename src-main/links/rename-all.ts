@@ -7,7 +7,7 @@ import { type NameChange, renamedName } from '../../src-shared/notes/replicated/
 import { isSameName } from '../../src-shared/notes/scope.ts'
 import type { Documents } from '../notes/editing/documents.ts'
 import type { RenamedNames, Renames } from '../notes/renaming/renames.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import type { StateMachine } from '../state/machine.ts'
 import type { Links } from './links.ts'
@@ -21,7 +21,7 @@ export interface RenameParts {
   readonly conditions: ConditionWaiter
 }
 
-type Renaming = Promise<Outcome<RenamedNames, Refused>>
+type Renaming = Promise<Outcome<RenamedNames, ApiError>>
 
 const saved = { ms: 0 } as const
 

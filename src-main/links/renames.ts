@@ -15,7 +15,7 @@ import { titleFault } from '../../src-shared/notes/replicated/command-check.ts'
 import { DiskFailed } from '../disk/disk.ts'
 import { doesNotFit, withWishes } from '../notes/writes/metadata-edit.ts'
 import type { Edit } from '../notes/writes/planned-edit.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { noSuchNote, notNow } from '../requests/errors.ts'
 import type { JournalEntry, RenameJournal } from './rename-journal.ts'
 import {
@@ -30,15 +30,15 @@ import {
 import { dropDoubledLinks, type ReviewPorts } from './rival-renames.ts'
 import { withFormerName, withTextEdits } from './text-edits.ts'
 
-type Done = Outcome<unknown, Refused>
-type Result = Outcome<Renamed, Refused>
+type Done = Outcome<unknown, ApiError>
+type Result = Outcome<Renamed, ApiError>
 
 export interface RenamesPorts extends PlanPorts, ReviewPorts {
   readonly journal: RenameJournal
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit): Promise<Done>
   /** Why writes are refused now; null: they are allowed. */
-  refusal(): Refused | null
+  writeBlocker(): ApiError | null
   /** Resolves when these notes have no pending edits; false: the membership has ended before. */
   committed(ids: readonly NoteId[]): Promise<boolean>
   /** The log index of the note's last command. */
@@ -143,15 +143,15 @@ export class Renames {
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
-    const { journal, refusal } = this.#ports
+    const { journal, writeBlocker } = this.#ports
     const { undo: reverse, ...planned } = await planRename(this.#ports, requests, options)
     // What is kept holds no text.
     const plan = {
       ...planned,
       repairs: planned.repairs.map(({ id, rewrites }) => ({ id, rewrites })),
     }
-    const refused = refusal()
-    if (refused !== null) return fail(refused)
+    const error = writeBlocker()
+    if (error !== null) return fail(error)
     // Without the file a crash leaves some links unrepaired, and former names keep those working.
     const number = await this.#onDisk(journal.begin(plan))
     const own = (await options.write?.()) ?? ok(null)
@@ -190,7 +190,7 @@ export class Renames {
     return results.find((result) => !result.ok && result.error.kind !== 'not-found') ?? ok(null)
   }
 
-  async #repair({ repairs }: RenamePlan): Promise<Outcome<readonly NoteId[], Refused>> {
+  async #repair({ repairs }: RenamePlan): Promise<Outcome<readonly NoteId[], ApiError>> {
     const updated: NoteId[] = []
     const slice = this.#ports.slices()
     const writing: Promise<Done>[] = []
@@ -233,7 +233,7 @@ export class Renames {
         if (!(await committed([id]))) return
         await dropDoubledLinks(this.#ports, id)
       }
-      if (this.#ports.refusal() === null) await this.#inTurn(() => journal.end(number))
+      if (this.#ports.writeBlocker() === null) await this.#inTurn(() => journal.end(number))
     }
     finish().catch(warn)
   }
@@ -288,7 +288,7 @@ function withoutNotebook(change: NameChange): NameChange {
   return { ...change, wishes }
 }
 
-function nameTaken({ folder, name }: NotePath): Refused {
+function nameTaken({ folder, name }: NotePath): ApiError {
   return userError(
     'name-taken',
     folder === ''

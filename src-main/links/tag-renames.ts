@@ -11,7 +11,7 @@ import {
 } from '../../src-shared/links/inline-tags.ts'
 import { detached } from '../../src-shared/links/note-links.ts'
 import { isUnderTag } from '../../src-shared/notes/scope.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { RenamesPorts } from './renames.ts'
 import { withFormerName, withTextEdits } from './text-edits.ts'
 
@@ -32,7 +32,7 @@ export class TagRenames {
   }
 
   /** The notes outside the trash whose texts have the tag; refused if the new name cannot stand there. */
-  async affected({ from, to }: TagChange): Promise<Outcome<readonly NoteId[], Refused>> {
+  async affected({ from, to }: TagChange): Promise<Outcome<readonly NoteId[], ApiError>> {
     const { index } = this.#ports
     await index.read()
     const ids = [...index.all()]
@@ -51,7 +51,7 @@ export class TagRenames {
     )
   }
 
-  rewrite(ids: readonly NoteId[], { from, to }: TagChange): Promise<Outcome<null, Refused>> {
+  rewrite(ids: readonly NoteId[], { from, to }: TagChange): Promise<Outcome<null, ApiError>> {
     const made = new Map<NoteId, readonly TagRewrite[]>()
     this.#latest = made
     return this.#write(ids, (id, text) => {
@@ -62,13 +62,13 @@ export class TagRenames {
   }
 
   /** Restores the tags that the latest rename rewrote, in their own spelling. */
-  undo(): Promise<Outcome<null, Refused>> {
+  undo(): Promise<Outcome<null, ApiError>> {
     const made = this.#latest
     this.#latest = new Map()
     return this.#write([...made.keys()], (id) => made.get(id)?.map(([a, b]) => [b, a]) ?? [])
   }
 
-  async #write(ids: readonly NoteId[], plan: Plan): Promise<Outcome<null, Refused>> {
+  async #write(ids: readonly NoteId[], plan: Plan): Promise<Outcome<null, ApiError>> {
     const slice = this.#ports.slices()
     const writing = []
     for (const id of ids) {

@@ -12,13 +12,13 @@ import type { Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import type { Document } from '../../src-shared/notes/editing/document.ts'
 import { startBehindTitle } from '../../src-shared/notes/title.ts'
 import { withWishes } from '../notes/writes/metadata-edit.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { readDocument } from './note-reader.ts'
 import type { NameRequest, Precedents } from './rename-plan.ts'
 import type { Renames, RenamesPorts } from './renames.ts'
 import { mayBeLinked, withTextEdits } from './text-edits.ts'
 
-type Result = Outcome<Renamed, Refused>
+type Result = Outcome<Renamed, ApiError>
 
 interface Typing {
   readonly window: WindowId

@@ -16,7 +16,7 @@ import { isWithin } from '../host/paths.ts'
 import type { Links } from '../links/links.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 import { MirrorError, MirrorFolder } from './folder.ts'
 import { Mirror, messageOf } from './mirror.ts'
@@ -93,7 +93,7 @@ export class MirrorApi {
   }
 
   /** Null turns the mirror off. The old folder keeps its files. */
-  choose(folder: string | null): Promise<Outcome<MirrorStatus | null, Refused>> {
+  choose(folder: string | null): Promise<Outcome<MirrorStatus | null, ApiError>> {
     const choosing = this.#turn.then(() => this.#choose(folder))
     this.#turn = choosing.catch(() => undefined)
     return choosing.then(

@@ -20,7 +20,7 @@ import type { Renames } from '../links/renames.ts'
 import { pushed, textAt } from '../notes/writes/based-edit.ts'
 import { offloaded } from '../notes/writes/planned-edit.ts'
 import type { Writes } from '../notes/writes/writes.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { MirrorError } from './folder.ts'
 import type { MirroredNotes } from './ports.ts'
 
@@ -113,7 +113,7 @@ function planMerge(
   }
 }
 
-function accepted<T>(outcome: Outcome<T, Refused>): T {
+function accepted<T>(outcome: Outcome<T, ApiError>): T {
   if (!outcome.ok) throw new MirrorError(causeOf(outcome.error))
   return outcome.value
 }

@@ -31,9 +31,9 @@ import {
   snapshotChunkBytes,
   statusBytesMax,
 } from './limits.ts'
-import type { AskRefused, StatusTable } from './member-messages.ts'
+import type { PeerError, StatusTable } from './member-messages.ts'
 
-export type AskAnswer = Outcome<unknown, AskRefused>
+export type AskAnswer = Outcome<unknown, PeerError>
 
 export type PeerFrame =
   | { readonly kind: 'hello'; readonly hello: Hello }

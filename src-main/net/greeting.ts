@@ -26,7 +26,7 @@ export function greet(link: PeerLink, clock: Clock, greeted: Greeted): void {
     frame: (frame) => {
       if (isOver) return
       if (frame.kind === 'bye') return fail(frame.bye.reason, frame.bye)
-      if (frame.kind !== 'hello') return link.refuse(`a ${frame.kind} before a hello`)
+      if (frame.kind !== 'hello') return link.reject(`a ${frame.kind} before a hello`)
       isOver = true
       stopClock()
       greeted.hello(frame.hello)

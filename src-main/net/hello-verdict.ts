@@ -33,15 +33,15 @@ export type HelloVerdict =
 /** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
   const { self, members, lives } = judging
-  if (hello.cluster !== self.clusterId) return refuse('foreign-cluster')
-  if (hello.id === self.nodeId) return refuse(hello.session === self.session ? 'self' : 'clone')
+  if (hello.cluster !== self.clusterId) return reject('foreign-cluster')
+  if (hello.id === self.nodeId) return reject(hello.session === self.session ? 'self' : 'clone')
   const record = members.find((member) => member.id === hello.id)
-  if (record === undefined) return refuse('unknown-member')
-  if (record.pin !== proof.pin) return refuse('wrong-key')
+  if (record === undefined) return reject('unknown-member')
+  if (record.pin !== proof.pin) return reject('wrong-key')
   if (record.removedAt !== null) return { kind: 'refuse', bye: removedBye(self.nodeId, record) }
   const before = lives.get(hello.id)
-  if (before !== undefined && isClone(hello, before)) return refuse('clone', self.nodeId)
-  if (before !== undefined && isForgetful(hello, before)) return refuse('forgetful', self.nodeId)
+  if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
+  if (before !== undefined && isForgetful(hello, before)) return reject('forgetful', self.nodeId)
   return { kind: 'welcome', record }
 }
 
@@ -68,7 +68,7 @@ function isForgetful({ lastIndex, session }: Hello, before: PastLife): boolean {
   return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
 }
 
-function refuse(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
+function reject(reason: ByeReason, from: DeviceId | null = null): HelloVerdict {
   return { kind: 'refuse', bye: { reason, from, index: null, by: null } }
 }
 

@@ -13,7 +13,7 @@ export interface IntroductionHandlers {
   isSearching(): boolean
   /** The peer's hello was accepted and ours was sent. Call `link.listen` before returning. */
   met(link: PeerLink, hello: Hello, isNewLife: boolean): void
-  refused(bye: Bye, link: PeerLink): void
+  onRejected(bye: Bye, link: PeerLink): void
 }
 
 /**
@@ -98,7 +98,7 @@ export class Introductions {
         failed: (reason, bye) => {
           this.#pending.delete(link)
           log.info(`net: not taken in at ${masked(link.address)}: ${reason}`)
-          if (bye !== null) this.#handlers.refused(bye, link)
+          if (bye !== null) this.#handlers.onRejected(bye, link)
           link.terminate(reason)
           settle(false)
         },

@@ -92,4 +92,4 @@ export const termLeapMax = 2 ** 20
 export const farewellMs = 500
 
 /** Refused connections that are logged in one minute. */
-export const refusalLinesMax = 10
+export const rejectionLogLinesMax = 10

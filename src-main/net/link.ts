@@ -128,15 +128,15 @@ export class PeerLink {
   #receive(data: RawData, isBinary: boolean): void {
     if (this.#isDeaf) return
     this.#handlers?.heard()
-    if (!isBinary) return this.refuse('a text message')
+    if (!isBinary) return this.reject('a text message')
     const decoded = decodeFrame(data as Buffer)
-    if (!decoded.ok) return this.refuse(decoded.error)
+    if (!decoded.ok) return this.reject(decoded.error)
     if (decoded.value.kind === 'bye') this.#explain(`it said ${decoded.value.bye.reason}`)
     this.#handlers?.frame(decoded.value)
   }
 
   /** Closes after a protocol violation. Later frames are ignored. */
-  refuse(what: string): void {
+  reject(what: string): void {
     this.#explain(what)
     this.close({ reason: 'malformed', from: null, index: null, by: null })
   }

@@ -9,7 +9,7 @@ import type { PairingLink } from '../identity/pairing.ts'
 import type { Log } from '../replica/ports.ts'
 import { formatAddress, masked } from './address.ts'
 import type { ChannelProof, SecureChannel } from './channel.ts'
-import { handshakeMs, headerBytesMax, refusalLinesMax } from './limits.ts'
+import { handshakeMs, headerBytesMax, rejectionLogLinesMax } from './limits.ts'
 import { PeerLink } from './link.ts'
 import { pairingLink } from './pairing-link.ts'
 import { Strangers } from './strangers.ts'
@@ -33,7 +33,7 @@ export interface ListenerOptions {
   readonly log: Log
 }
 
-export interface ListenRefused {
+export interface ListenError {
   readonly kind: 'in-use' | 'failed'
   readonly message: string
 }
@@ -64,7 +64,7 @@ export class PeerListener {
     [memberProtocol]: upgrader(memberProtocol),
     [pairingProtocol]: upgrader(pairingProtocol),
   }
-  #refusals = { minute: 0, count: 0 }
+  #rejections = { minute: 0, count: 0 }
   readonly #sockets = new Set<Socket>()
   /** Keyed by remote address, because the upgraded stream may be a wrapper around the accepted socket. */
   readonly #strangers = new Strangers()
@@ -81,7 +81,7 @@ export class PeerListener {
   }
 
   /** Opens the port; after `close` it may be opened again, with another key. */
-  async start(channel: SecureChannel): Promise<Outcome<null, ListenRefused>> {
+  async start(channel: SecureChannel): Promise<Outcome<null, ListenError>> {
     assert(this.#open === null, 'a listener is opened once at a time')
     const server = channel.createServer({
       maxHeaderSize: headerBytesMax,
@@ -180,18 +180,18 @@ export class PeerListener {
     // Checked here and not on connect: a socket destroyed at its handshake can still reach the upgrade.
     const proof = stream.destroyed ? null : this.#open?.channel.accepted(stream)
     if (!proof?.ok) {
-      this.#logRefusal(`net: ${masked(remoteAddress(stream))} has proven nothing`)
+      this.#logRejection(`net: ${masked(remoteAddress(stream))} has proven nothing`)
       return void stream.destroy()
     }
     const judged = judgeUpgrade(request)
-    if (!judged.ok) return this.#refuse(stream, 403, judged.error)
+    if (!judged.ok) return this.#reject(stream, 403, judged.error)
     const protocol = judged.value
     if (protocol === bytesProtocol) return this.#pipe(stream, proof.value.pin)
     if (protocol === memberProtocol && this.#gate?.knows(proof.value.pin) === false) {
-      return this.#refuse(stream, 403, 'its key is no member’s')
+      return this.#reject(stream, 403, 'its key is no member’s')
     }
-    const refused = this.#noPlaceFor(protocol)
-    if (refused !== null) return this.#refuse(stream, 503, refused)
+    const error = this.#noPlaceFor(protocol)
+    if (error !== null) return this.#reject(stream, 503, error)
     this.#knocking.delete(remoteAddress(stream))
     this.#upgraders[protocol].handleUpgrade(request, stream, head, (socket) => {
       this.#handOn(protocol, { socket, stream, proof: proof.value })
@@ -200,7 +200,7 @@ export class PeerListener {
 
   #pipe(stream: Duplex, pin: string): void {
     if (this.#gate?.takePipe(pin, stream) !== true) {
-      return this.#refuse(stream, 403, 'no member that is here has its key')
+      return this.#reject(stream, 403, 'no member that is here has its key')
     }
     const from = remoteAddress(stream)
     this.#knocking.delete(from)
@@ -228,14 +228,14 @@ export class PeerListener {
   }
 
   /** Rationed, or a stranger could push everything else out of the log's files. */
-  #logRefusal(line: string): void {
+  #logRejection(line: string): void {
     const minute = Math.floor(this.#options.clock.now() / 60_000)
-    if (minute !== this.#refusals.minute) this.#refusals = { minute, count: 0 }
-    if (++this.#refusals.count <= refusalLinesMax) this.#options.log.info(line)
+    if (minute !== this.#rejections.minute) this.#rejections = { minute, count: 0 }
+    if (++this.#rejections.count <= rejectionLogLinesMax) this.#options.log.info(line)
   }
 
-  #refuse(stream: Duplex, status: 403 | 503, why: string): void {
-    this.#logRefusal(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${why}`)
+  #reject(stream: Duplex, status: 403 | 503, why: string): void {
+    this.#logRejection(`net: refused an upgrade from ${masked(remoteAddress(stream))}: ${why}`)
     const phrase = status === 403 ? 'Forbidden' : 'Service Unavailable'
     stream.end(`HTTP/1.1 ${status} ${phrase}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
     stream.once('finish', () => stream.destroy())
@@ -250,7 +250,7 @@ function remoteAddress(stream: Duplex): string {
 function listeningOn(
   server: Server,
   listen: { host: string | null; port: number },
-): Promise<Outcome<number, ListenRefused>> {
+): Promise<Outcome<number, ListenError>> {
   return new Promise((settle) => {
     const failed = (error: NodeJS.ErrnoException) => {
       const kind = error.code === 'EADDRINUSE' ? 'in-use' : 'failed'

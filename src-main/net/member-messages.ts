@@ -34,7 +34,7 @@ export interface StatusRow {
 }
 
 /** An error response: `kind` for the program, `message` for the user. */
-export interface AskRefused {
+export interface PeerError {
   readonly kind: string
   readonly message: string
 }

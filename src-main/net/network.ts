@@ -10,7 +10,7 @@ import type { SecureChannel } from './channel.ts'
 import type { Bye, Hello } from './hello.ts'
 import type { PastLife } from './hello-verdict.ts'
 import type { PeerListener } from './listener.ts'
-import type { AskRefused, StatusTable } from './member-messages.ts'
+import type { PeerError, StatusTable } from './member-messages.ts'
 
 export interface PeerNetworkOptions {
   readonly self: {
@@ -53,12 +53,12 @@ export interface NetworkEvents {
   onUnreachable(id: DeviceId): void
   onStatus(from: DeviceId, table: StatusTable): void
   /** A rejected promise is a bug and goes to `onBroken`. */
-  onAsk(from: DeviceId, name: string, body: unknown): Promise<Outcome<unknown, AskRefused>>
+  onAsk(from: DeviceId, name: string, body: unknown): Promise<Outcome<unknown, PeerError>>
   /** A member introduced itself; merge its table by index (then call `membersChanged`). */
   onHello(from: DeviceId, hello: Hello): void
   onPresence(id: DeviceId, online: boolean): void
   /** A peer refused us: removed, foreign, clone, forgetful. Trust it only if `known`: sent by a member with its own key. */
-  onRefused(bye: Bye, known: boolean): void
+  onRejected(bye: Bye, known: boolean): void
   /** A peer with this member's identity was refused, because its files are a copy or have lost data. */
   onDisowned(id: DeviceId): void
   /** Null: not wanted (old, or no space). `message` is the MsgSnap, its snapshot without data. */
@@ -77,7 +77,7 @@ export interface ClocksRead {
 
 /** `refused`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
 export type AskFailed =
-  | { readonly kind: 'refused'; readonly refusal: AskRefused }
+  | { readonly kind: 'refused'; readonly refusal: PeerError }
   | { readonly kind: 'unreachable' }
   | { readonly kind: 'too-many' }
   | { readonly kind: 'too-large' }

@@ -66,7 +66,7 @@ export function firstAnswer(
       const waiting = [...addresses]
       let left = addresses.length
       let isOver = false
-      const refused: Awaited<ReturnType<DialPairing>>[] = []
+      const error: Awaited<ReturnType<DialPairing>>[] = []
       const dialNext = (count: number): void => {
         for (const address of waiting.splice(0, count)) void dial(address).then(tried)
       }
@@ -76,10 +76,10 @@ export function firstAnswer(
         left -= 1
         if (isOver && dialled.ok) dialled.value.close()
         if (isOver) return
-        if (!dialled.ok) refused.push(dialled)
+        if (!dialled.ok) error.push(dialled)
         isOver = dialled.ok || left === 0
         // "The device shows no code" is a more useful error than "unreachable".
-        const telling = refused.find((each) => !each.ok && each.error.kind !== 'unreachable')
+        const telling = error.find((each) => !each.ok && each.error.kind !== 'unreachable')
         if (isOver) settle(dialled.ok ? dialled : (telling ?? dialled))
         else dialNext(waiting.length)
       }

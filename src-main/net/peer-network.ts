@@ -8,8 +8,8 @@ import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { MemberRecord } from '../../src-shared/members/member.ts'
 import type { Message } from '../raft/message.ts'
+import { describeWireError } from '../raft/wire/errors.ts'
 import { decodeMessage, encodeMessage } from '../raft/wire/message.ts'
-import { describeWireRefused } from '../raft/wire/refused.ts'
 import type { SnapshotReader, Transport } from '../replica/ports.ts'
 import { onOurLinks, parseAddress } from './address.ts'
 import { Dialler } from './dialler.ts'
@@ -61,7 +61,7 @@ export class PeerNetwork implements Transport {
     this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
       isSearching: () => this.#wanted() !== null,
       met: (link, hello, isNewLife) => this.#met(link, hello, isNewLife),
-      refused: (bye, link) => this.#refused(bye, link),
+      onRejected: (bye, link) => this.#onRejected(bye, link),
     })
     this.#dialler = new Dialler({
       clock,
@@ -337,11 +337,11 @@ export class PeerNetwork implements Transport {
   }
 
   /** Reports a bye in which a peer refuses this device. */
-  #refused(bye: Bye, link: PeerLink): void {
-    if (!this.#isOpen || !refusals.has(bye.reason)) return
+  #onRejected(bye: Bye, link: PeerLink): void {
+    if (!this.#isOpen || !rejectionReasons.has(bye.reason)) return
     const record = bye.from === null ? undefined : this.#record(bye.from)
     const isKnown = record?.removedAt === null && record.pin === link.proof.pin
-    this.#options.events.onRefused(bye, isKnown)
+    this.#options.events.onRejected(bye, isKnown)
   }
 
   // ---- frames -----------------------------------------------------------------------------------
@@ -350,7 +350,7 @@ export class PeerNetwork implements Transport {
     const fault = this.#isOpen ? this.#take(peer, frame, link) : null
     if (fault === null) return
     this.#options.log.warn(`net: ${peer.id} sent ${fault}; closed`)
-    link.refuse(fault)
+    link.reject(fault)
   }
 
   /** Returns the reason to close the link, or null. */
@@ -368,7 +368,7 @@ export class PeerNetwork implements Transport {
         peer.asks.answered(frame.id, frame.answer)
         return null
       case 'bye':
-        this.#refused({ ...frame.bye, from: peer.id }, link)
+        this.#onRejected({ ...frame.bye, from: peer.id }, link)
         return null
       case 'hello':
         return 'a second hello'
@@ -397,7 +397,7 @@ export class PeerNetwork implements Transport {
 
   #judged(peer: PeerMember, bytes: Uint8Array): Outcome<Message, string> {
     const decoded = decodeMessage(bytes)
-    if (!decoded.ok) return fail(describeWireRefused(decoded.error))
+    if (!decoded.ok) return fail(describeWireError(decoded.error))
     const between = {
       self: BigInt(this.#selfId),
       peer: BigInt(peer.id),
@@ -432,7 +432,7 @@ export class PeerNetwork implements Transport {
 }
 
 /** Bye reasons that reject this device, not just one link. */
-const refusals: ReadonlySet<ByeReason> = new Set([
+const rejectionReasons: ReadonlySet<ByeReason> = new Set([
   'foreign-cluster',
   'unknown-member',
   'removed',

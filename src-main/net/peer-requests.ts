@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
-import type { AskRefused } from './member-messages.ts'
+import type { PeerError } from './member-messages.ts'
 import type { AskFailed } from './network.ts'
 
 export interface PeersPorts {
@@ -11,7 +11,7 @@ export interface PeersPorts {
   ask(to: DeviceId, name: string, body: unknown, ms: number): Promise<Outcome<unknown, AskFailed>>
 }
 
-export type Answer = Outcome<unknown, AskRefused>
+export type Answer = Outcome<unknown, PeerError>
 
 /** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
 export class Peers {
@@ -51,7 +51,7 @@ export class Peers {
   }
 }
 
-const malformed: AskRefused = {
+const malformed: PeerError = {
   kind: 'malformed',
   message: 'This is not the shape of such a question.',
 }

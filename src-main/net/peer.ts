@@ -192,7 +192,7 @@ export class PeerMember {
     }
     if (frame.kind !== 'part') return this.#handlers.frame(this, frame, link)
     const whole = parts.add(frame)
-    if (!whole.ok) link.refuse(whole.error)
+    if (!whole.ok) link.reject(whole.error)
     else if (whole.value !== null) this.#handlers.frame(this, whole.value, link)
   }
 

@@ -124,19 +124,19 @@ export class SnapshotIntake {
     try {
       const receiver = await this.#options.receive(intake.from, intake.message)
       if (this.#intake !== intake) return await receiver?.discard()
-      if (receiver === null) return this.#refuse(intake, 'not wanted')
+      if (receiver === null) return this.#reject(intake, 'not wanted')
       intake.receiver = receiver
       if (intake.size === 0) await this.#finish(intake, receiver)
       else this.#rewind(intake)
     } catch (error) {
-      this.#refuse(intake, `it cannot be taken in: ${String(error)}`)
+      this.#reject(intake, `it cannot be taken in: ${String(error)}`)
     }
   }
 
   #then(intake: Intake, step: () => Promise<void>): void {
     intake.writes = intake.writes
       .then(() => (this.#intake === intake ? step() : undefined))
-      .catch((error: unknown) => this.#refuse(intake, `it cannot be taken in: ${String(error)}`))
+      .catch((error: unknown) => this.#reject(intake, `it cannot be taken in: ${String(error)}`))
   }
 
   async #finish(intake: Intake, receiver: SnapshotReceiver): Promise<void> {
@@ -158,12 +158,12 @@ export class SnapshotIntake {
 
   #corrupted(intake: Intake): null {
     intake.corruptions += 1
-    if (intake.corruptions >= snapshotCorruptionsMax) this.#refuse(intake, 'damaged on the way')
+    if (intake.corruptions >= snapshotCorruptionsMax) this.#reject(intake, 'damaged on the way')
     else this.#rewind(intake)
     return null
   }
 
-  #refuse(intake: Intake, reason: string): void {
+  #reject(intake: Intake, reason: string): void {
     if (this.#intake !== intake) return
     this.#done(intake, false, reason)
     this.#drop(intake, reason)
@@ -189,7 +189,7 @@ export class SnapshotIntake {
   #progress(intake: Intake): void {
     intake.stopClock()
     intake.stopClock = this.#options.clock.after(snapshotIdleMs, () =>
-      this.#refuse(intake, 'no progress'),
+      this.#reject(intake, 'no progress'),
     )
   }
 }

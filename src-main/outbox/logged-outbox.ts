@@ -110,7 +110,7 @@ export class LoggedOutbox {
         for (const { callers } of batch.values()) for (const each of callers) each.resolve()
       } catch (cause) {
         if (!isTransient(cause)) this.#failed ??= { cause }
-        for (const waiting of batch.values()) this.#refuse(waiting, cause)
+        for (const waiting of batch.values()) this.#reject(waiting, cause)
       }
     } while (this.#queue.size > 0)
     this.#draining = null
@@ -131,7 +131,7 @@ export class LoggedOutbox {
     return batch
   }
 
-  #refuse({ pending, callers }: Waiting, cause: unknown): void {
+  #reject({ pending, callers }: Waiting, cause: unknown): void {
     if (pending.commands.length === 0) this.#owed.set(pending.noteId, { pending, callers: [] })
     for (const each of callers) each.reject(cause)
   }

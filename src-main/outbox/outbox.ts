@@ -65,7 +65,7 @@ export interface OutboxNotice {
 }
 
 /** newer: written by a later version. unreadable: the machine could not read it. Nothing was changed. */
-export type OutboxRefused =
+export type OutboxError =
   | { readonly kind: 'newer'; readonly file: string; readonly version: number }
   | { readonly kind: 'unreadable'; readonly file: string; readonly message: string }
 
@@ -73,7 +73,7 @@ export type OutboxRefused =
 export async function openOutbox(
   disk: Disk,
   options: OutboxOptions,
-): Promise<Outcome<OutboxOpened, OutboxRefused>> {
+): Promise<Outcome<OutboxOpened, OutboxError>> {
   try {
     return await open(disk, {
       dir: options.dir,
@@ -90,7 +90,7 @@ export async function openOutbox(
 async function open(
   disk: Disk,
   place: Required<OutboxOptions>,
-): Promise<Outcome<OutboxOpened, OutboxRefused>> {
+): Promise<Outcome<OutboxOpened, OutboxError>> {
   const files = await listLogs(disk, place.dir)
   const [newest] = files.logs
   const { highestGeneration } = files

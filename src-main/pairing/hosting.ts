@@ -5,6 +5,7 @@ import { causeOf, sentences, textField, userError } from '../../src-shared/i18n/
 import { message } from '../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { codeCheck } from '../identity/code-check.ts'
+import { updateFirst } from '../identity/error-messages.ts'
 import {
   type Answering,
   type NewcomerFacts,
@@ -12,9 +13,8 @@ import {
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
-import { updateFirst } from '../identity/refusal-messages.ts'
 import type { PeerListener } from '../net/listener.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { type InvitingPorts, isLost, leftBehind, letIn, tooOld } from './inviting.ts'
 import { burnt } from './join-messages.ts'
 import type { PairingMember } from './pairing-member.ts'
@@ -29,7 +29,7 @@ export interface HostingPorts {
   member(): PairingMember
   inviting(): InvitingPorts
   /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
-  asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>>
+  asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
   /** Publishes the pairing state. */
   tell(state: PairingState): void
   /** Called when the listener or the announcement may need an update. */
@@ -81,7 +81,7 @@ export class Hosting {
   }
 
   /** Each call shows a new code and invalidates the previous one. */
-  open(): Outcome<PairingState, Refused> {
+  open(): Outcome<PairingState, ApiError> {
     const { clock, random, listener, member } = this.#ports
     const { self, identity } = member()
     const { leaderId } = self
@@ -157,7 +157,7 @@ export class Hosting {
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
-        asked.refuse(`This device is in the group of ${name()} already. Nothing was changed.`)
+        asked.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
         return this.#show(closed)
       }
       asked.linked(host)
@@ -173,11 +173,11 @@ export class Hosting {
     }
     const outdated = tooOld(member(), newcomer)
     if (outdated !== null) {
-      asked.refuse(outdated.message)
+      asked.reject(outdated.message)
       return this.#show({ ...closed, state: 'failed', ...textField('detail', causeOf(outdated)) })
     }
     if (!(await this.#isWelcome(newcomer))) {
-      asked.refuse(`${name()} declined to add this device.`)
+      asked.reject(`${name()} declined to add this device.`)
       return this.#show(closed)
     }
     this.#show({
@@ -191,7 +191,7 @@ export class Hosting {
       isLeftToLetIn = can.ok
       return can.ok ? letIn(inviting(), asked, bring) : can
     })
-    if (!admitted.ok && !isLeftToLetIn) asked.refuse(admitted.error.message)
+    if (!admitted.ok && !isLeftToLetIn) asked.reject(admitted.error.message)
     this.#show(
       admitted.ok
         ? {

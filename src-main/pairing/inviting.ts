@@ -8,14 +8,14 @@ import { hasSpoken } from '../../src-shared/members/table.ts'
 import type { Parent } from '../data-dir/parent-file.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
+import { updateFirst } from '../identity/error-messages.ts'
 import { pairWith } from '../identity/pair-with.ts'
 import type { Answering, NewcomerFacts, PairedNewcomer, PresentGroup } from '../identity/pairing.ts'
-import { updateFirst } from '../identity/refusal-messages.ts'
 import type { ChannelOf } from '../net/channel.ts'
 import { firstAnswer, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
-import type { Refused } from '../requests/errors.ts'
-import { asRefused } from './pairing-errors.ts'
+import type { ApiError } from '../requests/errors.ts'
+import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
 
 export interface InvitingPorts {
@@ -30,7 +30,7 @@ export interface InvitingPorts {
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
   /** Called if the dialled device is hosting (reverse pairing), which makes this device the newcomer. */
-  enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>>
+  enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>>
 }
 
 export interface EntryByCode {
@@ -62,7 +62,7 @@ export const movedInMs = 60_000
 export async function invite(
   ports: InvitingPorts,
   ask: Inviting,
-): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { random, clock, member } = ports
   // This device may turn out to be the newcomer, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
@@ -73,12 +73,12 @@ export async function invite(
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
     const isWalled = ask.heard !== null && paired.error.kind === 'unreachable'
-    return fail(isWalled ? walledOff(ask.heard) : asRefused(paired.error))
+    return fail(isWalled ? walledOff(ask.heard) : toApiError(paired.error))
   }
   const { newcomer } = paired.value
   const { present } = newcomer
   if (newcomer.isHost) return ports.enter({ paired: paired.value, credential, addresses, bring })
-  const rejected = member.self.refusal()
+  const rejected = member.self.writeBlocker()
   if (rejected !== null) {
     paired.value.abandon()
     return fail(rejected)
@@ -97,15 +97,15 @@ export async function invite(
       ),
     )
   }
-  const refused = await whyNot(member, paired.value, bring)
-  if (refused !== null) {
+  const error = await whyNot(member, paired.value, bring)
+  if (error !== null) {
     paired.value.abandon()
-    return fail(refused)
+    return fail(error)
   }
   const confirmed = await paired.value.confirm({ id: member.selfId, name: ports.name, bring })
-  if (!confirmed.ok) return fail(asRefused(confirmed.error))
+  if (!confirmed.ok) return fail(toApiError(confirmed.error))
   const { abandon } = paired.value
-  return letIn(ports, { ...paired.value, refuse: abandon }, bring)
+  return letIn(ports, { ...paired.value, reject: abandon }, bring)
 }
 
 /** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader to leave by. */
@@ -117,9 +117,9 @@ export function mayJoin({ roster, self }: PairingMember): boolean {
 /** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */
 export async function letIn(
   ports: InvitingPorts,
-  paired: Pick<Answering, 'newcomer' | 'complete' | 'refuse'>,
+  paired: Pick<Answering, 'newcomer' | 'complete' | 'reject'>,
   bring: boolean,
-): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { member } = ports
   const { id, name, addresses, pin } = paired.newcomer
   // The group may have switched its format while the user was asked.
@@ -129,7 +129,7 @@ export async function letIn(
       ? fail(outdated)
       : await member.group.add({ id, name, addresses: [...addresses], pin })
   if (!added.ok) {
-    paired.refuse(added.error.message)
+    paired.reject(added.error.message)
     return added
   }
   const answer = sendInvitation(ports, paired, bring)
@@ -137,7 +137,7 @@ export async function letIn(
   return answered.ok ? ok({ deviceId: id }) : answered
 }
 
-function walledOff(name: string): Refused {
+function walledOff(name: string): ApiError {
   return userError(
     'unreachable',
     message(
@@ -172,7 +172,7 @@ export function leftBehind({ name, hasNotes, reads }: NewcomerFacts): Message | 
 export function tooOld(
   { machine }: PairingMember,
   { name, reads = 1 }: NewcomerFacts,
-): Refused | null {
+): ApiError | null {
   return reads >= machine.state.format ? null : userError('not-now', updateFirst(name))
 }
 
@@ -180,7 +180,7 @@ async function whyNot(
   member: PairingMember,
   { newcomer }: PairedNewcomer,
   bring: boolean,
-): Promise<Refused | null> {
+): Promise<ApiError | null> {
   const outdated = tooOld(member, newcomer)
   if (outdated !== null) return outdated
   if (newcomer.hasNotes && !bring) {
@@ -190,8 +190,8 @@ async function whyNot(
       { name: newcomer.name },
     )
     const warning = leftBehind(newcomer)
-    const refused = userError('newcomer-has-notes', sentences(text, warning))
-    return warning === null ? refused : { ...refused, ...textField('warning', warning) }
+    const error = userError('newcomer-has-notes', sentences(text, warning))
+    return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
   const can = await member.group.canChange()
   if (can.ok) return null
@@ -239,11 +239,11 @@ async function heardFrom(
   member: PairingMember,
   { id, name }: PairedNewcomer['newcomer'],
   answer: Answer,
-): Promise<Outcome<null, Refused>> {
+): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)
   const isGone = () => record() === undefined || record()?.removedAt !== null
   // Nobody can add this device while it waits here, and that may be its only way back.
-  const isStopped = () => member.self.refusal() !== null
+  const isStopped = () => member.self.writeBlocker() !== null
   while (!(await member.conditions.until(() => hasSpoken(record()) || isGone(), leaderlessMs))) {
     if (member.self.isRemoved) {
       return fail(

@@ -20,6 +20,7 @@ import { commandVersion } from '../../src-shared/notes/replicated/command-codec.
 import { nameList } from '../cluster/status-sentence.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
+import { updateFirst, wrongCode } from '../identity/error-messages.ts'
 import {
   type Invitation,
   joiningMs,
@@ -29,13 +30,12 @@ import {
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
-import { updateFirst, wrongCode } from '../identity/refusal-messages.ts'
 import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { type EntryByCode, mayJoin } from './inviting.ts'
 import { burnt, notAnswered } from './join-messages.ts'
-import { asRefused } from './pairing-errors.ts'
+import { toApiError } from './pairing-errors.ts'
 import type { Entering, Joining, PairingMember } from './pairing-member.ts'
 
 export interface NewcomerPorts {
@@ -96,7 +96,7 @@ function alreadyWith(host: string): Message {
   )
 }
 
-const hasOwnNotes: Refused = userError(
+const hasOwnNotes: ApiError = userError(
   'newcomer-has-notes',
   message(
     'joining.has-notes',
@@ -139,9 +139,9 @@ export class Newcomer {
   }
 
   /** Each call shows a new code and invalidates the previous one. */
-  open(): Outcome<PairingState, Refused> {
-    const refused = this.#refusal()
-    if (refused !== null) return fail(userError('not-now', refused))
+  open(): Outcome<PairingState, ApiError> {
+    const error = this.#pairingBlocker()
+    if (error !== null) return fail(userError('not-now', error))
     this.#window?.close()
     const isLong = this.#ports.isGuessedAt()
     const { random, clock, listener } = this.#ports
@@ -177,15 +177,15 @@ export class Newcomer {
   }
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
-  async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+  async enter(entry: EntryByCode): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
     const { paired, credential, addresses, bring } = entry
     const { id: hostId, name: host } = paired.newcomer
-    const refused = this.#ports.addsAnother() ? alsoAdding : this.#refusal()
+    const error = this.#ports.addsAnother() ? alsoAdding : this.#pairingBlocker()
     const card = this.#card(newDeviceId(this.#ports.random), credential.pin)
     const isRelinking = card.present?.others.includes(hostId) ?? false
-    if (refused !== null || (card.hasNotes && !bring && !isRelinking)) {
+    if (error !== null || (card.hasNotes && !bring && !isRelinking)) {
       paired.abandon()
-      return fail(refused === null ? hasOwnNotes : userError('not-now', refused))
+      return fail(error === null ? hasOwnNotes : userError('not-now', error))
     }
     this.close() // A code of its own would keep the port on that code's key.
     const ended = (state: 'joined' | 'failed', detail: Text) =>
@@ -201,7 +201,7 @@ export class Newcomer {
     const asked = await paired.askIn({ newcomer: card, bring })
     if (!asked.ok) {
       ended('failed', causeOf(asked.error))
-      return fail(asRefused(asked.error))
+      return fail(toApiError(asked.error))
     }
     if (asked.value.kind === 'linked') {
       await this.#ports.member().reaching.link(hostId, addresses)
@@ -269,7 +269,7 @@ export class Newcomer {
   /** Two devices that add each other at the same time would swap groups. */
   #whyNot(): Message | null {
     const { isAdding, name } = this.#ports
-    if (!isAdding()) return this.#refusal()
+    if (!isAdding()) return this.#pairingBlocker()
     return message(
       'joining.both-adding',
       '{name} is also adding a device. Enter a code on only one of the two; the code is still valid.',
@@ -277,7 +277,7 @@ export class Newcomer {
     )
   }
 
-  #refusal(): Message | null {
+  #pairingBlocker(): Message | null {
     if (this.#state.state === 'joining')
       return message('joining.in-progress', 'This device is already being added.')
     const member = this.#ports.member()

@@ -1,10 +1,10 @@
 /** Errors of the pairing protocol as errors of the API. */
 import { causeOf, userError } from '../../src-shared/i18n/fields.ts'
-import type { PairingRefused, PairingRefusedKind } from '../identity/pairing.ts'
-import { refusalMessages, wrongCode } from '../identity/refusal-messages.ts'
-import type { RefusalKind, Refused } from '../requests/errors.ts'
+import { pairingErrorMessages, wrongCode } from '../identity/error-messages.ts'
+import type { PairingError, PairingErrorKind } from '../identity/pairing.ts'
+import type { ApiError, ApiErrorKind } from '../requests/errors.ts'
 
-const kinds: Readonly<Record<PairingRefusedKind, RefusalKind>> = {
+const kinds: Readonly<Record<PairingErrorKind, ApiErrorKind>> = {
   'wrong-code': 'wrong-code',
   burnt: 'code-burnt',
   expired: 'code-expired',
@@ -17,10 +17,13 @@ const kinds: Readonly<Record<PairingRefusedKind, RefusalKind>> = {
   failed: 'not-now',
 }
 
-export function asRefused(refused: PairingRefused): Refused {
-  const { kind, triesLeft } = refused
+export function toApiError(error: PairingError): ApiError {
+  const { kind, triesLeft } = error
   // The other device sends English. Its standard texts are known here, and can be translated.
-  const isStandard = kind === 'wrong-code' || refused.message === refusalMessages[kind].text
-  if (!isStandard) return userError(kinds[kind], causeOf(refused))
-  return userError(kinds[kind], triesLeft === null ? refusalMessages[kind] : wrongCode(triesLeft))
+  const isStandard = kind === 'wrong-code' || error.message === pairingErrorMessages[kind].text
+  if (!isStandard) return userError(kinds[kind], causeOf(error))
+  return userError(
+    kinds[kind],
+    triesLeft === null ? pairingErrorMessages[kind] : wrongCode(triesLeft),
+  )
 }

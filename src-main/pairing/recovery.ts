@@ -6,7 +6,7 @@ import type { Drastic } from '../../src-shared/ipc/contract.ts'
 import { consequences } from '../cluster/removal.ts'
 import { type GroupView, nameList } from '../cluster/status-sentence.ts'
 import type { NotesView } from '../notes/reading/notes-view.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 
 /** The user confirms an irreversible action by typing this device's name. */
@@ -20,9 +20,9 @@ export function recovering(
   name: string,
 ): Drastic {
   const others = members.filter(({ isSelf }) => !isSelf)
-  const refuse = (line: Message): Drastic => ({ ...consequences(false, [line]), confirm: name })
+  const reject = (line: Message): Drastic => ({ ...consequences(false, [line]), confirm: name })
   if (removed !== null) {
-    return refuse(
+    return reject(
       message(
         'recover.removed',
         'This device was removed. Add it to a group with a code, or erase it.',
@@ -30,12 +30,12 @@ export function recovering(
     )
   }
   if (others.length === 0) {
-    return refuse(
+    return reject(
       message('recover.only-device', 'This is the only device, so there is nothing to recover.'),
     )
   }
   if (leaderId !== null) {
-    return refuse(
+    return reject(
       message(
         'recover.not-needed',
         'Enough devices are online, so recovery isn’t needed. Remove a lost device instead.',
@@ -102,9 +102,9 @@ interface Asked {
 export async function recoverHere(
   asked: Asked,
   recover: () => Promise<Outcome<{ readonly backup: string }, Text>>,
-): Promise<Outcome<{ readonly backup: string }, Refused>> {
-  const refused = refusal(asked)
-  if (refused !== null) return fail(refused)
+): Promise<Outcome<{ readonly backup: string }, ApiError>> {
+  const error = checkConfirmation(asked)
+  if (error !== null) return fail(error)
   const recovered = await recover()
   return recovered.ok ? recovered : fail(notNow(recovered.error))
 }
@@ -112,14 +112,14 @@ export async function recoverHere(
 export async function eraseHere(
   asked: Asked,
   erase: () => Promise<Outcome<null, Text>>,
-): Promise<Outcome<null, Refused>> {
-  const refused = refusal(asked)
-  if (refused !== null) return fail(refused)
+): Promise<Outcome<null, ApiError>> {
+  const error = checkConfirmation(asked)
+  if (error !== null) return fail(error)
   const erased = await erase()
   return erased.ok ? ok(null) : fail(notNow(erased.error))
 }
 
-function refusal({ would, confirm }: Asked): Refused | null {
+function checkConfirmation({ would, confirm }: Asked): ApiError | null {
   if (!would.allowed) return notNow(would.linesI18n?.[0] ?? would.lines.join(' '))
   if (isConfirmed(confirm, would.confirm)) return null
   return userError(

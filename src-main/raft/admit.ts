@@ -1,12 +1,12 @@
 import { inflightsLimit } from './become.ts'
 import { confStateOf, isSameConfState, restore } from './confchange/restore.ts'
 import type { ConfState } from './entry.ts'
+import type { StepError } from './errors.ts'
 import { isLocal, isResponse, isStorageThread, type Message } from './message.ts'
 import { isMember, type Raft } from './raft.ts'
-import type { StepRefused } from './refused.ts'
 
 /** Why a message must be refused, or null. Code after this check can assume a well-formed message. */
-export function objectionTo(raft: Raft, message: Message): StepRefused | null {
+export function objectionTo(raft: Raft, message: Message): StepError | null {
   const { type, from } = message
   if (!isStorageThread(from)) {
     if (isLocal(type)) return { kind: 'local-message' }

@@ -1,12 +1,12 @@
 import { becomeFollower, becomeLeader } from './become.ts'
 import { askForVotes } from './election.ts'
 import { nobody } from './entry.ts'
+import { dropped, type Stepped, taken } from './errors.ts'
 import type { Message, MessageOf } from './message.ts'
 import { voteOfJoint } from './quorum/joint.ts'
 import type { VoteResult } from './quorum/majority.ts'
 import { hex, type Raft, votersOf } from './raft.ts'
 import { receiveAppend, receiveHeartbeat, receiveSnapshot } from './receive.ts'
-import { dropped, type Stepped, taken } from './refused.ts'
 import { appendEntries, broadcastAppends } from './replicate.ts'
 import { type Candidate, raftStateOf } from './role.ts'
 
@@ -56,9 +56,9 @@ function countVote(raft: Raft, role: Candidate, { type, from, reject }: Vote): v
   )
   // A voter may not change its mind within a term.
   if (!role.votes.has(from)) role.votes.set(from, !reject)
-  const { granted, refused, result } = tally(raft, role)
+  const { granted, rejected, result } = tally(raft, role)
   raft.logger.info(
-    `${hex(raft.id)} has received ${granted} ${type} votes and ${refused} vote rejections`,
+    `${hex(raft.id)} has received ${granted} ${type} votes and ${rejected} vote rejections`,
   )
   if (result === 'lost') becomeFollower(raft, raft.term, nobody)
   if (result === 'won') win(raft, role)
@@ -78,7 +78,7 @@ function win(raft: Raft, role: Candidate): void {
 
 interface Tally {
   readonly granted: number
-  readonly refused: number
+  readonly rejected: number
   readonly result: VoteResult
 }
 
@@ -87,5 +87,5 @@ function tally(raft: Raft, { votes }: Candidate): Tally {
   const said = votersOf(raft).flatMap((id) => votes.get(id) ?? [])
   const granted = said.filter((vote) => vote).length
   const result = voteOfJoint(raft.configuration.voters, (id) => votes.get(id))
-  return { granted, refused: said.length - granted, result }
+  return { granted, rejected: said.length - granted, result }
 }

@@ -55,7 +55,7 @@ export interface Config {
 /** A validated config with all defaults filled in. */
 export type FullConfig = Required<Config>
 
-export interface ConfigRefused {
+export interface ConfigError {
   readonly field: keyof Config
   /** The violated requirement. */
   readonly claim: string
@@ -64,7 +64,7 @@ export interface ConfigRefused {
 const noLimit = Number.POSITIVE_INFINITY
 
 /** Fills in the defaults; refuses with the first claim that does not hold. */
-export function settingsOf(config: Config): Outcome<FullConfig, ConfigRefused> {
+export function settingsOf(config: Config): Outcome<FullConfig, ConfigError> {
   const maxCommitted = config.maxCommittedSizePerReady || config.maxSizePerMsg
   const settings: FullConfig = {
     ...config,
@@ -81,36 +81,40 @@ export function settingsOf(config: Config): Outcome<FullConfig, ConfigRefused> {
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
   }
-  const refused = refusalOf(settings)
-  return refused === null ? ok(settings) : fail(refused)
+  const error = validateConfig(settings)
+  return error === null ? ok(settings) : fail(error)
 }
 
-function refusalOf(settings: FullConfig): ConfigRefused | null {
+function validateConfig(settings: FullConfig): ConfigError | null {
   const { id, heartbeatTick, electionTick, maxInflightMsgs, maxInflightBytes } = settings
-  if (id === nobody) return refuse('id', 'a member has an id other than 0')
-  if (isStorageThread(id)) return refuse('id', 'a member has another id than the storage threads')
+  if (id === nobody) return configError('id', 'a member has an id other than 0')
+  if (isStorageThread(id))
+    return configError('id', 'a member has another id than the storage threads')
   if (!Number.isInteger(heartbeatTick) || heartbeatTick <= 0) {
-    return refuse('heartbeatTick', 'the heartbeat tick is a whole number above 0')
+    return configError('heartbeatTick', 'the heartbeat tick is a whole number above 0')
   }
   if (!Number.isInteger(electionTick) || electionTick <= heartbeatTick) {
-    return refuse('electionTick', 'the election tick is a whole number above the heartbeat tick')
+    return configError(
+      'electionTick',
+      'the election tick is a whole number above the heartbeat tick',
+    )
   }
   if (settings.storage === undefined || settings.storage === null) {
-    return refuse('storage', 'there is a storage')
+    return configError('storage', 'there is a storage')
   }
   if (!(maxInflightMsgs > 0)) {
-    return refuse('maxInflightMsgs', 'one append at least may be in flight')
+    return configError('maxInflightMsgs', 'one append at least may be in flight')
   }
   if (!(maxInflightBytes >= settings.maxSizePerMsg)) {
-    return refuse('maxInflightBytes', 'the bytes in flight hold one append at least')
+    return configError('maxInflightBytes', 'the bytes in flight hold one append at least')
   }
   if (settings.readOnlyOption === 'lease-based' && !settings.checkQuorum) {
-    return refuse(
+    return configError(
       'readOnlyOption',
       'lease-based reads need checkQuorum: it is what grants the lease',
     )
   }
-  return refusalOfSizes(settings)
+  return validateSizes(settings)
 }
 
 const counted = [
@@ -120,11 +124,11 @@ const counted = [
   'maxUncommittedEntriesSize',
 ] as const satisfies readonly (keyof Config)[]
 
-function refusalOfSizes(settings: FullConfig): ConfigRefused | null {
+function validateSizes(settings: FullConfig): ConfigError | null {
   const wrong = counted.find((field) => !(settings[field] >= 0))
-  return wrong === undefined ? null : refuse(wrong, `${wrong} is a number not below 0`)
+  return wrong === undefined ? null : configError(wrong, `${wrong} is a number not below 0`)
 }
 
-function refuse(field: keyof Config, claim: string): ConfigRefused {
+function configError(field: keyof Config, claim: string): ConfigError {
   return { field, claim }
 }

@@ -78,11 +78,11 @@ export function answerVote(raft: Raft, message: VoteRequest): void {
     raft.electionElapsed = 0
     raft.vote = from
   } else {
-    refuseVote(raft, message)
+    rejectVote(raft, message)
   }
 }
 
-export function refuseVote(raft: Raft, message: VoteRequest): void {
+export function rejectVote(raft: Raft, message: VoteRequest): void {
   raft.logger.info(`${describeVote(raft, 'rejected', message)} at term ${raft.term}`)
   // A response needs a non-zero term [M1], so a member at term 0 refuses by not answering.
   if (raft.term === 0) return

@@ -1,9 +1,9 @@
 import { startElection } from './election.ts'
 import { nobody } from './entry.ts'
+import { dropped, type Stepped, taken } from './errors.ts'
 import type { Message } from './message.ts'
 import { forward, hex, type Raft } from './raft.ts'
 import { receiveAppend, receiveHeartbeat, receiveSnapshot } from './receive.ts'
-import { dropped, type Stepped, taken } from './refused.ts'
 import type { Follower } from './role.ts'
 
 /** A follower handles the leader's messages, and forwards requests that need the leader (paper §5.1). */

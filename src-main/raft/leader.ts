@@ -1,11 +1,11 @@
 import { assert } from '../../src-shared/base/assert.ts'
 import { becomeFollower } from './become.ts'
 import { nobody } from './entry.ts'
+import { type Stepped, taken } from './errors.ts'
 import type { Message, MessageOf } from './message.ts'
 import { propose } from './propose.ts'
 import { hex, type Raft } from './raft.ts'
 import { afterCommit, readAtLeader, releaseReads } from './reads.ts'
-import { type Stepped, taken } from './refused.ts'
 import {
   broadcastAppends,
   broadcastHeartbeats,
@@ -21,7 +21,7 @@ import {
   becomeReplicate,
   canRaiseCommit,
   type Progress,
-  refused,
+  recordRejection,
 } from './tracker/progress.ts'
 import { continueTransfer, transferTo } from './transfer.ts'
 
@@ -59,7 +59,7 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
   switch (message.type) {
     case 'MsgAppResp':
       progress.recentActive = true
-      if (message.reject) hearRefusal(raft, progress, message)
+      if (message.reject) handleAppendRejection(raft, progress, message)
       else hearAcknowledgement(raft, role, progress, message)
       return
     case 'MsgHeartbeatResp':
@@ -85,7 +85,11 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
 }
 
 /** The peer lacks the entry before the appended ones. Lowers `next`, skipping whole terms (paper §5.3). */
-function hearRefusal(raft: Raft, progress: Progress, message: MessageOf<'MsgAppResp'>): void {
+function handleAppendRejection(
+  raft: Raft,
+  progress: Progress,
+  message: MessageOf<'MsgAppResp'>,
+): void {
   const { from, index, rejectHint, logTerm } = message
   const { logger } = raft
   const self = hex(raft.id)
@@ -96,7 +100,7 @@ function hearRefusal(raft: Raft, progress: Progress, message: MessageOf<'MsgAppR
   // Our entries of a later term than the hint's cannot be in its log at these indexes either.
   const hint = { term: logTerm, index: rejectHint }
   const next = logTerm > 0 ? raft.log.lastPossibleMatch(hint).index : rejectHint
-  if (!refused(progress, index, next)) return
+  if (!recordRejection(progress, index, next)) return
   logger.debug(`${self} decreased progress of ${hex(from)} to [${describeProgress(progress)}]`)
   if (progress.state === 'replicate') becomeProbe(progress)
   sendAppend(raft, from, progress)

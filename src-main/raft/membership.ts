@@ -2,7 +2,7 @@ import { assert } from '../../src-shared/base/assert.ts'
 import { becomeFollower, freshProgress, inflightsLimit } from './become.ts'
 import { type Changed, changeSimply, enterJoint, leaveJoint } from './confchange/changer.ts'
 import type { ChangeBasis } from './confchange/draft.ts'
-import { describeRefused } from './confchange/refused.ts'
+import { describeConfChangeError } from './confchange/errors.ts'
 import { confStateOf, isSameConfState, restore } from './confchange/restore.ts'
 import { transitionOf } from './confchange/transition.ts'
 import { type ConfChangeV2, type ConfState, nobody } from './entry.ts'
@@ -33,7 +33,7 @@ export function applyReplacedConfChange(raft: Raft, change: ConfChangeV2): ConfS
 function changedBy(raft: Raft, change: ConfChangeV2, configuration: Configuration): Membership {
   const changed = changeOf(raft, change, configuration)
   if (!changed.ok) {
-    assert(false, `a committed change can be applied: ${describeRefused(changed.error)}`)
+    assert(false, `a committed change can be applied: ${describeConfChangeError(changed.error)}`)
   }
   return changed.value
 }
@@ -43,7 +43,10 @@ export function restoreConfState(raft: Raft, confState: ConfState): void {
   const basis = { lastIndex: raft.log.lastIndex(), limit: inflightsLimit(raft) }
   const restored = restore(basis, confState)
   if (!restored.ok) {
-    assert(false, `a recorded configuration can be restored: ${describeRefused(restored.error)}`)
+    assert(
+      false,
+      `a recorded configuration can be restored: ${describeConfChangeError(restored.error)}`,
+    )
   }
   const now = switchTo(raft, restored.value)
   assert(isSameConfState(confState, now), 'a restored configuration is the recorded one')

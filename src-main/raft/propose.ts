@@ -1,18 +1,18 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import { describeRefused } from './confchange/refused.ts'
+import { describeConfChangeError } from './confchange/errors.ts'
 import { asV2 } from './confchange/transition.ts'
 import { describeConfChange } from './describe.ts'
 import type { ConfChangeV2, Entry } from './entry.ts'
 import { nobody } from './entry.ts'
+import { dropped, malformed, type Stepped, taken } from './errors.ts'
 import { changeOf } from './membership.ts'
 import { hex, isMember, type Raft } from './raft.ts'
-import { dropped, malformed, type Stepped, taken } from './refused.ts'
 import { appendEntries, broadcastAppends } from './replicate.ts'
 import type { Leader } from './role.ts'
 import { isJoint } from './tracker/configuration.ts'
 import { describeConfiguration } from './tracker/describe.ts'
 import { decodeConfChange, decodeConfChangeV2 } from './wire/conf-change.ts'
-import { describeWireRefused } from './wire/refused.ts'
+import { describeWireError } from './wire/errors.ts'
 
 /** Appends the entries to the leader's log and replicates them: all or none. */
 export function propose(raft: Raft, leader: Leader, entries: readonly Entry[]): Stepped {
@@ -86,7 +86,7 @@ function objectionTo(raft: Raft, leader: Leader, change: ConfChangeV2): string |
   if (!joint && leaves) return 'not in joint state; refusing empty conf change'
   // All earlier changes are applied, so this dry run is exact. An invalid change would stop every member once committed.
   const changed = changeOf(raft, change)
-  return changed.ok ? null : describeRefused(changed.error)
+  return changed.ok ? null : describeConfChangeError(changed.error)
 }
 
 /** Null for an entry that changes no configuration. */
@@ -94,6 +94,6 @@ function changeIn({ type, data }: Entry): Outcome<ConfChangeV2 | null, string> {
   if (type === 'EntryNormal') return ok(null)
   const bytes = data ?? new Uint8Array(0)
   const decoded = type === 'EntryConfChange' ? decodeConfChange(bytes) : decodeConfChangeV2(bytes)
-  if (!decoded.ok) return fail(`a configuration change: ${describeWireRefused(decoded.error)}`)
+  if (!decoded.ok) return fail(`a configuration change: ${describeWireError(decoded.error)}`)
   return ok(asV2(decoded.value))
 }

@@ -5,6 +5,7 @@ import { becomeFollower, stretchElection } from './become.ts'
 import { asV2 } from './confchange/transition.ts'
 import { type Config, settingsOf } from './config.ts'
 import type { ConfChange, ConfChangeV2, ConfState, Entry, NodeId } from './entry.ts'
+import type { StepError } from './errors.ts'
 import { applyConfChange, applyReplacedConfChange } from './membership.ts'
 import { type Message, newMessage } from './message.ts'
 import { hardStateOf, type Raft } from './raft.ts'
@@ -18,14 +19,13 @@ import {
   type Told,
 } from './ready.ts'
 import { learnCommitted } from './receive.ts'
-import type { StepRefused } from './refused.ts'
 import { newRaft } from './start.ts'
 import { type BasicStatus, basicStatusOf, type RaftStatus, statusOf } from './status.ts'
 import { step } from './step.ts'
 import { tick } from './tick.ts'
 import { decodeConfChange, encodeConfChange, encodeConfChangeV2 } from './wire/conf-change.ts'
 
-export type { StepRefused } from './refused.ts'
+export type { StepError } from './errors.ts'
 export type { BasicStatus, RaftStatus } from './status.ts'
 
 /** A founding member; `context` is the application's, and comes with its entry. */
@@ -34,7 +34,7 @@ export interface Peer {
   readonly context: Uint8Array | null
 }
 
-export type BootstrapRefused = 'no-peers' | 'log-not-empty'
+export type BootstrapError = 'no-peers' | 'log-not-empty'
 
 /**
  * One member as a synchronous state machine. Ticks, proposals and messages go in; a Ready comes out, listing the writes, messages
@@ -71,17 +71,17 @@ export class RawNode {
   }
 
   /** Begins an election now, as after a timeout. */
-  campaign(): Outcome<void, StepRefused> {
+  campaign(): Outcome<void, StepError> {
     return step(this.#raft, newMessage('MsgHup', { from: this.#raft.id }))
   }
 
   /** Success means that the entry was appended or forwarded to the leader. It may still be lost. */
-  propose(data: Uint8Array): Outcome<void, StepRefused> {
+  propose(data: Uint8Array): Outcome<void, StepError> {
     return this.#propose({ type: 'EntryNormal', term: 0, index: 0, data })
   }
 
   /** As `propose`; once it is committed, the driver decides, and calls `applyConfChange`. */
-  proposeConfChange(change: ConfChange | ConfChangeV2): Outcome<void, StepRefused> {
+  proposeConfChange(change: ConfChange | ConfChangeV2): Outcome<void, StepError> {
     const entry: Entry =
       change.kind === 'v1'
         ? { type: 'EntryConfChange', term: 0, index: 0, data: encodeConfChange(change) }
@@ -104,7 +104,7 @@ export class RawNode {
   }
 
   /** Takes in a message from another member or from a storage thread. */
-  step(message: Message): Outcome<void, StepRefused> {
+  step(message: Message): Outcome<void, StepError> {
     const objection = objectionTo(this.#raft, message)
     return objection === null ? step(this.#raft, message) : fail(objection)
   }
@@ -156,7 +156,7 @@ export class RawNode {
   }
 
   /** Lets a follower vote without waiting for the lease to expire. Ignored with lease-based reads. */
-  forgetLeader(): Outcome<void, StepRefused> {
+  forgetLeader(): Outcome<void, StepError> {
     return step(this.#raft, newMessage('MsgForgetLeader', {}))
   }
 
@@ -182,7 +182,7 @@ export class RawNode {
    * Founds a group on an empty storage, with one entry per peer. Every founder calls this with the same list. Members that join
    * later do not call it. If a crash kept only a part of the first write, the same call completes the founding.
    */
-  bootstrap(peers: readonly Peer[]): Outcome<void, BootstrapRefused> {
+  bootstrap(peers: readonly Peer[]): Outcome<void, BootstrapError> {
     const raft = this.#raft
     if (peers.length === 0) return fail('no-peers')
     const stored = raft.settings.storage.lastIndex()
@@ -209,7 +209,7 @@ export class RawNode {
     this.#raft.electionTimeout = ticks
   }
 
-  #propose(entry: Entry): Outcome<void, StepRefused> {
+  #propose(entry: Entry): Outcome<void, StepError> {
     const { id } = this.#raft
     return step(this.#raft, newMessage('MsgProp', { from: id, entries: [entry] }))
   }

@@ -5,16 +5,16 @@ import {
   answerVote,
   describeIgnoredVote,
   isUnderLease,
-  refuseVote,
+  rejectVote,
   startElection,
   usualCampaign,
 } from './election.ts'
 import { type NodeId, nobody } from './entry.ts'
+import { type Stepped, taken } from './errors.ts'
 import { stepFollower } from './follower.ts'
 import { stepLeader } from './leader.ts'
 import type { Message } from './message.ts'
 import { hex, type Raft, send } from './raft.ts'
-import { type Stepped, taken } from './refused.ts'
 import { appendStored, applied } from './stored.ts'
 
 /** Handles one message: compares terms first (paper §5.1), then dispatches by role. */
@@ -94,7 +94,7 @@ function answerStale(raft: Raft, message: Message): Stepped {
     send(raft, 'MsgAppResp', { to: from })
   } else if (type === 'MsgPreVote') {
     // The rejection tells the pre-candidate the higher term (thesis §9.6).
-    refuseVote(raft, message)
+    rejectVote(raft, message)
   } else if (type === 'MsgStorageAppendResp') {
     if (message.index !== 0) {
       // The entries may have been overwritten since, even by entries with the same index and term. A later response covers them

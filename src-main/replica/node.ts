@@ -6,7 +6,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { ConfChange, ConfChangeV2, ConfState, NodeId } from '../raft/entry.ts'
 import { nobody } from '../raft/entry.ts'
 import { isLocal, isStorageThread, type Message } from '../raft/message.ts'
-import type { BasicStatus, RaftStatus, RawNode, StepRefused } from '../raft/raw-node.ts'
+import type { BasicStatus, RaftStatus, RawNode, StepError } from '../raft/raw-node.ts'
 import type { Ready } from '../raft/ready.ts'
 import type { Log } from './ports.ts'
 
@@ -15,8 +15,8 @@ export const ticksWaitingMax = 128
 /** Limit on proposals that wait for a leader, to bound memory. */
 export const proposalsWaitingMax = 4_096
 
-export type NodeRefused =
-  | StepRefused
+export type NodeError =
+  | StepError
   | { readonly kind: 'stopped' }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'too-many-waiting' }
@@ -54,7 +54,7 @@ export class Node {
     this.#askTurn()
   }
 
-  campaign(): Outcome<void, NodeRefused> {
+  campaign(): Outcome<void, NodeError> {
     return this.#do(() => this.#raw.campaign())
   }
 
@@ -62,7 +62,7 @@ export class Node {
    * Proposes data for the log. While no leader is known it waits; it fails when the proposal was dropped, when `signal`
    * aborts and when the node stops. Success means "handed over", not "committed": proposals can be lost without notice.
    */
-  async propose(data: Uint8Array, signal?: AbortSignal): Promise<Outcome<void, NodeRefused>> {
+  async propose(data: Uint8Array, signal?: AbortSignal): Promise<Outcome<void, NodeError>> {
     const led = await this.#whenLed(signal)
     return led.ok ? this.#do(() => this.#raw.propose(data)) : led
   }
@@ -70,19 +70,19 @@ export class Node {
   async proposeConfChange(
     change: ConfChange | ConfChangeV2,
     signal?: AbortSignal,
-  ): Promise<Outcome<void, NodeRefused>> {
+  ): Promise<Outcome<void, NodeError>> {
     const led = await this.#whenLed(signal)
     return led.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : led
   }
 
   /** Like `propose`, but fails with `proposal-dropped` instead of waiting for a leader. */
-  proposeNow(data: Uint8Array): Outcome<void, NodeRefused> {
+  proposeNow(data: Uint8Array): Outcome<void, NodeError> {
     if (!this.#mayPropose) return fail({ kind: 'proposal-dropped' })
     return this.#do(() => this.#raw.propose(data))
   }
 
   /** Handles a message from a peer. Ignores local message types, and responses from peers outside the configuration. */
-  step(message: Message): Outcome<void, NodeRefused> {
+  step(message: Message): Outcome<void, NodeError> {
     if (isLocal(message.type) && !isStorageThread(message.from)) return ok(undefined)
     const stepped = this.#do(() => this.#raw.step(message))
     return !stepped.ok && stepped.error.kind === 'peer-not-found' ? ok(undefined) : stepped
@@ -124,7 +124,7 @@ export class Node {
     if (!this.#stopped) this.#raw.setElectionTick(ticks)
   }
 
-  forgetLeader(): Outcome<void, NodeRefused> {
+  forgetLeader(): Outcome<void, NodeError> {
     return this.#do(() => this.#raw.forgetLeader())
   }
 
@@ -158,7 +158,7 @@ export class Node {
     this.#reader = null
   }
 
-  #do(call: () => Outcome<void, StepRefused>): Outcome<void, NodeRefused> {
+  #do(call: () => Outcome<void, StepError>): Outcome<void, NodeError> {
     if (this.#stopped) return fail({ kind: 'stopped' })
     const outcome = call()
     this.#askTurn()
@@ -218,7 +218,7 @@ export class Node {
     if (leader !== nobody) for (const proposal of [...this.#waiting]) proposal.go()
   }
 
-  #whenLed(signal: AbortSignal | undefined): Promise<Outcome<void, NodeRefused>> {
+  #whenLed(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
     return new Promise((resolve) => {
       if (this.#stopped) return resolve(fail({ kind: 'stopped' }))
       if (signal?.aborted) return resolve(fail({ kind: 'cancelled' }))
@@ -227,7 +227,7 @@ export class Node {
       if (this.#waiting.size >= proposalsWaitingMax) {
         return resolve(fail({ kind: 'too-many-waiting' }))
       }
-      const settle = (outcome: Outcome<void, NodeRefused>): void => {
+      const settle = (outcome: Outcome<void, NodeError>): void => {
         this.#waiting.delete(waiting)
         signal?.removeEventListener('abort', cancel)
         resolve(outcome)

@@ -1,9 +1,9 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
-export type ReadRefused = { readonly kind: 'no-majority' } | { readonly kind: 'stopped' }
+export type ReadError = { readonly kind: 'no-majority' } | { readonly kind: 'stopped' }
 
 interface Reader {
-  settle(outcome: Outcome<number, ReadRefused>): void
+  settle(outcome: Outcome<number, ReadError>): void
   ticksLeft: number
 }
 
@@ -39,7 +39,7 @@ export class Reads {
   }
 
   /** Resolves with an applied index that includes every write acknowledged before the call. Fails after `ticksMax` ticks. */
-  read(ticksMax: number): Promise<Outcome<number, ReadRefused>> {
+  read(ticksMax: number): Promise<Outcome<number, ReadError>> {
     return new Promise((resolve) => {
       const reader: Reader = { settle: resolve, ticksLeft: ticksMax }
       this.#open.add(reader)
@@ -84,7 +84,7 @@ export class Reads {
     this.#round = null
   }
 
-  #settle(reader: Reader, outcome: Outcome<number, ReadRefused>): void {
+  #settle(reader: Reader, outcome: Outcome<number, ReadError>): void {
     if (this.#open.delete(reader)) reader.settle(outcome)
   }
 

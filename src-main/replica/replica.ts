@@ -24,10 +24,10 @@ import { batched, Repetitions } from './batching.ts'
 import { decodedConfChange } from './conf-change.ts'
 import type { Append } from './hard-state.ts'
 import { LogWriter } from './log-writer.ts'
-import { Node, type NodeRefused } from './node.ts'
+import { Node, type NodeError } from './node.ts'
 import type { Agreed, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
 import type { StagedSnapshot } from './ports.ts'
-import { type ReadRefused, Reads } from './reads.ts'
+import { type ReadError, Reads } from './reads.ts'
 import { Snapshots } from './snapshots.ts'
 import { StagedSnapshots } from './staged-snapshots.ts'
 import { entriesAfter, logEndOf } from './stored-log.ts'
@@ -154,7 +154,7 @@ export class Replica {
   }
 
   /** Fails with `proposal-dropped` while there is no leader. Success does not mean that the entry will be committed. */
-  propose(data: Uint8Array): Outcome<void, NodeRefused> {
+  propose(data: Uint8Array): Outcome<void, NodeError> {
     return this.#node.proposeNow(data)
   }
 
@@ -185,12 +185,12 @@ export class Replica {
     this.#node.learnCommitted(term, index, reporterTerm)
   }
 
-  proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeRefused>> {
+  proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeError>> {
     return this.#node.proposeConfChange(change)
   }
 
   /** See Reads.read. */
-  read(ticksMax: number): Promise<Outcome<number, ReadRefused>> {
+  read(ticksMax: number): Promise<Outcome<number, ReadError>> {
     return this.#stopped ? Promise.resolve(fail({ kind: 'stopped' })) : this.#reads.read(ticksMax)
   }
 

@@ -3,10 +3,10 @@
 import type { Text } from '../../src-shared/i18n/fields.ts'
 import { userError } from '../../src-shared/i18n/fields.ts'
 import { message } from '../../src-shared/i18n/message.ts'
-import type { Refusal } from '../../src-shared/ipc/call.ts'
+import type { CallError } from '../../src-shared/ipc/call.ts'
 
 /** Each kind is one row of the local API's table of problems; the window shows the message. */
-export type RefusalKind =
+export type ApiErrorKind =
   | 'malformed' //            400 not of the right shape or over a limit other than size
   | 'wrong-code' //           403
   | 'not-found' //            404 no such note, or purged
@@ -27,15 +27,15 @@ export type RefusalKind =
   | 'unavailable' //          503 no majority answered in time
   | 'stopped' //              503 this device takes no more writes: disk full or broken, or a newer version is needed
 
-export interface Refused extends Refusal {
-  readonly kind: RefusalKind
+export interface ApiError extends CallError {
+  readonly kind: ApiErrorKind
 }
 
-export const noSuchNote: Refused = userError(
+export const noSuchNote: ApiError = userError(
   'not-found',
   message('note.not-found', 'This note doesn’t exist.'),
 )
 
-export function notNow(text: Text): Refused {
+export function notNow(text: Text): ApiError {
   return userError('not-now', text)
 }

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import type { WindowId } from '../../src-shared/ipc/contract.ts'
-import type { Refused } from './errors.ts'
+import type { ApiError } from './errors.ts'
 
 export interface UploadPiece {
   /** Id of the upload, chosen by the window. */
@@ -15,17 +15,17 @@ export interface UploadPiece {
 interface Upload<T> {
   readonly window: WindowId
   readonly stream: PassThrough
-  readonly told: Promise<Outcome<T, Refused>>
+  readonly told: Promise<Outcome<T, ApiError>>
   received: number
 }
 
 interface UploadsPorts<P extends UploadPiece, T> {
   /** `first`: the first piece, which carries the metadata. */
-  take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, Refused>>
+  take(bytes: AsyncIterable<Uint8Array>, first: P, by: WindowId): Promise<Outcome<T, ApiError>>
   /** At this limit, a new upload aborts the oldest one. */
   readonly atOnceMax: number
   /** The error for a piece of an aborted or unknown upload. */
-  readonly givenUp: Refused
+  readonly givenUp: ApiError
 }
 
 /** Joins the pieces that windows send into one stream per upload. */
@@ -38,7 +38,7 @@ export class Uploads<P extends UploadPiece, T> {
   }
 
   /** Returns null until the last piece has arrived or the upload has failed. */
-  async add(piece: P, window: WindowId): Promise<Outcome<T | null, Refused>> {
+  async add(piece: P, window: WindowId): Promise<Outcome<T | null, ApiError>> {
     const { run, from, bytes } = piece
     const before = this.#uploads.get(run)
     if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../src-shared/base/outcome.ts'
 import type { Written } from '../notes/writes/write-requests.ts'
-import type { Refused } from '../requests/errors.ts'
+import type { ApiError } from '../requests/errors.ts'
 import type { Wait } from '../requests/wait.ts'
 import { waitMsDefault, waitMsMax } from '../requests/wait.ts'
 import { problemResponse } from './problem.ts'
@@ -12,17 +12,17 @@ export function json(body: unknown, status = 200): Response {
   })
 }
 
-export function refusal(refused: Refused): Response {
-  return problemResponse(refused.kind, refused.message)
+export function errorResponse(error: ApiError): Response {
+  return problemResponse(error.kind, error.message)
 }
 
-export function outcome<T>(result: Outcome<T, Refused>, status = 200): Response {
-  return result.ok ? json(result.value, status) : refusal(result.error)
+export function outcome<T>(result: Outcome<T, ApiError>, status = 200): Response {
+  return result.ok ? json(result.value, status) : errorResponse(result.error)
 }
 
 /** {id, rev, index} with 200 or 201 once it is committed and applied here; 202 when it is only in the outbox yet. */
-export function written(result: Outcome<Written, Refused>, status: 200 | 201): Response {
-  if (!result.ok) return refusal(result.error)
+export function written(result: Outcome<Written, ApiError>, status: 200 | 201): Response {
+  if (!result.ok) return errorResponse(result.error)
   const { id, rev } = result.value
   if (result.value.state === 'saved') return json({ id, rev, state: 'saved' }, 202)
   return json({ id, rev, index: result.value.index }, result.value.isRepeat ? 200 : status)

@@ -1,6 +1,6 @@
 import { shownAs, unknownType } from '../../src-shared/files/media.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
-import { refusal } from './answer.ts'
+import { errorResponse } from './answer.ts'
 import { problemResponse } from './problem.ts'
 import { streamed } from './streamed.ts'
 
@@ -18,7 +18,7 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
     if (!files.wanted.has(address))
       return problemResponse('no-such-file', 'no window has requested this image')
     const picture = await files.fromWeb(address)
-    if (!picture.ok) return refusal(picture.error)
+    if (!picture.ok) return errorResponse(picture.error)
     const { type, bytes } = picture.value
     return new Response(streamed(bytes), { headers: shownHeaders(type) })
   }

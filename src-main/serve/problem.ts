@@ -1,4 +1,4 @@
-import type { RefusalKind } from '../requests/errors.ts'
+import type { ApiErrorKind } from '../requests/errors.ts'
 
 /** RFC 9457. `type` is stable: scripts may switch on it. */
 export interface Problem {
@@ -24,7 +24,7 @@ interface Row {
   readonly title: string
 }
 
-const rows: Readonly<Record<RefusalKind | GateKind, Row>> = {
+const rows: Readonly<Record<ApiErrorKind | GateKind, Row>> = {
   malformed: { status: 400, title: 'Invalid request' },
   'no-token': { status: 401, title: 'A valid token is required' },
   'wrong-code': { status: 403, title: 'Wrong code' },
@@ -54,12 +54,12 @@ const rows: Readonly<Record<RefusalKind | GateKind, Row>> = {
   stopped: { status: 503, title: 'This device can’t save changes' },
 }
 
-export function problem(kind: RefusalKind | GateKind, detail: string): Problem {
+export function problem(kind: ApiErrorKind | GateKind, detail: string): Problem {
   const { status, title } = rows[kind]
   return { type: `urn:quire:problem:${kind}`, title, status, detail }
 }
 
-export function problemResponse(kind: RefusalKind | GateKind, detail: string): Response {
+export function problemResponse(kind: ApiErrorKind | GateKind, detail: string): Response {
   const body = problem(kind, detail)
   return new Response(JSON.stringify(body), {
     status: body.status,

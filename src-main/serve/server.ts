@@ -133,11 +133,11 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
   app.use('*', async (c, next) => {
     options.beforeAnswer()
     const verdict = checkOrigin(c.req.header('host') ?? null, c.req.header('origin') ?? null)
-    return verdict === 'pass' ? next() : refused(verdict)
+    return verdict === 'pass' ? next() : gateErrorResponse(verdict)
   })
   app.use('/v1/*', async (c, next) => {
     const verdict = checkBearer(gate, c.req.header('authorization') ?? null)
-    if (verdict !== 'pass') return refused(verdict)
+    if (verdict !== 'pass') return gateErrorResponse(verdict)
     connections.proven(c.env.incoming.socket)
     await options.device.whenOpen()
     return next()
@@ -158,7 +158,7 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
     connections.proven(c.env.incoming.socket)
     return shownFile(options.device.files, c.req.raw)
   })
-  refuseOtherMethods(app)
+  rejectOtherMethods(app)
   app.all('/v1/*', () => problemResponse('no-such-call', 'see docs/api.md for the routes'))
   const { assets } = options
   if (assets !== null) app.get('*', (c) => serveAsset(assets, pathOf(c.req.url) ?? ''))
@@ -171,7 +171,7 @@ function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api
 }
 
 /** Known paths answer unsupported methods with 405 and an Allow header (RFC 9110 §15.5.6). */
-function refuseOtherMethods(app: Api): void {
+function rejectOtherMethods(app: Api): void {
   const methods = new Map<string, Set<string>>()
   for (const { path, method } of app.routes) {
     if (method === 'ALL') continue
@@ -193,7 +193,7 @@ const reasons: Readonly<Record<Exclude<GateVerdict, 'pass'>, string>> = {
   'no-token': 'Send "Authorization: Bearer TOKEN". The token is in api.json.',
 }
 
-function refused(verdict: Exclude<GateVerdict, 'pass'>): Response {
+function gateErrorResponse(verdict: Exclude<GateVerdict, 'pass'>): Response {
   const response = problemResponse(verdict satisfies GateKind, reasons[verdict])
   response.headers.set('connection', 'close')
   if (verdict === 'no-token') response.headers.set('www-authenticate', 'Bearer')

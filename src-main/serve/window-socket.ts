@@ -56,10 +56,10 @@ export function windowSockets(options: Options): WindowSockets {
   let opened = 0
   return {
     upgrade(request, socket, head) {
-      const refused = refuse(options.gate, request, server.clients.size)
-      if (refused !== null) {
+      const error = checkUpgrade(options.gate, request, server.clients.size)
+      if (error !== null) {
         // Destroy the socket after the reply, because the client could keep it half-open for ever.
-        const answer = `HTTP/1.1 ${refused}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
+        const answer = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
         socket.end(answer, () => socket.destroy())
         return
       }
@@ -78,7 +78,7 @@ export function windowSockets(options: Options): WindowSockets {
   }
 }
 
-function refuse(gate: Gate, request: IncomingMessage, open: number): string | null {
+function checkUpgrade(gate: Gate, request: IncomingMessage, open: number): string | null {
   const { host, origin } = request.headers
   const verdict = checkOrigin(host ?? null, origin ?? null)
   if (verdict !== 'pass') return '403 Forbidden'

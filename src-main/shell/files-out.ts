@@ -10,7 +10,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { outsideFileSchema } from '../../src-shared/ipc/schemas.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
 import { retryWhileBusy } from '../host/busy-retry.ts'
@@ -18,7 +18,7 @@ import { retryWhileBusy } from '../host/busy-retry.ts'
 export async function saveFile(
   files: FileApi,
   asked: unknown,
-): Promise<Outcome<string | null, Refusal>> {
+): Promise<Outcome<string | null, CallError>> {
   const { hash, name } = outsideFileSchema.parse(asked)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
@@ -34,7 +34,7 @@ const openedFolders: string[] = []
  * Opens a copy in the system's default program. The copy is read-only, because changes to it would not reach the note.
  * Executables and web pages can only be saved, never opened.
  */
-export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, Refusal>> {
+export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, CallError>> {
   const { hash, name } = outsideFileSchema.parse(asked)
   const plain = portableFileName(name)
   if (!mayBeOpened(plain)) {
@@ -60,7 +60,7 @@ export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<
 export async function writeWhole(
   path: string,
   bytes: AsyncIterable<Uint8Array>,
-): Promise<Outcome<string, Refusal>> {
+): Promise<Outcome<string, CallError>> {
   const part = `${path}.part`
   try {
     await pipeline(Readable.from(bytes), createWriteStream(part))
@@ -89,6 +89,6 @@ function removeLeft(folder: string): void {
   }
 }
 
-function notHere(): Outcome<never, Refusal> {
+function notHere(): Outcome<never, CallError> {
   return fail({ kind: 'no-such-file', message: t('This file isn’t on this device yet.') })
 }

@@ -4,7 +4,7 @@ import { isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { isCallName } from '../../src-shared/ipc/calls.ts'
-import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import { chosenNotesSchema, describeIssues } from '../../src-shared/ipc/schemas.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
@@ -128,7 +128,7 @@ export function tell(contents: WebContents, event: DeviceEvent): void {
   contents.send(eventChannel(event.name), event.event)
 }
 
-async function exportTo(device: Device, ids: unknown): Promise<Outcome<string | null, Refusal>> {
+async function exportTo(device: Device, ids: unknown): Promise<Outcome<string | null, CallError>> {
   const chosen = ids === null ? null : chosenNotesSchema.safeParse({ ids })
   if (chosen?.success === false) {
     return fail({ kind: 'malformed', message: describeIssues(chosen.error) })

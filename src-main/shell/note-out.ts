@@ -4,11 +4,11 @@ import { buffer } from 'node:stream/consumers'
 import { app, dialog, type WebContents } from 'electron'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
-import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import type { CallError } from '../../src-shared/ipc/contract.ts'
 import type { FileApi } from '../attachments/file-api.ts'
 import { writeWhole } from './files-out.ts'
 
-type Saved = Outcome<string | null, Refusal>
+type Saved = Outcome<string | null, CallError>
 
 /** Elsewhere paper is A4. */
 const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']

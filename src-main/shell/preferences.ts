@@ -92,7 +92,7 @@ export class Preferences {
       case 'quickNoteKeys':
         globalShortcut.unregister(quickNote.accelerator)
         settings.change({ quickNoteKeys: on && this.#takeKeys() })
-        if (on && !settings.get().quickNoteKeys) await ask(keysRefused(), windows.front)
+        if (on && !settings.get().quickNoteKeys) await ask(shortcutUnavailable(), windows.front)
         break
       case 'spelling': {
         const isAgreed = on && (await ask(dictionariesQuestion(), windows.front)) === 'download'
@@ -176,7 +176,7 @@ function dictionariesQuestion(): Question<'download' | 'no'> {
   }
 }
 
-function keysRefused(): Question<'ok'> {
+function shortcutUnavailable(): Question<'ok'> {
   return notice(
     t('Couldn’t set the quick note shortcut'),
     t(

@@ -1,6 +1,6 @@
 import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { DeviceRefused } from '../app/device/open-errors.ts'
+import type { DeviceOpenError } from '../app/device/open-errors.ts'
 import type { Question } from './question.ts'
 
 /** The user's options when Quire could not start or had to stop. */
@@ -15,12 +15,12 @@ function otherWays(): Question<Way>['ways'] {
 }
 
 /** Every such dialog offers a next step and says that the notes are kept. */
-export function refusalQuestion(refusal: DeviceRefused, platform: string): Question<Way> {
-  if (refusal.kind === 'locked') return lockedQuestion(platform)
+export function openErrorQuestion(error: DeviceOpenError, platform: string): Question<Way> {
+  if (error.kind === 'locked') return lockedQuestion(platform)
   return {
     type: 'error',
     message: t('Quire couldn’t start'),
-    detail: `${errorText(refusal)}\n\n${t('Your notes were not changed.')}`,
+    detail: `${errorText(error)}\n\n${t('Your notes were not changed.')}`,
     ways: [[t('Try again'), 'again'], ...otherWays()],
     usual: 'again',
     cancel: 'quit',

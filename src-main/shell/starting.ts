@@ -6,7 +6,7 @@ import type { ServeOptions } from '../serve/options.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
 import { openPath } from './outside.ts'
-import { openKeyQuestion, refusalQuestion, type Way } from './problem.ts'
+import { openErrorQuestion, openKeyQuestion, type Way } from './problem.ts'
 import { ask, type Question } from './question.ts'
 
 /**
@@ -50,7 +50,7 @@ export async function openWithWays(
     })
     if (opened.ok) return opened.value
     const { kind, message } = opened.error
-    const way = await askWay(refusalQuestion(opened.error, process.platform), {
+    const way = await askWay(openErrorQuestion(opened.error, process.platform), {
       notes: dataDir,
       details: `${kind}: ${message}`,
     })

@@ -18,7 +18,7 @@ import type { Note } from '../../src-shared/notes/replicated/note.ts'
 import {
   finishReading,
   readRecord,
-  type SnapshotRefused,
+  type SnapshotError,
   snapshotReader,
 } from '../../src-shared/notes/replicated/snapshot-codec.ts'
 import {
@@ -174,15 +174,15 @@ export class StateMachine implements Machine {
   /** Like `restore`, but the caller pushes the records one by one. */
   restoring(isOwn = false): Restoring {
     const reading = snapshotReader(isOwn)
-    let refused: SnapshotRefused | null = null
+    let error: SnapshotError | null = null
     return {
       take: ({ bytes }) => {
-        if (bytes === null || refused !== null) return
+        if (bytes === null || error !== null) return
         const read = readRecord(reading, bytes)
-        if (!read.ok) refused = read.error
+        if (!read.ok) error = read.error
       },
       finish: (metadata) => {
-        const finished = refused === null ? finishReading(reading) : fail(refused)
+        const finished = error === null ? finishReading(reading) : fail(error)
         if (!finished.ok) throw new SnapshotUnreadable(finished.error)
         reading.seen.clear() // the journal keeps `take`, and with it a key for each note
         this.#begin(finished.value, metadata)
@@ -258,15 +258,15 @@ export class StateMachine implements Machine {
 /** The snapshot's bytes are intact, but its records cannot be decoded. The member halts. */
 export class SnapshotUnreadable extends Error {
   override readonly name = 'SnapshotUnreadable'
-  readonly refused: SnapshotRefused
+  readonly error: SnapshotError
 
-  constructor(refused: SnapshotRefused) {
+  constructor(error: SnapshotError) {
     super(
-      refused.kind === 'newer'
-        ? `the snapshot has version ${refused.version}`
-        : `the snapshot cannot be read: ${refused.reason}`,
+      error.kind === 'newer'
+        ? `the snapshot has version ${error.version}`
+        : `the snapshot cannot be read: ${error.reason}`,
     )
-    this.refused = refused
+    this.error = error
   }
 }
 

@@ -28,14 +28,14 @@ export async function readForLooking(disk: Disk, machine: StateMachine): Promise
 
 /** The journal of a read-only membership: it refuses all writes and offers no snapshot. */
 export const closedJournal: Journal = {
-  save: refuse,
-  saveSnapshot: refuse,
+  save: reject,
+  saveSnapshot: reject,
   openSnapshot: async () => null,
-  receiveSnapshot: refuse,
-  installSnapshot: refuse,
+  receiveSnapshot: reject,
+  installSnapshot: reject,
   close: async () => undefined,
 }
 
-async function refuse(): Promise<never> {
+async function reject(): Promise<never> {
   throw new DiskFailed('broken', 'wal', 'a log that lost its end takes nothing any more')
 }

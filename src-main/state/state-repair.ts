@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
-import type { AskRefused } from '../net/member-messages.ts'
+import type { PeerError } from '../net/member-messages.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
 
@@ -130,4 +130,4 @@ export class StateRepair {
   }
 }
 
-const notNow: AskRefused = { kind: 'not-now', message: 'This device cannot send its state now.' }
+const notNow: PeerError = { kind: 'not-now', message: 'This device cannot send its state now.' }

@@ -3,7 +3,7 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { errorText, fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { BackupInfo, BackupStatus } from '../../src-shared/ipc/backup-calls.ts'
-import type { Refusal } from '../../src-shared/ipc/contract.ts'
+import type { CallError } from '../../src-shared/ipc/contract.ts'
 import { unlessLost, type WindowBridge } from '../bridge.ts'
 import { Button, classes } from '../ui/button.tsx'
 import { useNow } from '../ui/time.ts'
@@ -36,7 +36,7 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
   }, [bridge, path, status.verifiedAt, result])
 
   const run = (
-    call: Promise<Outcome<unknown, Refusal>>,
+    call: Promise<Outcome<unknown, CallError>>,
     busy: string | null,
     done: string | null,
   ): void => {

@@ -4,17 +4,23 @@ import type { Outcome } from '../../src-shared/base/outcome.ts'
 import { errorText, fieldText, translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type {
+  CallError,
   Consequences,
   DoctorReport,
   Drastic,
   Nearby,
   PairingState,
-  Refusal,
   Status,
   Unsent,
 } from '../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../src-shared/members/member.ts'
-import { inWords, LostConnection, refusalOf, type WhyNot, type WindowBridge } from '../bridge.ts'
+import {
+  errorMessageOf,
+  inWords,
+  LostConnection,
+  type WhyNot,
+  type WindowBridge,
+} from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import type { Done } from './drastic-dialog.tsx'
 
@@ -76,7 +82,7 @@ export function createDevices(bridge: WindowBridge): Devices {
     if (bridge.connection.get().kind !== 'open') return
     quietly(bridge.call('devices/nearby', null).then((nearby) => store.merge({ nearby })))
   }
-  const opened = async (opening: Promise<Outcome<PairingState, Refusal>>): Promise<WhyNot> => {
+  const opened = async (opening: Promise<Outcome<PairingState, CallError>>): Promise<WhyNot> => {
     try {
       const answer = await opening
       if (answer.ok) store.merge({ pairing: answer.value })
@@ -109,7 +115,7 @@ export function createDevices(bridge: WindowBridge): Devices {
         return { kind: 'refused', words: inWords(error) }
       }
     },
-    rename: (id, name) => refusalOf(bridge.call('devices/rename', { id, name })),
+    rename: (id, name) => errorMessageOf(bridge.call('devices/rename', { id, name })),
     consequences: async (id) => {
       try {
         return translated(await bridge.call('devices/consequences', { id }))
@@ -117,10 +123,10 @@ export function createDevices(bridge: WindowBridge): Devices {
         return { allowed: false, lines: [inWords(error)] }
       }
     },
-    remove: (id, successor) => refusalOf(bridge.call('devices/remove', { id, successor })),
-    lead: (id) => refusalOf(bridge.call('devices/lead', { id })),
-    letVote: (id) => refusalOf(bridge.call('devices/vote', { id })),
-    wishVoters: (most) => refusalOf(bridge.call('devices/voters', { most })),
+    remove: (id, successor) => errorMessageOf(bridge.call('devices/remove', { id, successor })),
+    lead: (id) => errorMessageOf(bridge.call('devices/lead', { id })),
+    letVote: (id) => errorMessageOf(bridge.call('devices/vote', { id })),
+    wishVoters: (most) => errorMessageOf(bridge.call('devices/voters', { most })),
     recovering: () => would(bridge.call('devices/recovering', null)),
     recover: async (confirm) => {
       try {
@@ -140,10 +146,10 @@ export function createDevices(bridge: WindowBridge): Devices {
     },
     erasing: () => would(bridge.call('devices/erasing', null)),
     erase: async (confirm) => {
-      const refused = await refusalOf(bridge.call('devices/erase', { confirm }))
-      return refused === null
+      const error = await errorMessageOf(bridge.call('devices/erase', { confirm }))
+      return error === null
         ? { kind: 'done', words: t('All notes were deleted from this device.') }
-        : { kind: 'refused', words: refused }
+        : { kind: 'refused', words: error }
     },
     unsent: async () => {
       try {

@@ -38,10 +38,10 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   }, [devices, member.id])
   const remove = async (): Promise<void> => {
     setBusy(true)
-    const refused = await devices.remove(member.id, successor)
+    const error = await devices.remove(member.id, successor)
     setBusy(false)
-    if (refused === null) onClose()
-    else setProblem(refused)
+    if (error === null) onClose()
+    else setProblem(error)
   }
   if (isRecovering) return <RecoverDialog onClose={onClose} />
   const act = member.isSelf ? t('Leave group') : t('Remove device')

@@ -256,9 +256,9 @@ function NoteStrip({
 }
 
 async function keepCopy(notes: ReturnType<typeof useNotes>, text: string): Promise<void> {
-  const refused = await notes.store.create(text)
-  if (typeof refused === 'string') notes.notices.say(refused)
-  else notes.open(refused.id, 'text')
+  const error = await notes.store.create(text)
+  if (typeof error === 'string') notes.notices.say(error)
+  else notes.open(error.id, 'text')
 }
 
 interface NoNoteProps {

@@ -4,7 +4,13 @@ import { errorText } from '../../src-shared/i18n/fields.ts'
 import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
-import { inWords, LostConnection, refusalOf, type WhyNot, type WindowBridge } from '../bridge.ts'
+import {
+  errorMessageOf,
+  inWords,
+  LostConnection,
+  type WhyNot,
+  type WindowBridge,
+} from '../bridge.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 
 export interface NotesShown {
@@ -89,19 +95,19 @@ export function createNotesStore(
         return inWords(error)
       }
     },
-    edit: (edit) => refusalOf(bridge.call('notes/edit', edit)),
-    editAll: (edits) => refusalOf(bridge.call('notes/edit-all', { edits })),
-    renameAll: (change) => refusalOf(bridge.call('names/rename', change)),
+    edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),
+    editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
+    renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),
     restoreInlineTags: () =>
-      refusalOf(
+      errorMessageOf(
         bridge
           .call('links/undo', { undo: inlineTagsUndo })
           .then((undone) => (undone.ok ? ok(null) : undone)),
       ),
     // Callers have already asked the user where needed.
-    trash: (ids) => refusalOf(bridge.call('notes/trash', { ids, confirmed: true })),
-    restore: (ids) => refusalOf(bridge.call('notes/restore', { ids })),
-    purge: (ids) => refusalOf(bridge.call('notes/purge', { ids, confirmed: true })),
+    trash: (ids) => errorMessageOf(bridge.call('notes/trash', { ids, confirmed: true })),
+    restore: (ids) => errorMessageOf(bridge.call('notes/restore', { ids })),
+    purge: (ids) => errorMessageOf(bridge.call('notes/purge', { ids, confirmed: true })),
   }
 }
 

@@ -138,9 +138,9 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const sessions = createSessions(bridge, [extensions, tools, links.inText])
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
-  const say = (refused: WhyNot): boolean => {
-    if (refused !== null) notices.say(refused)
-    return refused === null
+  const say = (error: WhyNot): boolean => {
+    if (error !== null) notices.say(error)
+    return error === null
   }
 
   const workspace = createWorkspace({
@@ -236,7 +236,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
       notices.say(
         t('Moved to Trash.'),
         undoAction(() => {
-          void store.restore([id]).then((refused) => say(refused) && notes.open(id))
+          void store.restore([id]).then((error) => say(error) && notes.open(id))
         }),
       )
     },

@@ -34,8 +34,8 @@ export function TagsField({
   const list = useRef<HTMLUListElement>(null)
   const { fitting, spare } = useFitting(list, note.tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
-    const refused = await notes.store.edit({ id: note.id, tags: { add, remove } })
-    if (refused !== null) notes.notices.say(refused)
+    const error = await notes.store.edit({ id: note.id, tags: { add, remove } })
+    if (error !== null) notes.notices.say(error)
   }
   useEffect(() => {
     if (asked !== 'tags' || notes.organise.picked.get().size > 1) return

@@ -63,15 +63,15 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     // A note's first title is no news, unless it changed links.
     const isNews = (note?.title ?? '') !== ''
     try {
-      const refused = await session.retitle(wanted, (renamed) => {
+      const error = await session.retitle(wanted, (renamed) => {
         if (!isNews && renamed.updated.length === 0) return
         notes.links.announce(
           wanted === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title: wanted }),
           renamed,
         )
       })
-      if (refused === null) return
-      notes.notices.say(errorText(refused))
+      if (error === null) return
+      notes.notices.say(errorText(error))
       setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
     } catch (error) {
       notes.notices.say(inWords(error))

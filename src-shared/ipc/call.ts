@@ -4,7 +4,7 @@ import type { Outcome } from '../base/outcome.ts'
 import type { Translatable } from '../i18n/fields.ts'
 
 /** A refusal in words for a person: what happened, what was kept, what to do. */
-export interface Refusal extends Translatable<'message' | 'warning'> {
+export interface CallError extends Translatable<'message' | 'warning'> {
   readonly kind: string
   readonly message: string
   /** The part of the message that the user must read before trying again. */
@@ -14,17 +14,17 @@ export interface Refusal extends Translatable<'message' | 'warning'> {
 export interface Call<Ask, Answer> {
   readonly ask: z.ZodType<Ask>
   /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
-  readonly mayRefuse: boolean
+  readonly mayFail: boolean
   /** Carries the type only; never set. */
   readonly answer?: Answer
 }
 
 export function call<Ask>(ask: z.ZodType<Ask>) {
   return {
-    answers: <Answer>(): Call<Ask, Answer> => ({ ask, mayRefuse: false }),
-    tries: <Value, Failure = Refusal>(): Call<Ask, Outcome<Value, Failure>> => ({
+    answers: <Answer>(): Call<Ask, Answer> => ({ ask, mayFail: false }),
+    tries: <Value, Failure = CallError>(): Call<Ask, Outcome<Value, Failure>> => ({
       ask,
-      mayRefuse: true,
+      mayFail: true,
     }),
   }
 }

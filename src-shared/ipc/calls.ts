@@ -20,6 +20,7 @@ import { backupCalls } from './backup-calls.ts'
 import { type Call, call } from './call.ts'
 import type {
   AddedFile,
+  CallError,
   Consequences,
   DoctorReport,
   Drastic,
@@ -37,7 +38,6 @@ import type {
   PastText,
   Presence,
   Reached,
-  Refusal,
   Review,
   SearchAnswer,
   Status,
@@ -155,7 +155,7 @@ export const calls = {
         )
         .max(stepsPerPushMax),
     }),
-  ).tries<{ version: number }, Refusal | { kind: 'behind'; missed: StepBatch }>(),
+  ).tries<{ version: number }, CallError | { kind: 'behind'; missed: StepBatch }>(),
   /** Answers when all that was typed into the note until now is durable: for a window that lost the answer to a push. */
   'notes/kept': call(oneNote).tries<null>(),
   /** For a window that lost events: everything since its version, or null when that is no longer known (open it again). */

@@ -424,7 +424,7 @@ export interface JoiningProgress {
   readonly total: number
 }
 
-export type { Refusal } from './call.ts'
+export type { CallError } from './call.ts'
 
 // ---- presence ----------------------------------------------------------------------------------------------------
 

@@ -3,7 +3,7 @@ import type { Outcome } from '../base/outcome.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
 import type { Bridge } from './calls.ts'
 import type { CommandId } from './commands.ts'
-import type { Refusal } from './contract.ts'
+import type { CallError } from './contract.ts'
 
 /** An attached file to be saved or opened outside the app. */
 export interface OutsideFile {
@@ -51,21 +51,21 @@ export interface DesktopPreferences {
 export interface DesktopBridge extends Bridge {
   readonly preferences: DesktopPreferences
   /** Shows a save dialog and writes these notes (null: all) as a zip of Markdown. Returns the file name, or null if cancelled. */
-  export(ids: readonly NoteId[] | null): Promise<Outcome<string | null, Refusal>>
+  export(ids: readonly NoteId[] | null): Promise<Outcome<string | null, CallError>>
   /** URL prefix of attached files. Append the content hash. */
   readonly filesAt: string
   /** Shows a save dialog and writes the file. Returns the file name, or null if cancelled. */
-  saveFile(file: OutsideFile): Promise<Outcome<string | null, Refusal>>
+  saveFile(file: OutsideFile): Promise<Outcome<string | null, CallError>>
   /** The bytes of an attached file; null if this device does not have them. */
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
   /** Shows a save dialog and writes a note's page. Returns the file name, or null if cancelled. */
-  saveHtml(title: string, html: string): Promise<Outcome<string | null, Refusal>>
+  saveHtml(title: string, html: string): Promise<Outcome<string | null, CallError>>
   /** The same with a PDF of what the window would print. */
-  savePdf(title: string): Promise<Outcome<string | null, Refusal>>
+  savePdf(title: string): Promise<Outcome<string | null, CallError>>
   /** Shows a folder dialog. Returns the path, or null if cancelled. */
   chooseFolder(): Promise<string | null>
   /** Opens a read-only copy in the system's default program. */
-  openFile(file: OutsideFile): Promise<Outcome<null, Refusal>>
+  openFile(file: OutsideFile): Promise<Outcome<null, CallError>>
   /** Opens an https, http or mailto address outside; the main process checks it again. */
   openLink?(address: string): Promise<void>
   /** Shows a note in a window of its own. */

@@ -17,7 +17,7 @@ export interface MemberContext {
   readonly reads?: number
 }
 
-export type ContextRefused =
+export type MemberContextError =
   | { readonly kind: 'malformed'; readonly reason: string }
   /** Written by a newer app version: the member must stop applying and tell the user. */
   | { readonly kind: 'newer'; readonly version: number }
@@ -34,7 +34,7 @@ export function encodeMemberContext(context: MemberContext): Uint8Array {
   return bytes
 }
 
-export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, ContextRefused> {
+export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, MemberContextError> {
   const version = bytes[0] ?? 0
   if (version === 0) return malformed('no version')
   if (version > contextVersion) return fail({ kind: 'newer', version })
@@ -53,7 +53,7 @@ export function decodeMemberContext(bytes: Uint8Array): Outcome<MemberContext, C
   return isFormat(reads) ? ok({ ...context, reads }) : malformed('what it reads')
 }
 
-function malformed(reason: string): { readonly ok: false; readonly error: ContextRefused } {
+function malformed(reason: string): { readonly ok: false; readonly error: MemberContextError } {
   return fail({ kind: 'malformed', reason })
 }
 

@@ -63,24 +63,24 @@ export function applyDeviceCommand(
   command: DeviceCommand,
   index: number,
 ): { readonly table: MemberTable; readonly result: DeviceResult } {
-  const refuse = (result: DeviceResult) => ({ table, result })
-  if (isTombstoned(table, command.client)) return refuse({ kind: 'removed' })
+  const reject = (result: DeviceResult) => ({ table, result })
+  if (isTombstoned(table, command.client)) return reject({ kind: 'removed' })
   const known = table.get(command.kind === 'device.rename' ? command.id : command.client)
-  if (known === undefined || known.removedAt !== null) return refuse({ kind: 'no-device' })
+  if (known === undefined || known.removedAt !== null) return reject({ kind: 'no-device' })
   if (command.kind === 'device.reads') {
-    if (!isFormat(command.reads)) return refuse({ kind: 'invalid', reason: 'the format' })
+    if (!isFormat(command.reads)) return reject({ kind: 'invalid', reason: 'the format' })
     const { reads } = command
     const told = new Map(table).set(known.id, { ...known, reads, changedAt: index })
     return { table: told, result: { kind: 'applied', index } }
   }
   if (command.kind === 'device.voters') {
     const { most, base } = command
-    if ((votersWish(table)?.index ?? 0) !== base) return refuse({ kind: 'stale' })
+    if ((votersWish(table)?.index ?? 0) !== base) return reject({ kind: 'stale' })
     const wished = { ...known, wish: { most, index }, changedAt: index }
     return { table: new Map(table).set(known.id, wished), result: { kind: 'applied', index } }
   }
-  if (known.changedAt !== command.base) return refuse({ kind: 'stale' })
-  if (!isDeviceName(command.name)) return refuse({ kind: 'invalid', reason: 'the name' })
+  if (known.changedAt !== command.base) return reject({ kind: 'stale' })
+  if (!isDeviceName(command.name)) return reject({ kind: 'invalid', reason: 'the name' })
   const next = new Map(table).set(command.id, { ...known, name: command.name, changedAt: index })
   return { table: next, result: { kind: 'applied', index } }
 }

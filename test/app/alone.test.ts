@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { ListNotes, NotePage } from '../../src-main/notes/reading/note-list.ts'
-import { applied, Household, refusal, until, value, wait } from './support/devices.ts'
+import { applied, errorOf, Household, until, value, wait } from './support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -96,8 +96,8 @@ test('an edit of an older revision merges and never overwrites', async () => {
 test('an invalid write is rejected with a reason and changes nothing', async () => {
   const device = await house.start('Laptop')
   const { id } = applied(await device.notes.create({ body: 'four' }, wait))
-  const kind = async (asked: Promise<Parameters<typeof refusal>[0]>) =>
-    (refusal(await asked) as { kind: string }).kind
+  const kind = async (asked: Promise<Parameters<typeof errorOf>[0]>) =>
+    (errorOf(await asked) as { kind: string }).kind
   const change = (changes: never[] | (number | [number, ...string[]])[], baseRev = 1) =>
     device.notes.changeText(id, { baseRev, changes }, wait)
   expect(await kind(change([3]))).toBe('does-not-fit')
@@ -135,8 +135,8 @@ test('trash, restore and purge', async () => {
   applied(await device.notes.restore(id, wait))
   expect(value(await device.notes.list({ ...all, trashed: null })).notes).toHaveLength(1)
   applied(await device.notes.purge(id, wait))
-  expect(refusal(await device.notes.read(id, plain))).toMatchObject({ kind: 'not-found' })
-  expect(refusal(await device.notes.restore(id, wait))).toMatchObject({ kind: 'not-found' })
+  expect(errorOf(await device.notes.read(id, plain))).toMatchObject({ kind: 'not-found' })
+  expect(errorOf(await device.notes.restore(id, wait))).toMatchObject({ kind: 'not-found' })
 })
 
 test('a note of 8 MiB goes through in parts', async () => {
@@ -163,5 +163,5 @@ test('paging through a list neither repeats nor skips notes', async () => {
   expect([...seen].sort()).toEqual([...ids].sort())
   expect(seen).toHaveLength(7)
   const bad = { query: null, tag: null, trashed: null, limit: 3, cursor: 'bm90IG91cnM' }
-  expect(refusal(await device.notes.list(bad))).toMatchObject({ kind: 'malformed' })
+  expect(errorOf(await device.notes.list(bad))).toMatchObject({ kind: 'malformed' })
 })

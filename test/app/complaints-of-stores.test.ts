@@ -3,7 +3,7 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from './support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -119,7 +119,7 @@ test('joining with existing notes needs a decision about them, and neither side 
   const { id: theirs } = applied(await newcomer.notes.create({ body: 'theirs' }, wait))
   const { code, address } = value(await newcomer.pairing.open())
   const ask = { ref: null, address, code: code ?? '', bring: false }
-  expect(refusal(await member.pairing.add(ask)).kind).toBe('newcomer-has-notes')
+  expect(errorOf(await member.pairing.add(ask)).kind).toBe('newcomer-has-notes')
   expect((await newcomer.notes.all()).map((note) => note.id)).toEqual([theirs])
   value(await member.pairing.add({ ...ask, bring: true }))
   await until('both have both', async () => {

@@ -11,7 +11,7 @@ import { pairingDialler } from '../../src-main/net/pairing-link.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { newClusterId } from '../../src-shared/base/ids.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from './support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -60,11 +60,11 @@ test('a full disk is reported, nothing is acknowledged, and writing resumes when
   const { id } = applied(await device.notes.create({ body: 'before' }, wait))
   disk.sickness = 'full'
   const edit = { body: 'while it was full', baseRev: null }
-  expect(refusal(await device.notes.putText(id, edit, wait))).toMatchObject({ kind: 'stopped' })
+  expect(errorOf(await device.notes.putText(id, edit, wait))).toMatchObject({ kind: 'stopped' })
   const full = await device.status()
   expect(full.trouble).toContain('The disk is full')
   expect(full.sentence).toBe(full.trouble)
-  expect(refusal(await device.notes.create({ body: 'no' }, wait))).toMatchObject({
+  expect(errorOf(await device.notes.create({ body: 'no' }, wait))).toMatchObject({
     kind: 'stopped',
   })
   disk.sickness = null
@@ -92,7 +92,7 @@ test('a failed fsync stops this device for good and says why; the others go on',
   })
   expect(trouble).toContain('The disk failed')
   disk.sickness = null
-  expect(refusal(await sick.notes.putText(id, { body: 'no', baseRev: null }, now))).toMatchObject({
+  expect(errorOf(await sick.notes.putText(id, { body: 'no', baseRev: null }, now))).toMatchObject({
     kind: 'stopped',
   })
   expect(value(await sick.notes.read(id, { linearizable: false })).body).toBe('safe')
@@ -145,7 +145,7 @@ test('joining an unreachable group can be cancelled without losing data', async 
   }
   const completing = paired.complete(invitation)
   applied(await device.notes.putText(id, { body: 'mine, still', baseRev: null }, wait))
-  expect(refusal(await completing)).toMatchObject({ kind: 'failed' })
+  expect(errorOf(await completing)).toMatchObject({ kind: 'failed' })
   expect(device.id).toBe(before)
   // It goes on asking, and works on in its old group, until somebody gives that up.
   expect((await device.pairing.state()).state).toBe('joining')

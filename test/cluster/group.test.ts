@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -72,7 +72,7 @@ test('without a majority edits are kept here, and merge when the others return',
     'B and C are offline. 1 edit is saved here. Syncing resumes when one of them is back.',
   )
   expect(outbox.pending).toBe(1)
-  expect(refusal(await a.notes.read(id, { linearizable: true }))).toMatchObject({
+  expect(errorOf(await a.notes.read(id, { linearizable: true }))).toMatchObject({
     kind: 'unavailable',
   })
   await house.stop(a)
@@ -93,13 +93,13 @@ test('a wrong code is rejected, three wrong tries invalidate it, and a right one
   const wrong = code === '000000' ? '000001' : '000000'
   const ask = (digits: string) => a.pairing.add({ ref: null, address, code: digits, bring: false })
   for (const left of ['Wrong code. 2 attempts left.', '1 attempt left', 'No attempts left']) {
-    const refused = refusal(await ask(wrong))
+    const refused = errorOf(await ask(wrong))
     expect(refused).toMatchObject({ kind: 'wrong-code', message: expect.stringContaining(left) })
   }
-  expect(refusal(await ask(code ?? ''))).toMatchObject({ kind: 'code-burnt' })
+  expect(errorOf(await ask(code ?? ''))).toMatchObject({ kind: 'code-burnt' })
   expect((await b.pairing.state()).state).toBe('burnt')
   await house.pair(a, b)
-  expect(refusal(await ask(code ?? ''))).toMatchObject({ kind: 'code-expired' })
+  expect(errorOf(await ask(code ?? ''))).toMatchObject({ kind: 'code-expired' })
 })
 
 test('a joiner with notes brings them along, or declines and keeps its code', async () => {
@@ -111,7 +111,7 @@ test('a joiner with notes brings them along, or declines and keeps its code', as
   applied(await b.notes.trash(trashed, wait))
   const { code, address } = value(await b.pairing.open())
   const ask = { ref: null, address, code: code ?? '' }
-  expect(refusal(await a.pairing.add({ ...ask, bring: false }))).toMatchObject({
+  expect(errorOf(await a.pairing.add({ ...ask, bring: false }))).toMatchObject({
     kind: 'newcomer-has-notes',
   })
   const { deviceId } = value(await a.pairing.add({ ...ask, bring: true }))
@@ -159,7 +159,7 @@ test('a removed device is cut off, falls silent and stays readable', async () =>
   const { sentence } = await c.status()
   expect(sentence).toBe('B removed this device. You can still read its notes.')
   expect(await textOf(c, id)).toBe('shared')
-  expect(refusal(await c.notes.putText(id, { body: 'no', baseRev: null }, wait))).toMatchObject({
+  expect(errorOf(await c.notes.putText(id, { body: 'no', baseRev: null }, wait))).toMatchObject({
     kind: 'removed',
   })
   applied(await a.notes.putText(id, { body: 'without C', baseRev: null }, wait))
@@ -206,7 +206,7 @@ test('leadership is transferred to the requested device', async () => {
   if (next === undefined || asking === undefined) throw new Error('two')
   value(await asking.group.lead(next.id))
   expect((await asking.status()).cluster.leaderId).toBe(next.id)
-  expect(refusal(await asking.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
+  expect(errorOf(await asking.group.lead('12345'))).toMatchObject({ kind: 'unknown-device' })
 })
 
 test('a device name is replicated and persisted', async () => {

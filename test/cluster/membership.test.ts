@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 import { HastyClock } from '../app/support/hasty-clock.ts'
 
 let house = new Household()
@@ -76,7 +76,7 @@ test('an offline learner cannot replace a voter, and the rejected request change
     return member?.online === false
   })
   // C sleeps too, so B is needed; and with C removed D still is no help.
-  expect(refusal(await a.group.remove(b.id, d.id))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await a.group.remove(b.id, d.id))).toMatchObject({ kind: 'not-now' })
   const members = (await a.status()).members.filter(({ removed }) => !removed)
   expect(members).toHaveLength(4)
 })
@@ -126,7 +126,7 @@ test('23 (etcd FAQ, #21669): a device can be added with one of three offline, bu
   const z = await house.start('Z')
   const { code, address } = value(await z.pairing.open())
   const ask = { ref: null, address, code: code ?? '', bring: false }
-  expect(refusal(await x.pairing.add(ask))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await x.pairing.add(ask))).toMatchObject({ kind: 'not-now' })
   expect((await z.pairing.state()).state).toBe('waiting')
 })
 
@@ -136,7 +136,7 @@ test('25: the last device cannot be removed, and removing one of two leaves a wo
   value(await b.group.remove(b.id))
   await until('A is alone', async () => (await a.status()).cluster.leaderId === a.id)
   applied(await a.notes.create({ body: 'alone' }, wait))
-  expect(refusal(await a.group.remove(a.id))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await a.group.remove(a.id))).toMatchObject({ kind: 'not-now' })
   expect((await a.group.consequences(a.id)).allowed).toBe(false)
   applied(await a.notes.create({ body: 'still here' }, wait))
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusalToRemove, removalConsequences } from '../../src-main/cluster/removal.ts'
+import { removalBlocker, removalConsequences } from '../../src-main/cluster/removal.ts'
 import {
   type GroupView,
   type MemberView,
@@ -176,7 +176,7 @@ test('with two devices, removing the one out of reach points to Recover', () => 
 
 test('the last device cannot leave, an unknown one cannot be removed', () => {
   expect(removal([self], '1').allowed).toBe(false)
-  expect(refusalToRemove({ members: [self], leaderId: '1' }, self)?.text).toContain(
+  expect(removalBlocker({ members: [self], leaderId: '1' }, self)?.text).toContain(
     'no group to leave',
   )
   expect(removal([self, other('NAS')], 'nobody').allowed).toBe(false)

@@ -3,8 +3,8 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
-import type { DeviceRefused } from '../../src-main/app/device/open-errors.ts'
-import { applied, Household, refusal, wait } from '../app/support/devices.ts'
+import type { DeviceOpenError } from '../../src-main/app/device/open-errors.ts'
+import { applied, errorOf, Household, wait } from '../app/support/devices.ts'
 import { quire } from '../cli/support.ts'
 
 let house = new Household()
@@ -21,9 +21,9 @@ async function usedDir(): Promise<string> {
   return dir
 }
 
-async function refused(dataDir: string): Promise<DeviceRefused> {
+async function refused(dataDir: string): Promise<DeviceOpenError> {
   const listen = { host: '127.0.0.1', port: 0 }
-  return refusal(await openDevice({ dataDir, defaultName: 'x', listen, discovery: false }))
+  return errorOf(await openDevice({ dataDir, defaultName: 'x', listen, discovery: false }))
 }
 
 test('a log without its identity is refused, and nothing is changed', async () => {
@@ -108,7 +108,7 @@ test('a port in use fails the start and releases the directory', async () => {
   const dir = await house.newDir()
   const listen = { host: '127.0.0.1', port }
   const outcome = await openDevice({ dataDir: dir, defaultName: 'x', listen, discovery: false })
-  expect(refusal(outcome)).toMatchObject({ kind: 'listen' })
+  expect(errorOf(outcome)).toMatchObject({ kind: 'listen' })
   await new Promise((resolve) => taken.close(resolve))
   await house.start('B', dir)
 })

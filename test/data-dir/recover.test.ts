@@ -1,7 +1,7 @@
 import { access, readdir } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -54,7 +54,7 @@ test('with two of three lost, the third founds a new group with all notes and it
   const would = await a.group.recovering()
   expect(would).toMatchObject({ allowed: true, confirm: 'A' })
   expect(would.lines[0]).toBe('This device starts a new group with all its notes, without B and C.')
-  expect(refusal(await a.group.recover('a'))).toMatchObject({ kind: 'malformed' })
+  expect(errorOf(await a.group.recover('a'))).toMatchObject({ kind: 'malformed' })
   expect((await a.status()).cluster.id).toBe(before.cluster.id)
 
   const { backup } = value(await a.group.recover(' A '))
@@ -114,10 +114,10 @@ test('recovery is rejected while there is a majority, and in a group of one', as
   const [a, b] = await house.group('A', 'B')
   if (a === undefined || b === undefined) throw new Error('two')
   expect((await a.group.recovering()).allowed).toBe(false)
-  expect(refusal(await a.group.recover('A'))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await a.group.recover('A'))).toMatchObject({ kind: 'not-now' })
   const alone = await house.start('Alone')
   await isAlone(alone)
-  expect(refusal(await alone.group.recover('Alone'))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await alone.group.recover('Alone'))).toMatchObject({ kind: 'not-now' })
 })
 
 test('a removed device is erased when its name is typed: nothing of it stays, and it starts afresh', async () => {
@@ -128,11 +128,11 @@ test('a removed device is erased when its name is typed: nothing of it stays, an
   await house.settled([a, b])
   const { id } = applied(await a.notes.create({ body: 'to be wiped from B' }, wait))
   await until('B has it', async () => (await textOf(b, id)) === 'to be wiped from B')
-  expect(refusal(await b.group.erase('B'))).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await b.group.erase('B'))).toMatchObject({ kind: 'not-now' })
   value(await a.group.remove(b.id))
   await until('it knows', async () => (await b.status()).device.role === 'removed')
   const gone = b.id
-  expect(refusal(await b.group.erase('yes'))).toMatchObject({ kind: 'malformed' })
+  expect(errorOf(await b.group.erase('yes'))).toMatchObject({ kind: 'malformed' })
   expect(await textOf(b, id)).toBe('to be wiped from B')
   value(await b.group.erase('B'))
   await isAlone(b)

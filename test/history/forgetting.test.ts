@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let household = new Household()
 
@@ -43,8 +43,8 @@ test('pruned versions are deleted on all devices and from disk, also after a res
     expect(history).toMatchObject({ isComplete: true, kept: { from: 9, policy: 'since' } })
     expect(history.kept.at).toBe(history.versions.at(-1)?.at)
     expect(value(await device.versions.read(id, 9)).text).toBe('secret 9')
-    expect(refusal(await device.versions.read(id, 8)).kind).toBe('not-found')
-    expect(refusal(await device.versions.revert(id, 8, wait)).kind).toBe('not-found')
+    expect(errorOf(await device.versions.read(id, 8)).kind).toBe('not-found')
+    expect(errorOf(await device.versions.revert(id, 8, wait)).kind).toBe('not-found')
     expect(await textOf(device, id)).toBe('secret 12')
   }
   await until('both files are cut', () =>
@@ -92,9 +92,9 @@ test('a later joiner gets only the retained versions, and an offline device prun
 test('pruning rejects an unknown version, is idempotent, and cannot be reversed', async () => {
   const device = await household.start('Laptop')
   const id = await written(device, 3)
-  expect(refusal(await device.versions.forget(id, 0, wait)).kind).toBe('does-not-fit')
-  expect(refusal(await device.versions.forget(id, 4, wait)).kind).toBe('does-not-fit')
-  expect(refusal(await device.versions.forget('a'.repeat(32), 1, wait)).kind).toBe('not-found')
+  expect(errorOf(await device.versions.forget(id, 0, wait)).kind).toBe('does-not-fit')
+  expect(errorOf(await device.versions.forget(id, 4, wait)).kind).toBe('does-not-fit')
+  expect(errorOf(await device.versions.forget('a'.repeat(32), 1, wait)).kind).toBe('not-found')
   const forget = async (before: number) => {
     const written = value(await device.versions.forget(id, before, wait))
     return written.state === 'applied' ? written.index : 0
@@ -111,5 +111,5 @@ test('pruning rejects an unknown version, is idempotent, and cannot be reversed'
   applied(await device.notes.putText(id, { body: 'on it goes', baseRev: null }, wait))
   expect(value(await device.versions.list(id, page)).versions).toHaveLength(2)
   applied(await device.notes.purge(id, wait))
-  expect(refusal(await device.versions.forget(id, 1, wait)).kind).toBe('not-found')
+  expect(errorOf(await device.versions.forget(id, 1, wait)).kind).toBe('not-found')
 })

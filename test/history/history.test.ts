@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { snapshotBytes } from '../../src-main/replica/snapshots.ts'
 import type { HistoryPage } from '../../src-shared/ipc/contract.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let household = new Household()
 
@@ -29,10 +29,10 @@ test('versions are listed, read and restored, and an unknown version is rejected
   expect(value(await device.versions.read(id, 1))).toMatchObject({ rev: 1, text: 'one' })
   expect(applied(await device.versions.revert(id, 1, wait)).rev).toBe(3)
   expect(await textOf(device, id)).toBe('one')
-  expect(refusal(await device.versions.read(id, 4)).kind).toBe('not-found')
-  expect(refusal(await device.versions.revert(id, 0, wait)).kind).toBe('not-found')
-  expect(refusal(await device.versions.list('a'.repeat(32), page)).kind).toBe('not-found')
-  expect(refusal(await device.versions.resolve(id, { review: '2', as: 'both' }, wait)).kind).toBe(
+  expect(errorOf(await device.versions.read(id, 4)).kind).toBe('not-found')
+  expect(errorOf(await device.versions.revert(id, 0, wait)).kind).toBe('not-found')
+  expect(errorOf(await device.versions.list('a'.repeat(32), page)).kind).toBe('not-found')
+  expect(errorOf(await device.versions.resolve(id, { review: '2', as: 'both' }, wait)).kind).toBe(
     'not-now',
   )
   expect(value(await device.versions.reviews(id))).toEqual([])

@@ -1,6 +1,6 @@
 /** Importing again, undoing, previewing and cancelling, on a device. */
 import { afterEach, expect, test } from 'vitest'
-import { applied, Household, refusal, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, until, value, wait } from '../app/support/devices.ts'
 import {
   enexNote,
   enexOf,
@@ -84,7 +84,7 @@ test('undo trashes new notes, reverts changed ones, and keeps every edit', async
     pinned: 'text',
   })
   expect((await notesOn(device)).filter(({ trashed }) => trashed)).toMatchObject([{ text: 'new' }])
-  expect(refusal(await importing.undo(id)).kind).toBe('not-found')
+  expect(errorOf(await importing.undo(id)).kind).toBe('not-found')
 
   await until('the undo to be agreed', async () =>
     (await device.notes.all()).every(({ pending }) => pending === 0),
@@ -157,7 +157,7 @@ test('a preview changes nothing, a cancelled import keeps what it has, and the n
 
   value(await staged.add(windowId, 'run', true, [part(0, 100)]))
   staged.windowGone(windowId)
-  expect(refusal(await staged.add(windowId, 'run', false, [part(100, bytes.length)])).kind).toBe(
+  expect(errorOf(await staged.add(windowId, 'run', false, [part(100, bytes.length)])).kind).toBe(
     'not-now',
   )
 })

@@ -9,8 +9,8 @@ import {
   hardState,
   metadata,
   open,
+  openError,
   opened,
-  refusal,
   state,
 } from './support/opening.ts'
 
@@ -320,7 +320,7 @@ test('[scenario 29] bytes behind the end that a later record calls durable are d
   const content = Buffer.from(rotten.files().get(name) ?? [])
   content[at + 40] = (content[at + 40] ?? 0) ^ 4
   rotten.tamper(name, content)
-  expect(await refusal(rotten)).toMatchObject({
+  expect(await openError(rotten)).toMatchObject({
     kind: 'damaged',
     file: name,
     offset: at,
@@ -337,7 +337,7 @@ test('[scenario 32] a huge record length is rejected without being trusted', asy
   const content = Buffer.from(disk.files().get(name) ?? [])
   content.writeUInt32LE(0xffff_fff0, 64)
   disk.tamper(name, content)
-  expect(await refusal(disk)).toMatchObject({ kind: 'damaged', file: name, offset: 64 })
+  expect(await openError(disk)).toMatchObject({ kind: 'damaged', file: name, offset: 64 })
 })
 
 test('a newer format is reported as newer, not as damage', async () => {
@@ -354,7 +354,7 @@ test('a newer format is reported as newer, not as damage', async () => {
     content.writeUInt32LE(2, 8)
     content.writeUInt32LE(crc32(content.subarray(0, 12)), 12)
     copy.tamper(name, content)
-    const refused = await refusal(copy)
+    const refused = await openError(copy)
     expect(refused).toMatchObject({ kind: 'newer-format', file: name })
     expect(refused.advice).toContain('Update')
   }
@@ -369,7 +369,7 @@ test.each([
   await journal.save(null, entries(1, 1))
   await journal.close()
   disk.tamper(name, null)
-  expect((await refusal(disk)).kind).toBe('damaged')
+  expect((await openError(disk)).kind).toBe('damaged')
 })
 
 test('a file of another directory is recognised', async () => {
@@ -380,7 +380,7 @@ test('a file of another directory is recognised', async () => {
     await journal.close()
   }
   one.tamper('wal/mark', other.files().get('wal/mark') ?? null)
-  expect(await refusal(one)).toMatchObject({ kind: 'damaged', file: 'wal/mark' })
+  expect(await openError(one)).toMatchObject({ kind: 'damaged', file: 'wal/mark' })
 })
 
 test('[scenario 31] a directory whose making was interrupted is made again', async () => {
@@ -403,7 +403,7 @@ test('a disk that cannot be read refuses the start and says so', async () => {
   const disk = new LyingDisk()
   await (await opened(disk)).journal.close()
   disk.fault = ({ name }) => (name === 'wal/mark' ? { kind: 'fail', failure: 'broken' } : null)
-  expect(await refusal(disk)).toMatchObject({ kind: 'disk', file: 'wal/mark' })
+  expect(await openError(disk)).toMatchObject({ kind: 'disk', file: 'wal/mark' })
 })
 
 test('after a snapshot of the whole log and a restart, entries that are saved again are still known', async () => {

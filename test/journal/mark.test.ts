@@ -7,7 +7,7 @@ import { segmentHeaderBytes } from '../../src-main/journal/segment.ts'
 import { HandClock } from '../net/hand-clock.ts'
 import { flipBit, LyingDisk, luck } from '../support/lying-disk.ts'
 import { seededRandom } from '../support/seeded-random.ts'
-import { entries, hardState, open, opened, refusal } from './support/opening.ts'
+import { entries, hardState, open, openError, opened } from './support/opening.ts'
 import { StillClock } from './support/still-clock.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
@@ -231,7 +231,7 @@ test('a start after a crash syncs the mark for the whole recovered log', async (
       .get(segment)
       ?.subarray(0, 64 + 40) ?? null,
   )
-  expect(await refusal(again)).toMatchObject({ kind: 'behind-its-mark' })
+  expect(await openError(again)).toMatchObject({ kind: 'behind-its-mark' })
 })
 
 test('a log that could not be repaired is not marked durable on close', async () => {
@@ -263,7 +263,7 @@ test('truncating an idle member’s log is detected at every length', async () =
   for (let length = 0; length < whole.length; length++) {
     const cut = disk.crash(() => false)
     cut.tamper(segment, whole.subarray(0, length))
-    const refused = await refusal(cut)
+    const refused = await openError(cut)
     kinds.add(length <= segmentHeaderBytes ? 'header' : refused.kind)
     expect(refused.file).toBe(segment)
     expect((await examineJournal(cut)).verdict).toBe('damaged')

@@ -4,7 +4,7 @@ import { replaceFile } from '../../src-main/disk/durable.ts'
 import { reserveBytes, setAsideFilesMax, tornPieceBytes } from '../../src-main/journal/limits.ts'
 import { withRoom } from '../../src-main/journal/reserve.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
-import { entries, entry, open, opened, refusal } from './support/opening.ts'
+import { entries, entry, open, openError, opened } from './support/opening.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
 
@@ -104,7 +104,7 @@ test('[scenario 34] a start whose first sync fails is refused, also where the di
   for (const failure of ['broken', 'full'] as const) {
     const disk = await torn()
     disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure } : null)
-    expect(await refusal(disk)).toMatchObject({ kind: 'disk', file: segment })
+    expect(await openError(disk)).toMatchObject({ kind: 'disk', file: segment })
   }
 })
 

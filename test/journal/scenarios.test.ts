@@ -6,8 +6,8 @@ import {
   hardState,
   metadata,
   open,
+  openError,
   opened,
-  refusal,
   state,
 } from './support/opening.ts'
 
@@ -23,7 +23,7 @@ test('[scenario 22] a member whose log is shorter than what it once made durable
   await second.journal.save(hardState(4, 3, 9n), entries(3, 5, 4))
   await second.journal.close()
   disk.tamper(segment, backup)
-  const refused = await refusal(disk)
+  const refused = await openError(disk)
   expect(refused).toMatchObject({ kind: 'behind-its-mark', file: segment, entryIndex: 3 })
   expect(refused.message).toContain('entry 5')
   expect(refused.advice).toContain('new id')
@@ -104,8 +104,8 @@ test('[scenario 35] a damaged segment is refused the same way however often it i
   content[200] = (content[200] ?? 0) ^ 1
   disk.tamper(segment, content)
   const before = new Map(disk.files())
-  const first = await refusal(disk)
-  for (let n = 0; n < 3; n++) expect(await refusal(disk)).toEqual(first)
+  const first = await openError(disk)
+  for (let n = 0; n < 3; n++) expect(await openError(disk)).toEqual(first)
   expect(disk.files()).toEqual(before)
 })
 

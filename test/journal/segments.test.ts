@@ -1,7 +1,7 @@
 /** The log as a row of files: what each says for those before it, when they may go, and what may not be mixed. */
 import { expect, test } from 'vitest'
 import { LyingDisk } from '../support/lying-disk.ts'
-import { entries, hardState, metadata, opened, refusal, state } from './support/opening.ts'
+import { entries, hardState, metadata, openError, opened, state } from './support/opening.ts'
 
 /** One batch fills a segment here. */
 const single = { segmentBytesMax: 1 }
@@ -95,9 +95,9 @@ test('between a snapshot and the log not one entry may be missing', async () => 
   }
   const newest = 'snap/0000000000000006-0000000000000001'
   expect((await opened(without(6))).recovered.entries).toEqual(entries(7, 9))
-  expect(await refusal(without(7))).toMatchObject({ kind: 'damaged', file: 'wal', entryIndex: 7 })
+  expect(await openError(without(7))).toMatchObject({ kind: 'damaged', file: 'wal', entryIndex: 7 })
   expect((await opened(without(4, newest))).recovered.entries).toEqual(entries(5, 9))
-  expect(await refusal(without(5, newest))).toMatchObject({ kind: 'damaged', file: newest })
+  expect(await openError(without(5, newest))).toMatchObject({ kind: 'damaged', file: newest })
 })
 
 test('a snapshot without a log is reported as data loss, not as a new directory', async () => {
@@ -106,7 +106,7 @@ test('a snapshot without a log is reported as data loss, not as a new directory'
   await journal.saveSnapshot(metadata(2), state({ a: '2' }), 0)
   await journal.close()
   for (const name of disk.files().keys()) if (name.startsWith('wal/')) disk.tamper(name, null)
-  expect(await refusal(disk)).toMatchObject({ kind: 'damaged', file: 'wal' })
+  expect(await openError(disk)).toMatchObject({ kind: 'damaged', file: 'wal' })
 })
 
 test('a log that contradicts itself is refused: committed beyond its end, or of another term than its snapshot', async () => {
@@ -115,12 +115,12 @@ test('a log that contradicts itself is refused: committed beyond its end, or of 
   await journal.save(hardState(1, 4), entries(1, 4))
   expect((await opened(committed.copy())).recovered.hardState.commit).toBe(4)
   await journal.save(hardState(1, 5), [])
-  expect(await refusal(committed)).toMatchObject({ kind: 'damaged', entryIndex: 4 })
+  expect(await openError(committed)).toMatchObject({ kind: 'damaged', entryIndex: 4 })
   const other = new LyingDisk()
   const second = await opened(other)
   await second.journal.save(hardState(2, 4), entries(1, 4))
   await second.journal.saveSnapshot(metadata(3, 2), state({ a: '3' }), 0)
-  expect(await refusal(other)).toMatchObject({ kind: 'damaged', entryIndex: 3 })
+  expect(await openError(other)).toMatchObject({ kind: 'damaged', entryIndex: 3 })
 })
 
 test('a segment from another directory or from a diverged copy is detected', async () => {
@@ -129,14 +129,14 @@ test('a segment from another directory or from a diverged copy is detected', asy
   await (await inSegments(foreign, 3, 1, 2)).close()
   const mixed = own.copy()
   mixed.tamper(segmentOf(2), foreign.files().get(segmentOf(2)) ?? null)
-  expect(await refusal(mixed)).toMatchObject({ kind: 'damaged' })
+  expect(await openError(mixed)).toMatchObject({ kind: 'damaged' })
   const begun = new LyingDisk()
   await (await opened(begun, single)).journal.close()
   const [one, other] = [begun.copy(), begun.copy()]
   await (await inSegments(one, 3, 1)).close()
   await (await inSegments(other, 3, 2)).close() // as many records, and as long
   one.tamper(segmentOf(2), other.files().get(segmentOf(2)) ?? null)
-  expect(await refusal(one)).toMatchObject({ kind: 'damaged', file: segmentOf(2) })
+  expect(await openError(one)).toMatchObject({ kind: 'damaged', file: segmentOf(2) })
 })
 
 test('a log spliced from two diverged logs is rejected at the seam', async () => {
@@ -155,5 +155,5 @@ test('a log spliced from two diverged logs is rejected at the seam', async () =>
   expect(one.seam).toBe(other.seam)
   const { seam, disk } = one
   disk.tamper(name, Buffer.concat([one.log.subarray(0, seam), other.log.subarray(seam)]))
-  expect(await refusal(disk)).toMatchObject({ kind: 'damaged', offset: seam, entryIndex: 2 })
+  expect(await openError(disk)).toMatchObject({ kind: 'damaged', offset: seam, entryIndex: 2 })
 })

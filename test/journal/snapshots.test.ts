@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { flipBit, LyingDisk } from '../support/lying-disk.ts'
 import { contentIn, restored, small } from './snapshot-scene.ts'
-import { entries, hardState, metadata, opened, refusal, state } from './support/opening.ts'
+import { entries, hardState, metadata, openError, opened, state } from './support/opening.ts'
 
 test('a member that never had a snapshot has none to read', async () => {
   const { journal } = await opened(new LyingDisk())
@@ -305,7 +305,7 @@ test('without a snapshot and with an incomplete log, the start fails with a clea
   const base = 'snap/0000000000000060-0000000000000001'
   disk.tamper(base, null)
   disk.tamper('snap/0000000000000030-0000000000000001', null)
-  expect(await refusal(disk, small)).toMatchObject({ kind: 'damaged', file: base })
+  expect(await openError(disk, small)).toMatchObject({ kind: 'damaged', file: base })
 })
 
 test('[scenario 27] a snapshot’s index and data are written atomically in one file', async () => {

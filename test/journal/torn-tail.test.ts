@@ -3,7 +3,7 @@ import { examineJournal } from '../../src-main/journal/examine.ts'
 import { tornPieceBytes } from '../../src-main/journal/limits.ts'
 import { readHead, readPayload, recordTrailerBytes } from '../../src-main/journal/record.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
-import { entries, entry, hardState, open, opened, refusal } from './support/opening.ts'
+import { entries, entry, hardState, open, openError, opened } from './support/opening.ts'
 
 const segment = 'wal/0000000001-0000000000000001'
 
@@ -38,7 +38,7 @@ test('a flipped bit in the last batch is never mistaken for a torn write', async
     rotten[at] = (rotten[at] ?? 0) ^ (patterns[at % patterns.length] ?? 1)
     const copy = disk.copy()
     copy.tamper(segment, rotten)
-    const refused = await refusal(copy)
+    const refused = await openError(copy)
     expect(refused, `byte ${at}`).toMatchObject({ kind: 'damaged', file: segment })
     expect(refused.message).toContain('no piece of it is missing')
     expect(copy.files().get(segment)?.equals(rotten)).toBe(true) // nothing was cut
@@ -59,7 +59,7 @@ test('a change in the last batch is noticed before a torn write as well', async 
   const rotten = Buffer.from(torn.files().get(segment) ?? [])
   rotten[at + 50] = (rotten[at + 50] ?? 0) ^ 8
   torn.tamper(segment, rotten)
-  expect(await refusal(torn)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 3 })
+  expect(await openError(torn)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 3 })
 })
 
 test('[scenario 29] a missing piece of what the very next batch calls durable is damage', async () => {
@@ -73,7 +73,7 @@ test('[scenario 29] a missing piece of what the very next batch calls durable is
   const piece = tornPieceBytes * (1 + Math.ceil(at / tornPieceBytes))
   const copy = disk.crash(() => false)
   copy.tamper(segment, rotten.fill(0, piece, piece + tornPieceBytes))
-  expect(await refusal(copy)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 2 })
+  expect(await openError(copy)).toMatchObject({ kind: 'damaged', offset: at, entryIndex: 2 })
 })
 
 test('[scenario 29] whatever sectors of the last write are missing, it is torn, and all before it is there', async () => {

@@ -7,7 +7,7 @@ import { undosMax } from '../../src-main/links/renames.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import { formerNamesMax } from '../../src-shared/links/note-names.ts'
 import { DeskWindow } from '../app/support/desk-window.ts'
-import { applied, Household, refusal, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -41,7 +41,7 @@ test('one undo restores the name and every link as it was written, and keeps lat
     title: 'Garden',
     titleDerived: true,
   })
-  expect(refusal(await device.links.undo(undo)).kind).toBe('not-now')
+  expect(errorOf(await device.links.undo(undo)).kind).toBe('not-now')
 })
 
 test('a move of a whole notebook keeps relative links inside it, and moving back undoes it exactly', async () => {
@@ -245,7 +245,7 @@ test('renaming a tag rewrites inline and nested ones, and its undo only those', 
   const body = '#trips, #Travel/japan #travel #travelling `#travel` [[Note#travel]]'
   const note = await create(device, { title: 'Notes', body, tags: ['travel'] })
   const rename = (to) => device.notes.renameAll({ what: 'tag', from: 'travel', to }, wait)
-  expect(refusal(await rename('two words')).message).toContain('wouldn’t be a tag')
+  expect(errorOf(await rename('two words')).message).toContain('wouldn’t be a tag')
   expect(await device.notes.all()).toMatchObject([{ tags: ['travel'] }])
   expect(value(await rename('trips')).notes).toEqual([note])
   expect(await text(device, note)).toBe(

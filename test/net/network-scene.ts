@@ -1,6 +1,6 @@
 import type { Bye, Hello } from '../../src-main/net/hello.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
-import type { AskRefused, StatusTable } from '../../src-main/net/member-messages.ts'
+import type { PeerError, StatusTable } from '../../src-main/net/member-messages.ts'
 import type { Lives, NetworkEvents } from '../../src-main/net/network.ts'
 import { PeerNetwork } from '../../src-main/net/peer-network.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
@@ -35,7 +35,7 @@ export interface Device {
     readonly snapshots: { message: Message; staged: StagedSnapshot }[]
     readonly receivers: ByteReceiver[]
   }
-  onAsk: (from: string, name: string, body: unknown) => Promise<Outcome<unknown, AskRefused>>
+  onAsk: (from: string, name: string, body: unknown) => Promise<Outcome<unknown, PeerError>>
 }
 
 export interface DeviceOptions {
@@ -82,7 +82,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     onAsk: (from, name, body) => made.onAsk(from, name, body),
     onHello: (from, hello) => heard.hellos.push({ from, hello }),
     onPresence: (of, online) => heard.presence.push({ id: of, online }),
-    onRefused: (bye, known) => heard.refused.push({ bye, known }),
+    onRejected: (bye, known) => heard.refused.push({ bye, known }),
     onDisowned: (of) => heard.disowned.push(of),
     receiveSnapshot: async () => {
       const receiver = new ByteReceiver()

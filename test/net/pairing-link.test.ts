@@ -5,7 +5,7 @@ import type { DialPairing } from '../../src-main/identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../../src-main/identity/pairing-window.ts'
 import {
   pairingMessageBytesMax,
-  refusalLinesMax,
+  rejectionLogLinesMax,
   strangersPerHostMax,
 } from '../../src-main/net/limits.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
@@ -188,12 +188,12 @@ test('the first address is dialled alone, for `headStartMs` or until it fails', 
   expect(dialled).toEqual(['typed', 'announced', 'dead', 'next'])
 })
 
-test('`refusalLinesMax` refused connections are logged in a minute', async () => {
+test('`rejectionLogLinesMax` refused connections are logged in a minute', async () => {
   const { address, clock, log } = await newcomer()
   const refusals = () => log.lines.filter((line) => line.includes('refused')).length
-  for (let at = 0; at <= refusalLinesMax; at++) await upgradeStatus(address, {})
-  expect(refusals()).toBe(refusalLinesMax)
+  for (let at = 0; at <= rejectionLogLinesMax; at++) await upgradeStatus(address, {})
+  expect(refusals()).toBe(rejectionLogLinesMax)
   clock.advance(60_000)
   await upgradeStatus(address, {})
-  expect(refusals()).toBe(refusalLinesMax + 1)
+  expect(refusals()).toBe(rejectionLogLinesMax + 1)
 })

@@ -4,7 +4,7 @@ import type { Device } from '../../src-main/app/device/open-device.ts'
 import { systemClock } from '../../src-main/host/system-clock.ts'
 import { windowMs } from '../../src-main/identity/pairing.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -55,7 +55,7 @@ test('a rejected joiner stays unchanged, and the code is used up', async () => {
   const { adding, code, address } = await asked(a, n)
   await until('somebody is asked', isAsked(a))
   await a.pairing.answer(false)
-  expect(refusal(await adding)).toMatchObject({ message: 'A declined to add this device.' })
+  expect(errorOf(await adding)).toMatchObject({ message: 'A declined to add this device.' })
   expect(n.id).toBe(before)
   expect((await a.status()).members).toHaveLength(2)
   const again = await n.pairing.add({ ref: null, address, code: code ?? '', bring: false })
@@ -67,7 +67,7 @@ test('a joiner with notes is asked first whether to bring them, and the code sta
   const n = await house.start('N')
   applied(await n.notes.create({ body: 'of N' }, wait))
   const { adding } = await asked(a, n)
-  expect(refusal(await adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  expect(errorOf(await adding)).toMatchObject({ kind: 'newcomer-has-notes' })
   expect((await a.pairing.state()).state).toBe('waiting')
 })
 
@@ -110,7 +110,7 @@ test('a device without a leader lets nobody in', async () => {
   const [a, b] = (await house.group('A', 'B')) as [Device, Device]
   await house.stop(b)
   await until('A has no leader', async () => (await a.status()).cluster.leaderId === null)
-  expect(refusal(await a.pairing.host())).toMatchObject({ kind: 'not-now' })
+  expect(errorOf(await a.pairing.host())).toMatchObject({ kind: 'not-now' })
 })
 
 test('a removed device that cannot be reached comes back by the code of a member, and adds nobody', async () => {
@@ -120,7 +120,7 @@ test('a removed device that cannot be reached comes back by the code of a member
   const n = await house.start('N')
   const { code, address } = value(await n.pairing.open())
   const adding = await b.pairing.add({ ref: null, address, code: code ?? '', bring: true })
-  expect(refusal(adding)).toMatchObject({ kind: 'removed' })
+  expect(errorOf(adding)).toMatchObject({ kind: 'removed' })
   expect((await n.pairing.state()).state).toBe('waiting')
   await letIn(a, b)
 })
@@ -163,7 +163,7 @@ test('a device left behind by Recover rejoins by a member’s code and is asked 
   await house.settled([a])
   b = await house.start('B', dir)
   const { id } = value(await b.notes.create({ body: 'of B' }, { ms: 0 }))
-  expect(refusal(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
+  expect(errorOf(await (await asked(a, b)).adding)).toMatchObject({ kind: 'newcomer-has-notes' })
   await letIn(a, b)
   await until('its note came along', async () => (await textOf(a, id)) === 'of B')
 })
@@ -186,7 +186,7 @@ test('typing a member’s code invalidates the device’s own code', async () =>
   for (let tries = 0; tries < 3; tries++) await a.pairing.add(wrong)
   await until('it is void', async () => (await n.pairing.state()).state === 'burnt')
   await letIn(a, n)
-  expect(refusal(await a.pairing.add(wrong)).message).not.toContain(
+  expect(errorOf(await a.pairing.add(wrong)).message).not.toContain(
     'A wrong code was entered three times',
   )
 })
@@ -223,7 +223,7 @@ test('a member’s code used up by wrong tries is reported, and the next code is
   for (let tries = 0; tries < 3; tries++) await type(code === '000000' ? '000001' : '000000')
   await until('it is void', async () => (await a.pairing.state()).state === 'burnt')
   expect((await a.pairing.state()).detail).toContain('from 127.0.0.1. If that wasn’t you')
-  expect(refusal(await type(code ?? '')).message).toContain('A wrong code was entered three times')
+  expect(errorOf(await type(code ?? '')).message).toContain('A wrong code was entered three times')
   await house.stop(a)
   const again = await house.start('A', dir)
   await house.settled([again, b])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { openDevice } from '../../src-main/app/device/open-device.ts'
 import type { Vault } from '../../src-main/identity/vault.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -47,7 +47,7 @@ test('a locked key is said to be locked, and nothing changes until it is unlocke
   const file = join(dir, 'identity/identity.json')
   const before = await readFile(file)
   vault.isLocked = true
-  expect(refusal(await startOn(dir, vault)).kind).toBe('locked')
+  expect(errorOf(await startOn(dir, vault)).kind).toBe('locked')
   expect(await readFile(file)).toEqual(before)
   vault.isLocked = false
   expect(await textOf(await house.start('A', dir, { vault }), id)).toBe('kept')

@@ -9,7 +9,7 @@ import { NodeDisk } from '../../src-main/host/node-disk.ts'
 import { keepInvitation } from '../../src-main/pairing/invitation-file.ts'
 import { toUtf8 } from '../../src-shared/base/utf8.ts'
 import { recentChangesMax, tagsMax } from '../../src-shared/notes/replicated/limits.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 import { member } from '../net/examples.ts'
 
 let house = new Household()
@@ -308,7 +308,7 @@ test('a file whose last bytes arrive after the move is refused, not called saved
     await house.pair(a, b, true)
     yield toUtf8('after')
   }
-  expect(refusal(await b.files.put('large.txt', slowly(), now)).kind).toBe('not-now')
+  expect(errorOf(await b.files.put('large.txt', slowly(), now)).kind).toBe('not-now')
 })
 
 test('a note that merging gave more than `tagsMax` tags keeps no device from joining', async () => {

@@ -2,7 +2,7 @@ import { cp } from 'node:fs/promises'
 import { afterEach, expect, test } from 'vitest'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { applied, Household, refusal, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, until, value, wait } from '../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -86,7 +86,7 @@ test('a crash at any step of a recovery leaves the old group whole or the new on
     const { copy, before, recovered } = await recoverUntil(dir, Math.floor(spent * share))
     // What the device writes besides is not the same each time, so the latest of these may come when all is done.
     if (!recovered.ok || share < 0.9) {
-      expect(refusal(recovered).message).toMatch(/Nothing was changed|Restart Quire/)
+      expect(errorOf(recovered).message).toMatch(/Nothing was changed|Restart Quire/)
     }
     const back = await house.start('A', copy)
     for (const [id, text] of Object.entries(notes)) {

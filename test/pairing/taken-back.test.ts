@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { DiskFailed } from '../../src-main/disk/disk.ts'
 import { NodeDisk } from '../../src-main/host/node-disk.ts'
-import { applied, Household, refusal, textOf, until, value, wait } from '../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, until, value, wait } from '../app/support/devices.ts'
 import { HastyClock } from '../app/support/hasty-clock.ts'
 
 let house = new Household()
@@ -44,7 +44,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
   const adding = add()
   await until('it is added', async () => (await present(host)).length === 2)
   clock.hurry(50)
-  expect(refusal(await adding)).toMatchObject({
+  expect(errorOf(await adding)).toMatchObject({
     kind: 'not-now',
     message: expect.stringMatching('wasn’t added'),
   })
@@ -65,7 +65,7 @@ test('a joiner that is silent for two minutes is removed, and keeps its own grou
 test('a device that cannot join says so, and is taken out at once', async () => {
   const { host, disk, newcomer, add } = await scene()
   disk.error = new DiskFailed('full', 'joining', 'the disk takes no more bytes')
-  expect(refusal(await add())).toMatchObject({
+  expect(errorOf(await add())).toMatchObject({
     kind: 'not-now',
     message: expect.stringMatching('wasn’t added'),
   })
@@ -84,7 +84,7 @@ test('a device that is being added adds none', async () => {
   const adding = add()
   await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
   const ask = { ref: null, address: third.address, code: third.code ?? '', bring: true }
-  expect(refusal(await newcomer.pairing.add(ask)).message).toContain('is joining another group')
+  expect(errorOf(await newcomer.pairing.add(ask)).message).toContain('is joining another group')
   disk.letGo()
   value(await adding)
 })

@@ -43,10 +43,10 @@ test.each(messageTypes)(
     const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 1, commit: 1 } })
     const stepped = member.step(newMessage(type, {}) as Message)
     member.work()
-    const refusal = stepped.ok ? null : stepped.error.kind
-    if (local.includes(type)) expect(refusal).toBe('local-message')
-    else if (responses.includes(type)) expect(refusal).toBe('peer-not-found')
-    else expect([null, 'proposal-dropped', 'malformed']).toContain(refusal)
+    const rejection = stepped.ok ? null : stepped.error.kind
+    if (local.includes(type)) expect(rejection).toBe('local-message')
+    else if (responses.includes(type)) expect(rejection).toBe('peer-not-found')
+    else expect([null, 'proposal-dropped', 'malformed']).toContain(rejection)
   },
 )
 

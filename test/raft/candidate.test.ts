@@ -48,7 +48,7 @@ test('[B14] a majority of refusals makes a follower of the same term', () => {
 test('[B14] a majority of rejections returns a pre-candidate to follower in its term', () => {
   const member = candidate({ preVote: true })
   const refusals = [2n, 3n, 4n].map((from) => ({ ...preVote(from, true), term: 0 }) as Message)
-  for (const refusal of refusals) member.hear(refusal)
+  for (const rejection of refusals) member.hear(rejection)
   expect([member.role, member.term, member.vote]).toEqual(['follower', 0, 0n])
 })
 

@@ -147,17 +147,17 @@ test('[B32] a stale rejection does not move a peer back', () => {
 
 test('[B32] while probing, only the rejection of the latest probe counts', () => {
   const leader = probing({ entries: entriesOf(1, 1, 1, 1), hardState: { term: 1 } })
-  const refusal = { to: 1n, term: 2, reject: true, rejectHint: 1, logTerm: 1 }
-  leader.hear(message('MsgAppResp', 2n, { ...refusal, index: 2 }))
+  const rejection = { to: 1n, term: 2, reject: true, rejectHint: 1, logTerm: 1 }
+  leader.hear(message('MsgAppResp', 2n, { ...rejection, index: 2 }))
   expect(progressOf(leader, 2n).next).toBe(4)
-  leader.hear(message('MsgAppResp', 2n, { ...refusal, index: 3 }))
+  leader.hear(message('MsgAppResp', 2n, { ...rejection, index: 3 }))
   expect(progressOf(leader, 2n).next).toBe(2)
 })
 
 test('[B31] a hint without a term makes the leader probe at the start of the follower’s log', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1, 1, 1), hardState: { term: 1 } })
-  const refusal = { index: 6, reject: true, rejectHint: 4, logTerm: 0 }
-  const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, ...refusal }))
+  const rejection = { index: 6, reject: true, rejectHint: 4, logTerm: 0 }
+  const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, ...rejection }))
   expect(sent).toMatchObject([{ type: 'MsgApp', to: 2n, index: 4 }])
 })
 
@@ -292,8 +292,8 @@ test('[B42] a message holds entries up to its size on the wire, and always one',
       hardState: { term: 1 },
       config: { maxSizePerMsg },
     })
-    const refusal = { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }
-    return appendsTo(leader.hear(message('MsgAppResp', 2n, refusal)), 2n)[0]
+    const rejection = { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }
+    return appendsTo(leader.hear(message('MsgAppResp', 2n, rejection)), 2n)[0]
   }
   expect(first(0)).toBe('1/1')
   expect(first(2 * size - 1)).toBe('1/1')

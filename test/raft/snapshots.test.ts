@@ -114,13 +114,13 @@ function compactedLeader(storage = new MemoryStorage()): Member {
 }
 
 /** Member 2 refuses what it was sent: it has nothing. */
-function refusal(index: number): Message {
+function rejection(index: number): Message {
   return message('MsgAppResp', 2n, { to: 1n, term: 2, index, reject: true, rejectHint: 0 })
 }
 
 test('[B66] a peer that needs what is gone is sent the snapshot, and then nothing', () => {
   const leader = compactedLeader()
-  const sent = leader.hear(refusal(11))
+  const sent = leader.hear(rejection(11))
   expect(sent).toMatchObject([{ type: 'MsgSnap', to: 2n, snapshot: { metadata: { index: 11 } } }])
   const progress = progressOf(leader, 2n)
   expect(progress).toMatchObject({ state: 'snapshot', match: 0, next: 12, pendingSnapshot: 11 })
@@ -191,7 +191,7 @@ test('[B66] while the snapshot is being made nothing is sent, and the next occas
   const storage = new BusyStorage()
   const leader = compactedLeader(storage)
   storage.busy = true
-  expect(leader.hear(refusal(11))).toEqual([])
+  expect(leader.hear(rejection(11))).toEqual([])
   expect(leader.logger.said('because snapshot is temporarily unavailable')).toBe(true)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', pendingSnapshot: 0 })
   expect(leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 5 }))).toEqual([])
@@ -207,12 +207,12 @@ test('[B66] a log that begins after its beginning without a snapshot is a bug', 
     }
   }
   const leader = compactedLeader(new Forgetful())
-  expect(() => leader.step(refusal(11))).toThrow('snapshot')
+  expect(() => leader.step(rejection(11))).toThrow('snapshot')
 })
 
 test('[B67] after a failed snapshot, probing resumes from the known match on the next response', () => {
   const leader = compactedLeader()
-  leader.hear(refusal(11))
+  leader.hear(rejection(11))
   leader.node.reportSnapshot(2n, false)
   expect(progressOf(leader, 2n)).toMatchObject({
     state: 'probe',
@@ -227,7 +227,7 @@ test('[B67] after a failed snapshot, probing resumes from the known match on the
 
 test('[B67] after a delivered snapshot, probing resumes from its index on the next response', () => {
   const leader = compactedLeader()
-  leader.hear(refusal(11))
+  leader.hear(rejection(11))
   leader.node.reportSnapshot(2n, true)
   expect(progressOf(leader, 2n)).toMatchObject({
     state: 'probe',
@@ -244,7 +244,7 @@ test('[B67] after a delivered snapshot, probing resumes from its index on the ne
 
 test('[B67] an unreachable report does not affect a snapshot in progress', () => {
   const leader = compactedLeader()
-  leader.hear(refusal(11))
+  leader.hear(rejection(11))
   leader.node.reportUnreachable(2n)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'snapshot', pendingSnapshot: 11 })
 })

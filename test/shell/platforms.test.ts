@@ -13,7 +13,11 @@ import { openAtLogin, opensAtLogin } from '../../src-main/shell/login-item.ts'
 import { prepareSession } from '../../src-main/shell/pages.ts'
 import { preparePlatform } from '../../src-main/shell/platform-setup.ts'
 import { Preferences } from '../../src-main/shell/preferences.ts'
-import { failureQuestion, openKeyQuestion, refusalQuestion } from '../../src-main/shell/problem.ts'
+import {
+  failureQuestion,
+  openErrorQuestion,
+  openKeyQuestion,
+} from '../../src-main/shell/problem.ts'
 import { ask, notice } from '../../src-main/shell/question.ts'
 import { afterPack } from '../../src-main/shell/resources/after-pack.mjs'
 import { currentLocale, setLanguage } from '../../src-shared/i18n/translate.ts'
@@ -153,10 +157,10 @@ test('every text of the dialogs comes from the catalogue', () => {
     lossQuestion({ notes: 2, why: '⟦why⟧' }),
     failureQuestion(new Error('⟦why⟧'), true),
     failureQuestion(new Error('⟦why⟧'), false),
-    refusalQuestion({ kind: 'damaged', message: '⟦why⟧' }, 'linux'),
+    openErrorQuestion({ kind: 'damaged', message: '⟦why⟧' }, 'linux'),
     ...['linux', 'darwin', 'win32'].flatMap((each) => [
       openKeyQuestion(each),
-      refusalQuestion({ kind: 'locked', message: '' }, each),
+      openErrorQuestion({ kind: 'locked', message: '' }, each),
     ]),
   ]
   const texts = questions.flatMap(({ message, detail, ways }) => [

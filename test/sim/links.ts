@@ -299,9 +299,9 @@ export class Links implements MemberNetwork {
   }
 
   /** It would not have us. Believed only where a member said so, with its own key. */
-  refused(bye: Bye, from: Links): void {
+  onRejected(bye: Bye, from: Links): void {
     const record = this.#options.members().find(({ id }) => id === bye.from)
-    this.#options.events.onRefused(bye, record?.removedAt === null && record.pin === from.pin)
+    this.#options.events.onRejected(bye, record?.removedAt === null && record.pin === from.pin)
   }
 
   /** Answers what no honest device sends, or null. */
@@ -323,7 +323,7 @@ export class Links implements MemberNetwork {
         this.#asks.get(id)?.answered(frame.id, frame.answer)
         return null
       case 'bye':
-        this.refused({ ...frame.bye, from: id }, from)
+        this.onRejected({ ...frame.bye, from: id }, from)
         return null
       case 'hello':
         // What was on its way over the link before may be lost.

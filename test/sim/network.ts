@@ -152,7 +152,7 @@ export class Network implements Ways {
     }
     const bye = station.hear(from, frame)
     if (bye === null || !this.isOpen(to, from.life.id)) return
-    const refuse = (): void => from.refused(bye, station)
+    const refuse = (): void => from.onRejected(bye, station)
     schedule.after(this.delay(to, from.life.id), 'refused', from.life, refuse)
   }
 }

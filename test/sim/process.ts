@@ -166,7 +166,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
       wake: (id) => texts.wake(id),
       documents,
       clock,
-      refusal: () => null,
+      writeBlocker: () => null,
     }),
     get leader() {
       return BigInt(app.self.leaderId ?? 0)

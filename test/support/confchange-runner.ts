@@ -5,7 +5,7 @@ import {
   leaveJoint,
 } from '../../src-main/raft/confchange/changer.ts'
 import type { ChangeBasis } from '../../src-main/raft/confchange/draft.ts'
-import { describeRefused } from '../../src-main/raft/confchange/refused.ts'
+import { describeConfChangeError } from '../../src-main/raft/confchange/errors.ts'
 import { emptyMembership } from '../../src-main/raft/tracker/configuration.ts'
 import { describeConfiguration, describeProgressMap } from '../../src-main/raft/tracker/describe.ts'
 import { argumentOf, parseBoolean, singleValue } from './arguments.ts'
@@ -21,7 +21,7 @@ export function newConfChangeRunner(): Handler {
     const changed = run(directive, { membership, lastIndex, limit })
     lastIndex++
     if (typeof changed === 'string') return `${changed}\n`
-    if (!changed.ok) return `${describeRefused(changed.error)}\n`
+    if (!changed.ok) return `${describeConfChangeError(changed.error)}\n`
     membership = changed.value
     const { configuration, progress } = membership
     return `${describeConfiguration(configuration)}\n${describeProgressMap(progress)}`

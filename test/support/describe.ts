@@ -12,7 +12,7 @@ import type { Message } from '../../src-main/raft/message.ts'
 import type { ReadState } from '../../src-main/raft/read-only.ts'
 import type { Ready, SoftState } from '../../src-main/raft/ready.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../../src-main/raft/wire/conf-change.ts'
-import { describeWireRefused } from '../../src-main/raft/wire/refused.ts'
+import { describeWireError } from '../../src-main/raft/wire/errors.ts'
 import { describeChanges } from './conf-change-text.ts'
 import { quote } from './quote.ts'
 
@@ -65,7 +65,7 @@ function describePayload({ type, data }: Entry): string {
   const bytes = data ?? new Uint8Array(0)
   if (type === 'EntryNormal') return quote(bytes)
   const decoded = type === 'EntryConfChange' ? decodeConfChange(bytes) : decodeConfChangeV2(bytes)
-  if (!decoded.ok) return describeWireRefused(decoded.error)
+  if (!decoded.ok) return describeWireError(decoded.error)
   return describeChanges(asV2(decoded.value).changes)
 }
 

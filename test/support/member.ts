@@ -2,7 +2,7 @@ import type { Config } from '../../src-main/raft/config.ts'
 import type { ConfState, Entry, HardState, NodeId, Snapshot } from '../../src-main/raft/entry.ts'
 import { MemoryStorage } from '../../src-main/raft/log/memory-storage.ts'
 import { type Message, type MessageFields, newMessage } from '../../src-main/raft/message.ts'
-import { RawNode, type StepRefused } from '../../src-main/raft/raw-node.ts'
+import { RawNode, type StepError } from '../../src-main/raft/raw-node.ts'
 import type { ReadState } from '../../src-main/raft/read-only.ts'
 import type { Ready } from '../../src-main/raft/ready.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../../src-main/raft/wire/conf-change.ts'
@@ -100,7 +100,7 @@ export class Member {
     return all.ok ? all.value.map(({ term, index }) => `${term}/${index}`).join(' ') : all.error
   }
 
-  step(heard: Message): Outcome<void, StepRefused> {
+  step(heard: Message): Outcome<void, StepError> {
     return this.#node.step(heard)
   }
 

@@ -8,10 +8,10 @@ import {
 } from '../../src-main/raft/wire/conf-change.ts'
 import { decodeConfState, encodeConfState } from '../../src-main/raft/wire/conf-state.ts'
 import { encodeEntry, readEntry } from '../../src-main/raft/wire/entry.ts'
+import { describeWireError, type WireError } from '../../src-main/raft/wire/errors.ts'
 import { decodeHardState, encodeHardState } from '../../src-main/raft/wire/hard-state.ts'
 import { encodeMessage, readMessage } from '../../src-main/raft/wire/message.ts'
 import { decode, type Reader } from '../../src-main/raft/wire/reader.ts'
-import { describeWireRefused, type WireRefused } from '../../src-main/raft/wire/refused.ts'
 import {
   decodeSnapshot,
   decodeSnapshotMetadata,
@@ -26,7 +26,7 @@ import * as shown from './wire-shown.ts'
  * same in our bytes out.
  */
 interface Codec {
-  readonly run: (bytes: Uint8Array) => Outcome<Reading, WireRefused>
+  readonly run: (bytes: Uint8Array) => Outcome<Reading, WireError>
 }
 
 export interface Reading {
@@ -82,8 +82,8 @@ function judgeEncoding(row: EncodeRow, codec: Codec): string | null {
 
 function judgeStyle(row: EncodeRow, codec: Codec, style: string, hex: string): string | null {
   const reading = codec.run(fromHex(hex))
-  if (shown.hasTooLarge(row.decoded)) return judgeRefusal(reading)
-  if (!reading.ok) return differs(row.hex, describeWireRefused(reading.error))
+  if (shown.hasTooLarge(row.decoded)) return judgeWireError(reading)
+  if (!reading.ok) return differs(row.hex, describeWireError(reading.error))
   const { encoded, withoutEmptySnapshot } = reading.value
   // The 3.5 style writes an empty snapshot into every message, so there it may mean none.
   const isOurs = encoded === row.hex || (style === 'hexV35' && withoutEmptySnapshot === row.hex)
@@ -105,17 +105,13 @@ function judgeDecoding(row: DecodeRow, codec: Codec): string | null {
   return encoded === row.gogo.reencoded ? null : differs(row.gogo.reencoded, encoded)
 }
 
-function isVerdict(
-  type: string,
-  verdict: Verdict,
-  reading: Outcome<Reading, WireRefused>,
-): boolean {
+function isVerdict(type: string, verdict: Verdict, reading: Outcome<Reading, WireError>): boolean {
   if ('error' in verdict) return !reading.ok
-  if (shown.hasTooLarge(verdict.decoded)) return judgeRefusal(reading) === null
+  if (shown.hasTooLarge(verdict.decoded)) return judgeWireError(reading) === null
   return reading.ok && shown.isSame(shown.complete(type, verdict.decoded), reading.value.shown)
 }
 
-function judgeRefusal(reading: Outcome<Reading, WireRefused>): string | null {
+function judgeWireError(reading: Outcome<Reading, WireError>): string | null {
   if (!reading.ok && reading.error.kind === 'out-of-range') return null
   return differs('refused as out of range', JSON.stringify(reading))
 }
@@ -166,7 +162,7 @@ function toHex(bytes: Uint8Array): string {
 }
 
 function codecOf<T>(
-  decodeBytes: (bytes: Uint8Array) => Outcome<T, WireRefused>,
+  decodeBytes: (bytes: Uint8Array) => Outcome<T, WireError>,
   encode: (value: T) => Uint8Array,
   show: (value: T) => shown.Shown,
   leaveOut: (value: T) => T = (value) => value,
@@ -185,7 +181,7 @@ function codecOf<T>(
 }
 
 /** Types that have no name are kept here: both reference decoders keep them too. */
-function keeping<T>(read: (reader: Reader) => T): (bytes: Uint8Array) => Outcome<T, WireRefused> {
+function keeping<T>(read: (reader: Reader) => T): (bytes: Uint8Array) => Outcome<T, WireError> {
   return (bytes) => decode(bytes, read, { unknownTypes: 'keep' })
 }
 

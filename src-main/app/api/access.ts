@@ -1,7 +1,7 @@
 import type { Clock } from '../../../src-shared/base/clock.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { woken } from '../../notes/writes/writes.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 
 /** What the API classes need. */
@@ -12,7 +12,7 @@ export interface Access {
 }
 
 /** Loads a note's text. Returns null synchronously if it is already in memory. */
-export function awakened(member: Membership, id: NoteId): Promise<Refused | null> | null {
+export function awakened(member: Membership, id: NoteId): Promise<ApiError | null> | null {
   const wake = (wanted: NoteId) => member.texts.wake(wanted)
-  return woken({ wake, refusal: () => member.self.refusal() }, id)
+  return woken({ wake, writeBlocker: () => member.self.writeBlocker() }, id)
 }

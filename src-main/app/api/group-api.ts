@@ -17,7 +17,7 @@ import { isLeftBehind } from '../../cluster/failure.ts'
 import { consequences, removalConsequences } from '../../cluster/removal.ts'
 import { cleanName } from '../../identity/name.ts'
 import { eraseHere, erasing, recoverHere, recovering, unsentOf } from '../../pairing/recovery.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import type { Membership } from '../membership/membership.ts'
 import { eraseDevice, recoverGroup } from '../membership/start-over.ts'
@@ -37,7 +37,7 @@ export interface GroupApiPorts extends Access {
   port(): number | null
 }
 
-type Asked = Promise<Outcome<null, Refused>>
+type Asked = Promise<Outcome<null, ApiError>>
 
 /** The API for managing the group's members, and for leaving the group. */
 export class GroupApi {
@@ -48,7 +48,7 @@ export class GroupApi {
   }
 
   /** Tries to reach a member at "HOST:PORT", remembers the address, and describes the result. */
-  reach(id: DeviceId, address: string): Promise<Outcome<Reached, Refused>> {
+  reach(id: DeviceId, address: string): Promise<Outcome<Reached, ApiError>> {
     return this.#allowed((member) => member.reaching.at(id, address))
   }
 
@@ -105,10 +105,10 @@ export class GroupApi {
 
   async recovering(): Promise<Drastic> {
     const member = await this.#ports.member()
-    const refused = refusalToRecover(member)
+    const error = recoveryBlocker(member)
     const name = this.#ports.name()
-    if (refused?.kind === 'stopped') {
-      return { ...consequences(false, [causeOf(refused)]), confirm: name }
+    if (error?.kind === 'stopped') {
+      return { ...consequences(false, [causeOf(error)]), confirm: name }
     }
     const view = this.#view(member)
     // In a dispute a leader is of no use: no member accepts anything.
@@ -119,10 +119,10 @@ export class GroupApi {
   }
 
   /** Founds a new group of one with this device's data, under a new id. `backup`: the path of the old files. */
-  async recover(confirm: string): Promise<Outcome<{ readonly backup: string }, Refused>> {
+  async recover(confirm: string): Promise<Outcome<{ readonly backup: string }, ApiError>> {
     const member = await this.#ports.member()
-    const refused = refusalToRecover(member)
-    if (refused !== null) return fail(refused)
+    const error = recoveryBlocker(member)
+    if (error !== null) return fail(error)
     // A device that was just started, or has just woken, may not have met the others yet.
     if ((await this.recovering()).allowed) {
       await member.conditions.until(() => member.self.leaderId !== null, recoverLookMs)
@@ -148,11 +148,11 @@ export class GroupApi {
   }
 
   async #allowed<T>(
-    act: (member: Membership) => Promise<Outcome<T, Refused>>,
-  ): Promise<Outcome<T, Refused>> {
+    act: (member: Membership) => Promise<Outcome<T, ApiError>>,
+  ): Promise<Outcome<T, ApiError>> {
     const member = await this.#ports.member()
-    const refused = member.self.refusal()
-    return refused === null ? act(member) : fail(refused)
+    const error = member.self.writeBlocker()
+    return error === null ? act(member) : fail(error)
   }
 
   #view(member: Membership) {
@@ -161,8 +161,8 @@ export class GroupApi {
   }
 }
 
-function refusalToRecover(member: Membership): Refused | null {
-  const refused = member.self.refusal()
+function recoveryBlocker(member: Membership): ApiError | null {
+  const error = member.self.writeBlocker()
   const isWayOut = isLeftBehind(member.self.trouble) || member.self.trouble?.kind === 'disputed'
-  return refused?.kind === 'stopped' && isWayOut ? null : refused
+  return error?.kind === 'stopped' && isWayOut ? null : error
 }

@@ -24,7 +24,7 @@ import { tooLarge } from '../../notes/writes/based-edit.ts'
 import type { TextMerge } from '../../notes/writes/text-edits.ts'
 import type { ChangeText, EditNote, PutText, Written } from '../../notes/writes/write-requests.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { type Access, awakened } from './access.ts'
@@ -44,7 +44,7 @@ export interface NotesPorts extends Access {
   firstText(id: NoteId): Promise<string | null>
 }
 
-type Writing = Promise<Outcome<Written, Refused>>
+type Writing = Promise<Outcome<Written, ApiError>>
 
 /** The API for reading and writing current notes. */
 export class NotesApi {
@@ -77,7 +77,7 @@ export class NotesApi {
     return ids.map((id) => view.summary(id))
   }
 
-  async list(ask: ListNotes): Promise<Outcome<NotePage, Refused>> {
+  async list(ask: ListNotes): Promise<Outcome<NotePage, ApiError>> {
     const { texts, view, links } = await this.#ports.member()
     if (ask.tag !== null || namesTag(ask.query ?? '')) await links.index.read()
     if ((ask.query ?? '') !== '') await texts.wakeAll()
@@ -93,7 +93,7 @@ export class NotesApi {
     return view.search(ask)
   }
 
-  async read(id: NoteId, ask: ReadNote): Promise<Outcome<NoteDetail, Refused>> {
+  async read(id: NoteId, ask: ReadNote): Promise<Outcome<NoteDetail, ApiError>> {
     const member = await this.#ports.member()
     if (ask.linearizable) {
       const read = await member.replica.read(readTicks)
@@ -131,10 +131,10 @@ export class NotesApi {
   }
 
   /** Creates a note from a text that was left for this device; idempotent by `id`. Resolves when it is durable. */
-  async takeText(id: NoteId, body: string): Promise<Outcome<null, Refused>> {
+  async takeText(id: NoteId, body: string): Promise<Outcome<null, ApiError>> {
     const member = await this.#ports.member()
-    const refused = member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
     const { state } = member.machine
     const isTaken = state.notes.has(id) || state.purged.has(id)
     if (isTaken || member.documents.get(id) !== undefined) return ok(null)
@@ -167,20 +167,20 @@ export class NotesApi {
   }
 
   /** Tries every edit, and returns the first refusal. Resolves when all are saved here. */
-  async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, Refused>> {
+  async editAll(edits: readonly NoteEdit[]): Promise<Outcome<null, ApiError>> {
     const member = await this.#ports.member()
     const writes = member.writes()
-    let refused: Refused | undefined
+    let error: ApiError | undefined
     const write = async () => {
       const results = await Promise.all(
         edits.map(({ id, ...edit }) => writes.edit(id, edit, { ms: 0 })),
       )
-      refused = results.find((result) => !result.ok)?.error
+      error = results.find((result) => !result.ok)?.error
       // The notes that did move need their links repaired.
       return results.find((result) => result.ok) ?? results[0] ?? ok(null)
     }
     const written = await withLinksRepaired(member.links, movesAmong(member.links, edits), write)
-    return refused === undefined ? written : fail(refused)
+    return error === undefined ? written : fail(error)
   }
 
   trash(id: NoteId, wait: Wait): Writing {
@@ -196,7 +196,7 @@ export class NotesApi {
   }
 
   /** Renames a notebook or a tag, and those nested in it. */
-  async renameAll(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, Refused>> {
+  async renameAll(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, ApiError>> {
     return renameAll(await this.#ports.member(), change, wait)
   }
 
@@ -224,7 +224,7 @@ export class NotesApi {
   }
 }
 
-const noMajority: Refused = {
+const noMajority: ApiError = {
   kind: 'unavailable',
   message: 'Not enough devices are online to confirm that this is the latest version.',
 }

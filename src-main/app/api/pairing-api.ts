@@ -16,7 +16,7 @@ import { Newcomer } from '../../pairing/joiner.ts'
 import { Listening } from '../../pairing/listening.ts'
 import { hasNotes } from '../../pairing/migration/migrate-notes.ts'
 import type { Log } from '../../replica/ports.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { CurrentMembership } from '../membership/current-membership.ts'
 import { joinGroup } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -48,7 +48,7 @@ export interface PairingPorts {
   tell(state: PairingState): void
 }
 
-const beingAdded: Refused = userError(
+const beingAdded: ApiError = userError(
   'not-now',
   message(
     'pairing.busy-joining',
@@ -174,7 +174,7 @@ export class PairingApi {
   }
 
   /** Shows a code, with which a member adds this device. */
-  async open(): Promise<Outcome<PairingState, Refused>> {
+  async open(): Promise<Outcome<PairingState, ApiError>> {
     await this.#ports.memberships.settled()
     this.#hosting.close()
     return this.#listenFor(() => this.#newcomer.open())
@@ -182,8 +182,8 @@ export class PairingApi {
 
   /** Opens the port for a code that is shown, or withdraws the code. */
   async #listenFor(
-    open: () => Outcome<PairingState, Refused>,
-  ): Promise<Outcome<PairingState, Refused>> {
+    open: () => Outcome<PairingState, ApiError>,
+  ): Promise<Outcome<PairingState, ApiError>> {
     const opened = open()
     if (!opened.ok || (await this.#listening.hurry())) return opened
     // The port was free at the start, but was not held since. Nobody looks for a device that is alone, so any other will do.
@@ -214,9 +214,9 @@ export class PairingApi {
   }
 
   /** Shows a code on a member, for a new device that cannot be reached; `answer` admits the device that entered it. */
-  async host(): Promise<Outcome<PairingState, Refused>> {
-    const refused = (await this.#ports.memberships.settled()).self.refusal()
-    if (refused !== null) return fail(refused)
+  async host(): Promise<Outcome<PairingState, ApiError>> {
+    const error = (await this.#ports.memberships.settled()).self.writeBlocker()
+    if (error !== null) return fail(error)
     if (this.#newcomer.close().state === 'joining') return fail(beingAdded)
     return this.#listenFor(() => this.#hosting.open())
   }
@@ -229,21 +229,21 @@ export class PairingApi {
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, Refused>> {
+  async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
     const { neighbourhood } = this.#ports
     if (neighbourhood.isDiscovering) await neighbourhood.search()
     const member = await this.#ports.memberships.settled()
     // A device that its group rejects may still type a member's code; `invite` refuses it any other.
     const isRejected = (member.self.isRemoved || member.self.isDisowned) && !member.self.isLeaving
-    const refused = isRejected ? null : member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = isRejected ? null : member.self.writeBlocker()
+    if (error !== null) return fail(error)
     const addresses = this.#ports.neighbourhood.addressesOf(ask)
     if (!addresses.ok) return addresses
     return this.#asAdding(() => this.#invite(member, ask, addresses.value))
   }
 
   /** While `work` runs, nobody else can add this device. */
-  async #asAdding<T>(work: () => Promise<Outcome<T, Refused>>): Promise<Outcome<T, Refused>> {
+  async #asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>> {
     this.#adding += 1
     try {
       const busy = await this.#whyNotAdd()
@@ -254,7 +254,7 @@ export class PairingApi {
   }
 
   /** A device that is joining another group would leave the new member behind. An unanswered join is abandoned instead. */
-  async #whyNotAdd(): Promise<Refused | null> {
+  async #whyNotAdd(): Promise<ApiError | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
     const isAnswered = entering !== null && entering.member.self.leaderId !== null

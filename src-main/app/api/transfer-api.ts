@@ -9,7 +9,7 @@ import { exportedNotes, outlinesOf } from '../../export/note-outlines.ts'
 import { zipOfNotes } from '../../export/write-zip.ts'
 import type { Importing, UploadFrom } from '../../import/apply/import.ts'
 import type { SourceFile } from '../../import/importer.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { UploadPiece } from '../../requests/uploads.ts'
 import { Uploads } from '../../requests/uploads.ts'
 import type { Access } from './access.ts'
@@ -87,7 +87,7 @@ export class TransferApi {
   async importZip(
     bytes: AsyncIterable<Uint8Array>,
     from: UploadFrom,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     return (await this.importing()).upload(bytes, from)
   }
 
@@ -95,7 +95,7 @@ export class TransferApi {
     run: ImportRun,
     files: readonly SourceFile[],
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     return (await this.importing()).files(run, files, by)
   }
 
@@ -103,7 +103,7 @@ export class TransferApi {
   importPiece(
     piece: ImportPiece,
     window: WindowId,
-  ): Promise<Outcome<ImportReport | null, Refused>> {
+  ): Promise<Outcome<ImportReport | null, ApiError>> {
     return this.#uploads.add(piece, window)
   }
 
@@ -111,7 +111,7 @@ export class TransferApi {
   attachPiece(
     piece: AttachedPiece,
     window: WindowId,
-  ): Promise<Outcome<ImportReport | null, Refused>> {
+  ): Promise<Outcome<ImportReport | null, ApiError>> {
     return this.#attaching.add(piece, window)
   }
 
@@ -122,7 +122,7 @@ export class TransferApi {
   }
 }
 
-const givenUp: Refused = userError(
+const givenUp: ApiError = userError(
   'not-now',
   message(
     'import.superseded',

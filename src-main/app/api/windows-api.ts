@@ -6,7 +6,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { OpenedNote, Presence, StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { WindowPlace } from '../../notes/editing/presence.ts'
 import { tooLarge } from '../../notes/writes/based-edit.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
 import type { Membership } from '../membership/membership.ts'
 import { type Access, awakened } from './access.ts'
@@ -34,7 +34,7 @@ export class WindowsApi {
     this.#ports = ports
   }
 
-  async open(id: NoteId, window: WindowId): Promise<Outcome<OpenedNote, Refused>> {
+  async open(id: NoteId, window: WindowId): Promise<Outcome<OpenedNote, ApiError>> {
     const member = await this.#ports.member()
     const unread = await awakened(member, id)
     if (unread !== null) return fail(unread)
@@ -56,13 +56,13 @@ export class WindowsApi {
   async push(
     ask: StepBatch,
     window: WindowId,
-  ): Promise<Outcome<{ readonly version: number }, Refused | Behind>> {
+  ): Promise<Outcome<{ readonly version: number }, ApiError | Behind>> {
     const member = await this.#ports.member()
-    const refused = member.self.refusal()
-    if (refused !== null) return fail(refused)
+    const error = member.self.writeBlocker()
+    if (error !== null) return fail(error)
     const waking = awakened(member, ask.id)
     // The refusal needs a second check only after an `await`.
-    const unread = waking === null ? null : ((await waking) ?? member.self.refusal())
+    const unread = waking === null ? null : ((await waking) ?? member.self.writeBlocker())
     if (unread !== null) return fail(unread)
     const before = member.documents.get(ask.id)
     const pushed = member.documents.push(ask, window)
@@ -94,7 +94,7 @@ export class WindowsApi {
   }
 
   /** Resolves when all that was typed into the note until now is durable. */
-  async kept(id: NoteId): Promise<Outcome<null, Refused>> {
+  async kept(id: NoteId): Promise<Outcome<null, ApiError>> {
     return isKept(await this.#ports.member(), id)
   }
 
@@ -130,14 +130,14 @@ export class WindowsApi {
   }
 }
 
-function isKept(member: Membership, id: NoteId): Promise<Outcome<null, Refused>> {
+function isKept(member: Membership, id: NoteId): Promise<Outcome<null, ApiError>> {
   return member.documents.kept(id).then(
     () => ok(null),
-    () => fail(member.self.refusal() ?? openAgain),
+    () => fail(member.self.writeBlocker() ?? openAgain),
   )
 }
 
-const openAgain: Refused = userError(
+const openAgain: ApiError = userError(
   'not-now',
   message('note.reopen', 'Open this note again to continue.'),
 )

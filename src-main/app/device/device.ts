@@ -14,7 +14,7 @@ import { BackupApi } from '../../backup/backup-api.ts'
 import { Neighbourhood } from '../../cluster/discovery/discovery-state.ts'
 import { DailyApi } from '../../daily/daily-api.ts'
 import { type DeviceSettings, writeSettings } from '../../data-dir/device-settings.ts'
-import type { RecoverRefused } from '../../data-dir/recover.ts'
+import type { RecoverError } from '../../data-dir/recover.ts'
 import type { HostDisk } from '../../disk/disk.ts'
 import { RewrittenFile } from '../../disk/rewritten-file.ts'
 import { VersionsApi } from '../../history/versions-api.ts'
@@ -217,7 +217,7 @@ export class Device {
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
-  async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverRefused>> {
+  async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
     this.#cutOff = cutOffWords(await this.#contents.cutOff())
     const opened = isKeyLost
       ? await openWithoutKey(this.#memberships, identity)

@@ -45,7 +45,13 @@ import type { Log } from '../../replica/ports.ts'
 import { readListFile } from '../../store/list-file.ts'
 import { threads } from '../../threads/threads.ts'
 import { Device } from './device.ts'
-import { type DeviceRefused, identityRefusal, inUse, partMissing, unusable } from './open-errors.ts'
+import {
+  type DeviceOpenError,
+  fromIdentityError,
+  inUse,
+  partMissing,
+  unusable,
+} from './open-errors.ts'
 import type { ListenAddress } from './peer-port.ts'
 import { withPort } from './peer-port.ts'
 
@@ -86,7 +92,9 @@ export interface DeviceOptions {
 }
 
 /** Opens the data directory, or makes one, and takes part in its group. One at a time for each directory. */
-export async function openDevice(options: DeviceOptions): Promise<Outcome<Device, DeviceRefused>> {
+export async function openDevice(
+  options: DeviceOptions,
+): Promise<Outcome<Device, DeviceOpenError>> {
   const { dataDir } = options
   const locked = await lockDirectory(dataDir).catch((error: unknown) => error)
   if (!isLock(locked)) return fail(unusable(dataDir, locked))
@@ -131,11 +139,11 @@ export async function openLocked(own: {
   readonly disk: HostDisk
   readonly log: Log
   readonly release: () => Promise<void>
-}): Promise<Outcome<Device, DeviceRefused>> {
+}): Promise<Outcome<Device, DeviceOpenError>> {
   const { options, disk, log, release } = own
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
   const foreign = await newerDirectory(disk)
-  if (foreign !== null) return fail(identityRefusal(foreign))
+  if (foreign !== null) return fail(fromIdentityError(foreign))
   await settleLayout(disk)
   await clearLitter(disk)
   const settings = await settingsOf(disk, options)
@@ -215,7 +223,7 @@ export function checkedClock(clock: Clock, { check }: Pick<DirectoryLock, 'check
 async function settingsOf(
   disk: HostDisk,
   options: DeviceOptions,
-): Promise<Outcome<DeviceSettings, DeviceRefused>> {
+): Promise<Outcome<DeviceSettings, DeviceOpenError>> {
   const read = await readSettings(disk)
   if (!read.ok) {
     const { kind, file } = read.error
@@ -250,7 +258,7 @@ async function settingsOf(
 async function identityOf(
   own: { disk: HostDisk; vault: Vault; random: Random; isKeyLost: boolean; isOffline: boolean },
   name: string,
-): Promise<Outcome<Identity, DeviceRefused>> {
+): Promise<Outcome<Identity, DeviceOpenError>> {
   const { disk, vault, random, isKeyLost, isOffline } = own
   let opened = await withRoom(disk, () =>
     isKeyLost ? identityWithoutKey(disk, random) : openIdentity(disk, vault),
@@ -259,7 +267,7 @@ async function identityOf(
   if (!opened.ok && opened.error.kind === 'locked' && isOffline && hasLog) {
     opened = await identityWithoutKey(disk, random) // the substitute key is never stored
   }
-  if (!opened.ok) return fail(identityRefusal(opened.error))
+  if (!opened.ok) return fail(fromIdentityError(opened.error))
   if (opened.value !== null && hasLog) return ok(opened.value)
   if (opened.value === null && hasLog) return fail(partMissing(identityFile, 'wal'))
   // Without its log a member could break its earlier votes and acknowledgements, so the identity must not be reused.

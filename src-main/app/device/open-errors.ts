@@ -3,19 +3,19 @@
 import { causeOf, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { newerFile } from '../../data-dir/recover.ts'
-import type { IdentityRefused } from '../../identity/identity.ts'
+import type { IdentityError } from '../../identity/identity.ts'
 
 /**
  * in-use: another process uses the directory. locked: the vault does not release the key. The other kinds say what is wrong with
  * the directory or the port; nothing was changed.
  */
-export interface DeviceRefused extends Translatable<'message'> {
+export interface DeviceOpenError extends Translatable<'message'> {
   readonly kind: 'in-use' | 'locked' | 'damaged' | 'newer' | 'older' | 'disk' | 'listen'
   /** For a person: what happened, what was kept, what to do. */
   readonly message: string
 }
 
-export function identityRefusal({ kind, file, message: cause }: IdentityRefused): DeviceRefused {
+export function fromIdentityError({ kind, file, message: cause }: IdentityError): DeviceOpenError {
   if (kind === 'newer') return newerFile(file)
   return userError(
     kind,
@@ -23,7 +23,7 @@ export function identityRefusal({ kind, file, message: cause }: IdentityRefused)
   )
 }
 
-export function partMissing(missing: string, present: string): DeviceRefused {
+export function partMissing(missing: string, present: string): DeviceOpenError {
   return userError(
     'damaged',
     message(
@@ -34,7 +34,7 @@ export function partMissing(missing: string, present: string): DeviceRefused {
   )
 }
 
-export function inUse(dataDir: string, pid: number | null): DeviceRefused {
+export function inUse(dataDir: string, pid: number | null): DeviceOpenError {
   return userError(
     'in-use',
     pid === null
@@ -48,7 +48,7 @@ export function inUse(dataDir: string, pid: number | null): DeviceRefused {
   )
 }
 
-export function unusable(dataDir: string, error: unknown): DeviceRefused {
+export function unusable(dataDir: string, error: unknown): DeviceOpenError {
   return userError(
     'disk',
     message('start.unusable', 'The data directory {dataDir} can’t be used: {cause}.', {

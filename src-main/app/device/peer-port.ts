@@ -5,7 +5,7 @@ import type { DeviceSettings } from '../../data-dir/device-settings.ts'
 import { isOwnAddress } from '../../host/own-hosts.ts'
 import type { SecureChannel } from '../../net/channel.ts'
 import type { PeerListener } from '../../net/listener.ts'
-import type { DeviceRefused } from './open-errors.ts'
+import type { DeviceOpenError } from './open-errors.ts'
 
 /** Host null: all addresses. Port 0: the previous port if it is free, else any. */
 export interface ListenAddress {
@@ -27,7 +27,7 @@ export async function withPort(
   { host, port }: ListenAddress,
   settings: DeviceSettings,
   { create, channel }: ListenerFactory,
-): Promise<Outcome<PeerListener, DeviceRefused>> {
+): Promise<Outcome<PeerListener, DeviceOpenError>> {
   const ports = port === 0 && settings.peerPort !== 0 ? [settings.peerPort, 0] : [port]
   let why = ''
   for (const each of ports) {

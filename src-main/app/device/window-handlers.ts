@@ -6,7 +6,7 @@ import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { historyPageVersions } from '../../history/history-view.ts'
 import type { Written } from '../../notes/writes/write-requests.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Device } from './open-device.ts'
 
 /** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */
@@ -192,7 +192,7 @@ export type Handlers = {
 /** One handler per call: validates the request, then passes it to the device. */
 export function handlers(device: Device): Handlers {
   const answers = answersOf(device)
-  const gated = Object.entries(calls).map(([name, { ask: schema, mayRefuse }]) => {
+  const gated = Object.entries(calls).map(([name, { ask: schema, mayFail }]) => {
     const answer = answers[name as CallName] as (ask: unknown, window: WindowId) => Promise<unknown>
     return [
       name,
@@ -202,7 +202,7 @@ export function handlers(device: Device): Handlers {
         const parsed = schema.safeParse(ask)
         if (parsed.success) return answer(parsed.data, window)
         const message = describeIssues(parsed.error)
-        if (mayRefuse) return fail<Refused>({ kind: 'malformed', message })
+        if (mayFail) return fail<ApiError>({ kind: 'malformed', message })
         throw new MalformedAsk(`${name}: ${message}`)
       },
     ]
@@ -214,7 +214,7 @@ function isUnasked(ids: readonly string[], confirmed: boolean | undefined): bool
   return ids.length > bulkAskMin && confirmed !== true
 }
 
-function askFirst(notes: number): Refused {
+function askFirst(notes: number): ApiError {
   return userError(
     'not-now',
     message(
@@ -226,8 +226,8 @@ function askFirst(notes: number): Refused {
 }
 
 async function quietly(
-  writing: Promise<Outcome<Written, Refused>>,
-): Promise<Outcome<null, Refused>> {
+  writing: Promise<Outcome<Written, ApiError>>,
+): Promise<Outcome<null, ApiError>> {
   const written = await writing
   return written.ok ? ok(null) : written
 }
@@ -235,8 +235,8 @@ async function quietly(
 /** Tries all writes, and returns the first refusal. */
 async function each<T>(
   ids: readonly T[],
-  write: (id: T) => Promise<Outcome<Written, Refused>>,
-): Promise<Outcome<null, Refused>> {
+  write: (id: T) => Promise<Outcome<Written, ApiError>>,
+): Promise<Outcome<null, ApiError>> {
   const results = await Promise.all(ids.map(write))
   return results.find((result) => !result.ok) ?? ok(null)
 }

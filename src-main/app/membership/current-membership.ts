@@ -9,7 +9,7 @@ import type { Contents } from '../../attachments/storage/contents.ts'
 import type { KeptRemoval } from '../../data-dir/device-settings.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../data-dir/layout.ts'
 import { type Parent, readParent } from '../../data-dir/parent-file.ts'
-import type { RecoverRefused } from '../../data-dir/recover.ts'
+import type { RecoverError } from '../../data-dir/recover.ts'
 import type { Disk, HostDisk } from '../../disk/disk.ts'
 import { diskUnder } from '../../disk/disk-under.ts'
 import { syncDirOrFail } from '../../disk/durable.ts'
@@ -128,7 +128,7 @@ export class CurrentMembership {
   }
 
   /** Opens the stored membership as the current one. */
-  async openFirst(identity: Identity): Promise<Outcome<Membership, RecoverRefused>> {
+  async openFirst(identity: Identity): Promise<Outcome<Membership, RecoverError>> {
     const opened = await this.openOn(this.ports.disk, identity, { kind: 'found' })
     if (opened.ok) this.#member = opened.value
     return opened
@@ -224,7 +224,7 @@ export class CurrentMembership {
     identity: Identity,
     beginning: MemberOptions['beginning'],
     versionFloor = 0,
-  ): Promise<Outcome<Membership, RecoverRefused>> {
+  ): Promise<Outcome<Membership, RecoverError>> {
     const { clock, random, log, offload, listener, events, contents } = this.ports
     const isCurrent = () => this.#member?.selfId === identity.nodeId
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }

@@ -45,7 +45,7 @@ export function createEditingParts(
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events } = options
   const state = () => machine.state
-  const refusal = () => self.refusal()
+  const writeBlocker = () => self.writeBlocker()
   const isClosed = () => self.isClosed
   const catchUp = async () => (await replica.read(catchUpTicks)).ok
   const proposer: Proposer = new Proposer({
@@ -88,12 +88,12 @@ export function createEditingParts(
   const writes = (by?: WindowId): Writes =>
     new Writes({
       ...(by === undefined ? {} : { by }),
-      ...{ documents, clock, offload, refusal, amend },
+      ...{ documents, clock, offload, writeBlocker, amend },
       wake: (id) => texts.wake(id),
     })
   const renames: Renames = new Renames({
     ...{ disk, log, clock, random, selfId, conditions, documents },
-    ...{ state, refusal, isClosed, catchUp },
+    ...{ state, writeBlocker, isClosed, catchUp },
     writes: writes(),
     progress: memberProgress(parts),
     applied: () => machine.index,

@@ -63,7 +63,7 @@ function createAttachments(parts: EditingParts): Attachments {
     pipes: parts.network,
     isBeside: options.isBeside ?? false,
     isClosed: () => self.isClosed,
-    refusal: () => self.refusal(),
+    writeBlocker: () => self.writeBlocker(),
     state: () => machine.state,
     applied: () => machine.index,
     pending: () => parts.documents.withPending(),

@@ -5,7 +5,7 @@ import { ok } from '../../../src-shared/base/outcome.ts'
 import { encodeMemberContext } from '../../../src-shared/members/context.ts'
 import { commandVersion } from '../../../src-shared/notes/replicated/command-codec.ts'
 import { makeRaft } from '../../cluster/timing/raft-settings.ts'
-import type { RecoverRefused, Recovery } from '../../data-dir/recover.ts'
+import type { RecoverError, Recovery } from '../../data-dir/recover.ts'
 import { recover } from '../../data-dir/recover.ts'
 import { withFormerName } from '../../links/text-edits.ts'
 import type { NetworkEvents } from '../../net/network.ts'
@@ -45,7 +45,7 @@ export interface MemberParts {
 export async function openMembership(
   options: MemberOptions,
   watched: (parts: MemberParts) => MemberParts = (parts) => parts,
-): Promise<Outcome<Membership, RecoverRefused>> {
+): Promise<Outcome<Membership, RecoverError>> {
   let member: Membership | null = null
   const events: MachineEvents = {
     applied: (applied, at) => member?.machineEvents.applied(applied, at),

@@ -63,7 +63,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.conditions.check()
       member.options.events.status()
     },
-    onRefused: (bye, known) => {
+    onRejected: (bye, known) => {
       member.options.log.warn(`app: refused by ${bye.from ?? 'a stranger'}: ${bye.reason}`)
       if (!known) return
       if (bye.reason === 'removed') lifecycle.retire({ index: bye.index ?? 0, by: bye.by })

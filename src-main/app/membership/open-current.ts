@@ -4,7 +4,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { RecoverRefused } from '../../data-dir/recover.ts'
+import type { RecoverError } from '../../data-dir/recover.ts'
 import type { Identity } from '../../identity/identity.ts'
 import type { CurrentMembership } from './current-membership.ts'
 import { resumeJoin } from './join.ts'
@@ -14,7 +14,7 @@ import { recoverGroup } from './start-over.ts'
 export async function openStored(
   memberships: CurrentMembership,
   identity: Identity,
-): Promise<Outcome<null, RecoverRefused>> {
+): Promise<Outcome<null, RecoverError>> {
   const opened = await memberships.openFirst(identity)
   if (!opened.ok) return opened
   await memberships.readNotices()
@@ -34,7 +34,7 @@ export async function openStored(
 export async function openWithoutKey(
   memberships: CurrentMembership,
   identity: Identity,
-): Promise<Outcome<null, RecoverRefused>> {
+): Promise<Outcome<null, RecoverError>> {
   const opened = await memberships.openFirst(identity)
   if (!opened.ok) return opened
   const before = opened.value

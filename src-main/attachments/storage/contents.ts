@@ -28,7 +28,7 @@ export interface Content {
   readonly type: string
 }
 
-export type AddRefused =
+export type AddFileError =
   | { readonly kind: 'too-large' }
   /** The source failed before its end. */
   | { readonly kind: 'broken-off' }
@@ -89,7 +89,7 @@ export class Contents {
   }
 
   /** Resolves when the bytes are durable. They are protected from removal until `named` is called. */
-  async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddRefused>> {
+  async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
     const temporary = `${newDir}/${this.#next++}-${shownIn(name)}`
     return this.#guarded(temporary, async () => {
       await this.#prepare()
@@ -210,7 +210,7 @@ export class Contents {
     return this.#isPrepared
   }
 
-  async #write(temporary: string, bytes: ByteSource): Promise<Outcome<Content, AddRefused>> {
+  async #write(temporary: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
     const file = this.#newFile(temporary)
     const head: Uint8Array[] = []
     try {
@@ -266,8 +266,8 @@ export class Contents {
 
   async #guarded<T>(
     temporary: string,
-    work: () => Promise<Outcome<T, AddRefused>>,
-  ): Promise<Outcome<T, AddRefused>> {
+    work: () => Promise<Outcome<T, AddFileError>>,
+  ): Promise<Outcome<T, AddFileError>> {
     if (this.#isBroken) return fail({ kind: 'disk', failure: 'broken' })
     try {
       const done = await work()

@@ -9,7 +9,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { kindBytes, shownAs, typeOf } from '../../../src-shared/files/media.ts'
 import { causeOf, sentences, TextError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { type AddressScope, scopeOf } from './address-scope.ts'
 import {
   getThroughProxy,
@@ -49,7 +49,7 @@ export interface WebPicture {
 export async function webPicture(
   address: string,
   given: Partial<WebPictureOptions> = {},
-): Promise<Outcome<WebPicture, Refused>> {
+): Promise<Outcome<WebPicture, ApiError>> {
   const options = { ...defaults, ...given }
   const deadline = AbortSignal.timeout(options.totalMsMax)
   const limits = { signal: deadline, timeout: options.silentMsMax }
@@ -64,7 +64,7 @@ export async function webPicture(
   let url = parsed(address)
   for (let left = redirectsMax; ; left--) {
     if (url === null || !/^https?:$/.test(url.protocol) || url.username !== '') {
-      return refused(message('web-image.not-web', 'This link isn’t a web address.'))
+      return fetchFailure(message('web-image.not-web', 'This link isn’t a web address.'))
     }
     const { host } = url
     const proxied = await proxyRoute(url, options.proxyFor)
@@ -74,7 +74,7 @@ export async function webPicture(
         : sendByProxy(url, proxied, whyNot, limits)
     const answer = await responseTo(sending, deadline).catch((error: Error) => error)
     if (answer instanceof Error)
-      return refused(
+      return fetchFailure(
         message('web-image.unreachable', 'Couldn’t reach {host}: {cause}.', {
           host,
           cause: causeOf(answer),
@@ -87,7 +87,7 @@ export async function webPicture(
     answer.destroy()
     const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
     if (!isMoved || left === 0)
-      return refused(
+      return fetchFailure(
         message('web-image.status', '{host} responded with status {status}.', {
           host,
           status: statusCode,
@@ -179,7 +179,7 @@ async function responseTo(
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
-async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPicture, Refused>> {
+async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPicture, ApiError>> {
   const pieces: AsyncIterator<Buffer> = answer[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {
@@ -189,7 +189,7 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
       head = Buffer.concat([head, next.value])
     }
   } catch {
-    return refused(
+    return fetchFailure(
       message(
         'web-image.interrupted',
         'The download stalled or the connection was lost. Try again.',
@@ -199,7 +199,7 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
   const type = typeOf(head.subarray(0, kindBytes))
   if (shownAs(type) !== 'picture') {
     answer.destroy()
-    return refused(message('web-image.not-image', 'This link isn’t an image.'))
+    return fetchFailure(message('web-image.not-image', 'This link isn’t an image.'))
   }
   const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
   return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, answer) })
@@ -231,7 +231,7 @@ function decoded(name: string): string {
   }
 }
 
-function refused(cause: Message): { readonly ok: false; readonly error: Refused } {
+function fetchFailure(cause: Message): { readonly ok: false; readonly error: ApiError } {
   return fail(
     userError(
       'not-now',

@@ -15,7 +15,7 @@ import { type Announcement, Discovery, isNewcomer } from '../../net/discovery.ts
 import type { PeerListener } from '../../net/listener.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Log } from '../../replica/ports.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
 import { DiscoverySwitch } from './discovery-switch.ts'
 import type { FirewallFacts } from './doctor.ts'
@@ -140,7 +140,7 @@ export class Neighbourhood {
   }: {
     readonly ref: string | null
     readonly address: string | null
-  }): Outcome<readonly string[], Refused> {
+  }): Outcome<readonly string[], ApiError> {
     if (ref !== null) {
       const found = this.#heard().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)

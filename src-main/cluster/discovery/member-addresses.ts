@@ -10,7 +10,7 @@ import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { parseAddress } from '../../net/address.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Peers } from '../../net/peer-requests.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { AddressHints } from './address-hints.ts'
 
 /** Request by which a member tells a peer the addresses of a third member. */
@@ -57,7 +57,7 @@ export class Reaching {
   }
 
   /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
-  async at(id: DeviceId, address: string): Promise<Outcome<Reached, Refused>> {
+  async at(id: DeviceId, address: string): Promise<Outcome<Reached, ApiError>> {
     const { network } = this.#ports
     const record = this.#other(id)
     if (record === null) {

@@ -89,7 +89,7 @@ export class History {
   #burst: { readonly first: number; last: number } | null = null
   #turn: Promise<unknown> = Promise.resolve()
   /** The last write found the disk full or read-only. */
-  #isRefused = false
+  #isDiskUnwritable = false
   /** More than `backlogNotesMax` notes have waited, and the write that takes them has not ended. */
   #isFarBehind = false
   #isStopped = false
@@ -104,7 +104,7 @@ export class History {
 
   /** Much is unwritten, as during an import. A start gets it from the log again, unless a snapshot has covered it by then. */
   get hasBacklog(): boolean {
-    return this.#isFarBehind && !this.#isRefused && !this.#isStopped
+    return this.#isFarBehind && !this.#isDiskUnwritable && !this.#isStopped
   }
 
   /** Call at startup with all notes. Their files are assumed to hold the commands reported so far. */
@@ -140,7 +140,7 @@ export class History {
     this.#waiting.set(note.id, waiting)
     this.#waitingLength += lengthOf(step)
     this.#isFarBehind ||= this.#waiting.size > backlogNotesMax
-    if (this.#isRefused && this.#waitingLength > waitingLengthMax) this.#forgetWaiting()
+    if (this.#isDiskUnwritable && this.#waitingLength > waitingLengthMax) this.#forgetWaiting()
     const now = this.#options.clock.now()
     this.#burst ??= { first: now, last: now }
     this.#burst.last = now
@@ -295,11 +295,11 @@ export class History {
       for (const id of [...this.#waiting.keys()]) if (!this.#isHurried) await this.#write(id)
       for (const note of [...this.#forgetting.values()]) if (!this.#isHurried) await this.#cut(note)
       if (!this.#isHurried) await this.#sync()
-      this.#isRefused = false
+      this.#isDiskUnwritable = false
       this.#isFarBehind = this.#waiting.size > backlogNotesMax
     } catch (error) {
-      this.#isRefused = isTransient(error)
-      if (this.#isRefused) return this.#arm(retryMs)
+      this.#isDiskUnwritable = isTransient(error)
+      if (this.#isDiskUnwritable) return this.#arm(retryMs)
       this.#isStopped = true
       this.#forgetWaiting()
       this.#options.failed(error)
@@ -342,7 +342,7 @@ export class History {
     const length = frames.reduce((sum, frame) => sum + lengthOf(frame), 0)
     const bytes = await offloadFor(offload, length).run(encodeFrames, frames)
     await this.#files.append(id, state, { bytes, walk })
-    this.#isRefused = false
+    this.#isDiskUnwritable = false
     if (this.#waiting.get(id) !== waiting) return // dropped during the write
     for (const { step } of steps.splice(0, count)) this.#waitingLength -= lengthOf(step)
     if (steps.length === 0) this.#waiting.delete(id)

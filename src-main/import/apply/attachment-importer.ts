@@ -5,7 +5,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { Attachments } from '../../attachments/attachments.ts'
 import { namesPerCommand } from '../../attachments/naming.ts'
 import type { SourceAttachment } from '../importer.ts'
-import type { Reason } from '../refusal.ts'
+import type { Reason } from '../rejected-file.ts'
 
 /** Imports the attachments of one import. Keeps their exact names, because the notes link to them. */
 export class AttachmentIntake {

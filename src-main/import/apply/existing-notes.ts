@@ -19,7 +19,7 @@ import type { KnownNote } from './known-files.ts'
 export interface ImportParts {
   readonly clock: Clock
   readonly offload: Offload
-  readonly self: Pick<LocalMember, 'refusal'>
+  readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get' | 'isGiven'>
   readonly texts: Pick<RestingTexts, 'note'>

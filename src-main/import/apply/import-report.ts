@@ -1,7 +1,7 @@
 import { readField, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import type { ImportReport } from '../../../src-shared/ipc/contract.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
-import { shownPath } from '../refusal.ts'
+import { shownPath } from '../rejected-file.ts'
 
 /** Collects what becomes of the files of an import. */
 export class Report {

@@ -11,7 +11,7 @@ import type {
 } from '../../../src-shared/ipc/imports.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { Disk } from '../../disk/disk.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { Scratch } from '../containers/scratch.ts'
 import type { ImportItem, SourceFile } from '../importer.ts'
 import { type OpenedImport, openImport, spool } from '../open-import.ts'
@@ -73,7 +73,7 @@ export class Importing {
     bytes: AsyncIterable<Uint8Array>,
     from: UploadFrom,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
     const member = await this.#member()
     if (!member.ok) return member
@@ -93,7 +93,7 @@ export class Importing {
     }
   }
 
-  async undo(id: string): Promise<Outcome<ImportUndone, Refused>> {
+  async undo(id: string): Promise<Outcome<ImportUndone, ApiError>> {
     const member = await this.#member()
     if (!member.ok) return member
     const undoable = this.#undoable.get(id)
@@ -117,7 +117,7 @@ export class Importing {
     run: ImportRun,
     files: readonly SourceFile[],
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     const intake = await this.#intakeOf(run, by)
     if (!intake.ok) return intake
     return ok(await intake.value.take(files.map((file) => ({ kind: 'file', file }))))
@@ -128,7 +128,7 @@ export class Importing {
     { run, source, path }: ImportRun & { readonly path: string },
     bytes: AsyncIterable<Uint8Array>,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     const intake = await this.#intakeOf({ run, source }, by)
     if (!intake.ok) return intake
     return ok(await intake.value.take([{ kind: 'attachment', file: { path, bytes } }]))
@@ -139,7 +139,7 @@ export class Importing {
     language: string,
     control: ImportControl,
     by?: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>> {
+  ): Promise<Outcome<ImportReport, ApiError>> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
@@ -162,7 +162,7 @@ export class Importing {
     opened: readonly OpenedImport[],
     language: string,
     control: ImportControl,
-  ): Promise<Outcome<ImportPreview, Refused>> {
+  ): Promise<Outcome<ImportPreview, ApiError>> {
     const member = await this.#member()
     if (!member.ok) return member
     const written = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
@@ -189,7 +189,7 @@ export class Importing {
   async #intakeOf(
     { run, source }: ImportRun,
     by?: WindowId,
-  ): Promise<Outcome<NoteIntake, Refused>> {
+  ): Promise<Outcome<NoteIntake, ApiError>> {
     const found = await this.#member()
     if (!found.ok) return found
     const member = found.value
@@ -203,10 +203,10 @@ export class Importing {
     return ok(this.#last.intake)
   }
 
-  async #member(): Promise<Outcome<ImportParts, Refused>> {
+  async #member(): Promise<Outcome<ImportParts, ApiError>> {
     const member = await this.#parts()
-    const refused = member.self.refusal()
-    return refused === null ? ok(member) : fail(refused)
+    const error = member.self.writeBlocker()
+    return error === null ? ok(member) : fail(error)
   }
 
   /** A start removes files of this name. */

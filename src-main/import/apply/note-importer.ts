@@ -31,7 +31,7 @@ import {
 import { decodedMarkdown, kindOfFile, type MarkdownText } from '../../export/markdown-file.ts'
 import type { Writes } from '../../notes/writes/writes.ts'
 import type { ImportedNote, ImportItem, SourceAttachment, SourceFile } from '../importer.ts'
-import { refusal, shownPath } from '../refusal.ts'
+import { rejectedFile, shownPath } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from '../text/encoding.ts'
 import { datesOf } from '../text/front-matter-facts.ts'
 import type { AttachmentIntake } from './attachment-importer.ts'
@@ -145,7 +145,7 @@ export class NoteIntake {
     if (kind === 'attachment') return this.#attachment({ path: given, bytes: [bytes] }, report)
     const path = this.#checked(given, report)
     if (path === null) return
-    if (kind !== 'note') return void report.refused.push(refusal(path, kind.reason))
+    if (kind !== 'note') return void report.refused.push(rejectedFile(path, kind.reason))
     const offload = offloadFor(this.#ports.offload, bytes.length)
     const utf8 = await offload.run(decodedMarkdown, bytes)
     const entry = this.#manifest.notes.get(path) ?? null
@@ -153,7 +153,7 @@ export class NoteIntake {
     const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
     const other = isOther ? decodeText(bytes, this.#ports.language) : null
     const decoded = other?.encoding ? ok({ text: other.text, bom: false }) : utf8
-    if (!decoded.ok) return void report.refused.push(refusal(path, decoded.error))
+    if (!decoded.ok) return void report.refused.push(rejectedFile(path, decoded.error))
     if (other?.encoding) report.warn(path, [convertedFrom(other.encoding)])
     const written = entry === null ? decoded.value : asExported(decoded.value, entry)
     const hash = await offload.run(textHash, written.text)
@@ -183,7 +183,7 @@ export class NoteIntake {
       : this.#seen.has(checked.value)
         ? message('import.duplicate', 'It appears twice. Only the first was imported.')
         : null
-    if (fault !== null) report.refused.push(refusal(given, fault))
+    if (fault !== null) report.refused.push(rejectedFile(given, fault))
     if (!checked.ok || fault !== null) return null
     this.#seen.add(checked.value)
     return checked.value
@@ -199,7 +199,7 @@ export class NoteIntake {
     const named = this.#manifest.files.get(path) ?? { source, path }
     const taken = await this.#ports.files.take({ path, bytes }, named)
     if (taken.ok) report.attached.push(shownPath(path))
-    else report.refused.push(refusal(path, taken.error))
+    else report.refused.push(rejectedFile(path, taken.error))
   }
 
   async #text(file: KnownFile, report: Report, converted?: Converted): Promise<void> {
@@ -207,12 +207,12 @@ export class NoteIntake {
     const same = await sameNote(file, this.#known, this.#ports)
     if (same !== null) {
       const written = await this.#change(file, same)
-      if (!written.ok) report.refused.push(refusal(path, causeOf(written.error)))
+      if (!written.ok) report.refused.push(rejectedFile(path, causeOf(written.error)))
       else (same.isChanged ? report.changed : report.unchanged).push(shownPath(path))
       return
     }
     const created = await this.#create(file, report, converted)
-    if (!created.ok) return void report.refused.push(refusal(path, causeOf(created.error)))
+    if (!created.ok) return void report.refused.push(rejectedFile(path, causeOf(created.error)))
     const { id } = created.value
     const isTrashed =
       converted?.trashed && (await this.#ports.writes.wish(id, { kind: 'trash' }, this.#wait())).ok

@@ -3,7 +3,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { ImportedNote } from '../importer.ts'
-import type { Reason } from '../refusal.ts'
+import type { Reason } from '../rejected-file.ts'
 import { factsIn, validTags } from '../text/front-matter-facts.ts'
 
 export interface ValidMetadata {

@@ -3,7 +3,7 @@ import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ImportReport, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportProgress } from '../../../src-shared/ipc/imports.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Scratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
 import { type ChosenFile, type OpenedImport, openImport, uploadsOf } from '../open-import.ts'
@@ -31,13 +31,13 @@ export interface StagingPorts {
     opened: readonly OpenedImport[],
     language: string,
     control: ImportControl,
-  ): Promise<Outcome<ImportPreview, Refused>>
+  ): Promise<Outcome<ImportPreview, ApiError>>
   run(
     opened: readonly OpenedImport[],
     language: string,
     control: ImportControl,
     by: WindowId,
-  ): Promise<Outcome<ImportReport, Refused>>
+  ): Promise<Outcome<ImportReport, ApiError>>
 }
 
 interface Staged extends ImportControl {
@@ -70,7 +70,7 @@ export class StagedImports {
     run: string,
     isFirst: boolean,
     parts: readonly StagedPart[],
-  ): Promise<Outcome<null, Refused>> {
+  ): Promise<Outcome<null, ApiError>> {
     if (isFirst) {
       this.windowGone(window)
       const scratch = this.#ports.newScratch()
@@ -117,7 +117,7 @@ export class StagedImports {
     window: WindowId,
     run: string,
     options: UnpackOptions,
-  ): Promise<Outcome<ImportPreview, Refused>> {
+  ): Promise<Outcome<ImportPreview, ApiError>> {
     return this.#step(window, run, 'previewing', async (staged) => {
       const { scratch } = staged
       scratch.rewind(staged.end)
@@ -149,7 +149,7 @@ export class StagedImports {
     })
   }
 
-  start(window: WindowId, run: string): Promise<Outcome<ImportReport, Refused>> {
+  start(window: WindowId, run: string): Promise<Outcome<ImportReport, ApiError>> {
     return this.#step(window, run, 'importing', async (staged) => {
       if (staged.previewed === null) return fail(interrupted)
       return this.#ports.run(staged.previewed.opened, staged.previewed.language, staged, window)
@@ -180,8 +180,8 @@ export class StagedImports {
     window: WindowId,
     run: string,
     step: Staged['step'],
-    work: (staged: Staged) => Promise<Outcome<T, Refused>>,
-  ): Promise<Outcome<T, Refused>> {
+    work: (staged: Staged) => Promise<Outcome<T, ApiError>>,
+  ): Promise<Outcome<T, ApiError>> {
     const staged = this.#staged.get(window)
     if (staged?.run !== run || staged.step !== null) return fail(interrupted)
     staged.step = step
@@ -204,7 +204,7 @@ function discard({ scratch }: Staged): Promise<unknown> {
   return scratch.remove().catch(() => undefined)
 }
 
-const interrupted: Refused = userError(
+const interrupted: ApiError = userError(
   'not-now',
   message('import.interrupted', 'The import was interrupted. Choose the files again.'),
 )

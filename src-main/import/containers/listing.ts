@@ -1,7 +1,7 @@
 import { type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { SourceEntry } from '../importer.ts'
-import type { Reason } from '../refusal.ts'
+import type { Reason } from '../rejected-file.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
 /** A file or folder as its container lists it. The path is not checked yet; that of a folder ends in `/`. */
@@ -13,11 +13,11 @@ export interface ListedEntry extends SourceEntry {
 export const notAFile: Reason = message('import.not-a-file', 'It is a link or a special file.')
 
 /** Nothing is imported. */
-export class ImportRefused extends TextError {
-  override readonly name = 'ImportRefused'
+export class ImportRejectedError extends TextError {
+  override readonly name = 'ImportRejectedError'
   readonly kind: 'too-large' | 'to-confirm' | 'malformed'
 
-  constructor(kind: ImportRefused['kind'], text: Text) {
+  constructor(kind: ImportRejectedError['kind'], text: Text) {
     super(text)
     this.kind = kind
   }

@@ -21,10 +21,10 @@ import {
   unaskedBytesMax,
   unaskedGrowthMax,
 } from '../limits.ts'
-import { type RefusedFile, refusal } from '../refusal.ts'
+import { type RejectedFile, rejectedFile } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
 import { decodeName, guessCodePage, isDoubleByte } from './code-pages.ts'
-import { containerKind, ImportRefused, type ListedEntry, storedEntry } from './listing.ts'
+import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
 import type { ByteRange, Scratch } from './scratch.ts'
 import { gunzipped, listTar } from './tar.ts'
 import { listZip, withSlashes, type ZipEntry } from './zip.ts'
@@ -43,7 +43,7 @@ const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i
 
 /** Opens one upload or folder and the archives inside it, within the limits. Declared sizes are enforced while reading. */
 export class Unpacking {
-  readonly refused: RefusedFile[] = []
+  readonly refused: RejectedFile[] = []
   isVault = false
   codePage: CodePageGuess | null = null
   readonly #scratch: Scratch
@@ -61,7 +61,9 @@ export class Unpacking {
   /** The files in an archive. If all are in one folder called `source`, that folder is stripped from their paths. */
   async archive(name: string, range: ByteRange, source: string): Promise<SourceEntry[]> {
     const listed = await this.#list(name, range).catch((cause: unknown) => {
-      throw cause instanceof Unreadable ? new ImportRefused('malformed', causeOf(cause)) : cause
+      throw cause instanceof Unreadable
+        ? new ImportRejectedError('malformed', causeOf(cause))
+        : cause
     })
     const folder = `${source}/`
     const isInFolder =
@@ -92,8 +94,8 @@ export class Unpacking {
       this.isVault ||= /(^|\/)\.obsidian\//.test(path)
       if (path === '' || path.endsWith('/') || isLeftOut(path)) continue
       const checked = checkedName(path)
-      if (!checked.ok) this.refused.push(refusal(path, checked.error))
-      else if (fault !== undefined) this.refused.push(refusal(path, fault))
+      if (!checked.ok) this.refused.push(rejectedFile(path, checked.error))
+      else if (fault !== undefined) this.refused.push(rejectedFile(path, fault))
       else entries.push(checked.value === path ? entry : { ...entry, path: checked.value })
     }
     return entries
@@ -115,7 +117,7 @@ export class Unpacking {
           'It is nested more than {max} archives deep. Extract it and import its contents.',
           { max: nestingMax },
         )
-        this.refused.push(refusal(path, reason))
+        this.refused.push(rejectedFile(path, reason))
       } else {
         // The parts of one export are laid over each other.
         const folder = joinPath(folderOf(path), isPart ? '' : exportName(path)).replace(/\/$/, '')
@@ -132,7 +134,7 @@ export class Unpacking {
       return entries.map((inner) => ({ ...inner, path: joinPath(folder, inner.path) }))
     } catch (cause) {
       if (!(cause instanceof Unreadable)) throw cause
-      this.refused.push(refusal(entry.path, causeOf(cause)))
+      this.refused.push(rejectedFile(entry.path, causeOf(cause)))
       return []
     }
   }
@@ -156,7 +158,7 @@ export class Unpacking {
       }
     } catch (cause) {
       if (kind !== 'tar' || !(cause instanceof Unreadable)) throw cause
-      this.refused.push(refusal(name || 'The export', causeOf(cause)))
+      this.refused.push(rejectedFile(name || 'The export', causeOf(cause)))
     }
     return kind === 'tar' ? listed : this.#withNames(listed as ZipEntry[])
   }
@@ -202,7 +204,7 @@ export class Unpacking {
     if (bytes <= Math.max(unaskedBytesMax, unaskedGrowthMax * this.#packedBytes)) return
     const packed = Math.ceil(this.#packedBytes / 1024)
     const unpacked = Math.round(bytes / 2 ** 20)
-    throw new ImportRefused(
+    throw new ImportRejectedError(
       'to-confirm',
       isPartial
         ? message(
@@ -229,11 +231,11 @@ async function sampleTexts(entries: readonly ListedEntry[]): Promise<string> {
   return texts.join('\n').replaceAll('\ufffd', '')
 }
 
-function tooLarge(text: Message): ImportRefused {
-  return new ImportRefused('too-large', text)
+function tooLarge(text: Message): ImportRejectedError {
+  return new ImportRejectedError('too-large', text)
 }
 
-function tooMuch(bytes: number): ImportRefused {
+function tooMuch(bytes: number): ImportRejectedError {
   return tooLarge(
     message('import.zip-bytes', 'The files in the zip add up to more than {max} MiB.', {
       max: bytes / 2 ** 20,

@@ -11,7 +11,7 @@ import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { Unreadable } from '../importer.ts'
-import type { Reason } from '../refusal.ts'
+import type { Reason } from '../rejected-file.ts'
 import { type ListedEntry, notAFile } from './listing.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 

@@ -10,7 +10,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
 import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { listed } from '../refusal.ts'
+import { listed } from '../rejected-file.ts'
 import { wideEncodingOf } from '../text/encoding.ts'
 import { declaredEncoding } from '../text/html-note.ts'
 

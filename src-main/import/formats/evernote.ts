@@ -13,7 +13,7 @@ import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { exportName, folderOf } from '../../../src-shared/notes/file-path.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
-import { refusal } from '../refusal.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {
@@ -56,7 +56,7 @@ export const evernote: Importer = {
         }
       } catch (cause) {
         if (!(cause instanceof Unreadable)) throw cause
-        yield refusal(entry.path || 'Evernote', causeOf(cause))
+        yield rejectedFile(entry.path || 'Evernote', causeOf(cause))
       }
     }
   },
@@ -96,7 +96,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
       'import.evernote-encrypted',
       'It is encrypted. Export it again as ENEX.',
     )
-    return yield refusal(path, note.fault === 'encrypted' ? encrypted : tooLongToParse)
+    return yield rejectedFile(path, note.fault === 'encrypted' ? encrypted : tooLongToParse)
   }
   const missing = new Missing()
   const links = new Map<string, string>()
@@ -166,7 +166,7 @@ function* convert(note: EnexNote, path: string, titles: Titles): Generator<Impor
     },
   }
   if (hasSecrets)
-    yield refusal(
+    yield rejectedFile(
       path,
       message(
         'import.evernote-passage',

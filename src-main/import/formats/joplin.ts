@@ -3,7 +3,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, nameOf } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { refusal } from '../refusal.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom, timeFromMs } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import {
@@ -53,7 +53,7 @@ export const joplin: Importer = {
       const id = item?.properties.id ?? nameOf(entry.path).slice(0, 32)
       if (item?.properties.encryption_applied === '1') {
         encrypted.add(id)
-        yield refusal(
+        yield rejectedFile(
           entry.path,
           message(
             'import.joplin-encrypted',
@@ -119,7 +119,7 @@ async function* readItem(entry: SourceEntry, source: ImportSource): Reporting<It
     lines.map((line) => [line.split(':', 1)[0], line.replace(/^[^:]*: ?/, '')]),
   )
   if (properties.type_ === undefined) {
-    yield refusal(
+    yield rejectedFile(
       entry.path,
       message('import.joplin-unknown', 'It is incomplete or isn’t a Joplin item.'),
     )

@@ -2,7 +2,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { refusal } from '../refusal.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, factsIn } from '../text/front-matter-facts.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -52,7 +52,7 @@ export const logseq: Importer = {
       // Settings, and Logseq's own copies of old versions.
       if (inner.startsWith('logseq/')) continue
       if (inner.startsWith('whiteboards/'))
-        yield refusal(
+        yield rejectedFile(
           entry.path,
           message('import.whiteboard', 'It is a whiteboard, which Quire can’t show.'),
         )

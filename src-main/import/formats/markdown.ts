@@ -6,7 +6,7 @@ import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.
 import { isArchiveName } from '../archive-names.ts'
 import { type Importer, type ImportItem, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { refusal, warning } from '../refusal.ts'
+import { rejectedFile, warning } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
 
 const bomBytes = 3
@@ -23,12 +23,15 @@ export const markdown: Importer = {
     for (const entry of entries) {
       const { path } = entry
       if (/\.json$/i.test(path))
-        yield refusal(
+        yield rejectedFile(
           path,
           message('import.unknown-json', 'This JSON file isn’t an export that Quire can read.'),
         )
       else if (/\.enex$/i.test(path))
-        yield refusal(path, message('import.not-enex', 'It doesn’t look like an Evernote export.'))
+        yield rejectedFile(
+          path,
+          message('import.not-enex', 'It doesn’t look like an Evernote export.'),
+        )
       else yield await asItIs(entry)
       if (isArchiveName(path))
         yield warning(
@@ -64,7 +67,7 @@ export const quire: Importer = {
 async function asItIs(entry: SourceEntry): Promise<ImportItem> {
   const { path, size } = entry
   if (!isNoteFile(path)) return { kind: 'attachment', file: { path, bytes: entry.stream() } }
-  return size > mergedBodyBytesMax + bomBytes ? refusal(path, tooLong) : wholeFile(entry)
+  return size > mergedBodyBytesMax + bomBytes ? rejectedFile(path, tooLong) : wholeFile(entry)
 }
 
 async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
@@ -72,7 +75,7 @@ async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
   try {
     return { kind: 'file', file: { path, bytes: await entry.bytes(), modifiedAt } }
   } catch (cause) {
-    if (cause instanceof Unreadable) return refusal(path, causeOf(cause))
+    if (cause instanceof Unreadable) return rejectedFile(path, causeOf(cause))
     throw cause
   }
 }

@@ -1,7 +1,7 @@
 import { fencedCode, markdownTable } from '../../../src-shared/html/escape.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Importer, ImportItem } from '../importer.ts'
-import { listed, warning } from '../refusal.ts'
+import { listed, warning } from '../rejected-file.ts'
 import { timeFromMs } from '../text/dates.ts'
 import { NotePaths } from '../text/note-paths.ts'
 import { asObjects, asText, isolated, type JsonObject, readJson, sniff } from '../text/reading.ts'

@@ -3,7 +3,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { folderOf, joinPath } from '../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
-import { refusal } from '../refusal.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -60,7 +60,7 @@ export const standardNotes: Importer = {
         ({ deleted }) => deleted !== true,
       )
       if (all.some(({ content }) => typeof content === 'string'))
-        yield refusal(
+        yield rejectedFile(
           entry.path || 'Standard Notes',
           message(
             'import.standard-notes-encrypted',
@@ -75,7 +75,7 @@ export const standardNotes: Importer = {
       const ofType = (type: RegExp) =>
         [...items].filter(([, item]) => type.test(asText(item.content_type)))
       for (const [id, file] of ofType(/\|File$/))
-        yield refusal(
+        yield rejectedFile(
           asText(contentOf(file).name) || id,
           message(
             'import.standard-notes-files',

@@ -2,7 +2,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { folderOf, joinPath, nameOf, stemOf } from '../../../src-shared/notes/file-path.ts'
 import type { Importer, ImportItem, ImportSource, SourceEntry } from '../importer.ts'
-import { refusal } from '../refusal.ts'
+import { rejectedFile } from '../rejected-file.ts'
 import { timeFrom } from '../text/dates.ts'
 import { datesOf, factsIn } from '../text/front-matter-facts.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -123,7 +123,7 @@ async function* readBundles(source: ImportSource, isBear: boolean): AsyncGenerat
   for (const note of notes) {
     const { text: entry, folder } = note.bundle
     if (note.bear?.encrypted || note.bear?.locked) {
-      yield refusal(
+      yield rejectedFile(
         folder || note.title,
         message(
           'import.bear-encrypted',

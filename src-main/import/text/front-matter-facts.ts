@@ -9,7 +9,7 @@ import {
 import { sortedTags } from '../../../src-shared/notes/replicated/apply.ts'
 import { tagFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { listed, type Reason, shownPath } from '../refusal.ts'
+import { listed, type Reason, shownPath } from '../rejected-file.ts'
 import { readDate } from './dates.ts'
 
 /** Metadata from a file's front matter. Read only once, at import; the text stays as it is. */

@@ -5,7 +5,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { DiskFailed } from '../../disk/disk.ts'
 import { type ImportItem, type ImportSource, type SourceEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { refusal, warning } from '../refusal.ts'
+import { rejectedFile, warning } from '../rejected-file.ts'
 import { convertedFrom, decodeText, wideEncodingOf } from './encoding.ts'
 
 /** Below this size, unpacking a whole file is faster than starting a stream. */
@@ -68,7 +68,7 @@ export async function* readText(
     return decoded.text
   } catch (cause) {
     if (!(cause instanceof Unreadable)) throw cause
-    yield refusal(entry.path, causeOf(cause))
+    yield rejectedFile(entry.path, causeOf(cause))
     return null
   }
 }
@@ -90,7 +90,7 @@ export function* isolated(
     yield* convert()
   } catch (cause) {
     if (cause instanceof DiskFailed || !(cause instanceof Error)) throw cause
-    yield refusal(
+    yield rejectedFile(
       path,
       message('import.not-converted', 'It couldn’t be converted ({cause}).', {
         cause: cause.message,
@@ -134,7 +134,7 @@ export async function* readJson(
   const part = depth > 0 ? parseJson(untilLastRecord(text, depth)) : undefined
   const rest =
     part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
-  yield refusal(
+  yield rejectedFile(
     entry.path,
     sentences(
       message('import.bad-json', 'It is incomplete or damaged: it isn’t valid JSON.'),

@@ -8,7 +8,7 @@ import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { folderOf } from '../../../src-shared/notes/file-path.ts'
 import type { ImportItem } from '../importer.ts'
-import { listed, refusal, warning } from '../refusal.ts'
+import { listed, rejectedFile, warning } from '../rejected-file.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
 export function relink(text: string, change: (link: MarkdownLink) => string | null): string {
@@ -97,7 +97,7 @@ export class Missing {
 
   report(path: string): ImportItem[] {
     const files = [...this.files].map((name) =>
-      refusal(
+      rejectedFile(
         name,
         message(
           'import.attachment-missing',

@@ -22,7 +22,7 @@ export class DiskRetry {
     return this.#triedAt !== null
   }
 
-  refused(why: TransientFailure): void {
+  recordFailure(why: TransientFailure): void {
     const isNew = !this.isOn
     this.#triedAt = this.#clock.now()
     if (isNew) this.#told(why)

@@ -24,10 +24,10 @@ import {
 } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { inOtherLog, withSeen } from '../../../src-shared/notes/editing/preconditions.ts'
-import { bury } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import {
   missedSince,
-  type PushRefused,
+  type PushError,
   push,
 } from '../../../src-shared/notes/editing/window-steps.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -141,7 +141,7 @@ export class Documents {
   push(
     ask: StepBatch,
     window: WindowId,
-  ): Outcome<{ readonly version: number }, PushRefused | { readonly kind: 'no-note' }> {
+  ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
     const open = this.find(ask.id)
     if (open === null) return fail({ kind: 'no-note' })
     const pushed = push(open.document, ask.version, ask.steps, this.#ports.clock.wall())

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { advance, mergesLong, noneApart } from '../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resend } from '../../../src-shared/notes/editing/sending.ts'
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
@@ -81,9 +81,9 @@ export class LogFollower {
     const answer = answered(open.document, command, result)
     if (answer.rescued !== null) this.#notes.rescue(answer.rescued)
     this.#notes.moved(open, answer.document)
-    if (answer.refused === null) return
-    settleWaiters(open, { kind: 'refused', reason: answer.refused })
-    this.#ports.gaveUp(command.noteId, answer.refused)
+    if (answer.rejection === null) return
+    settleWaiters(open, { kind: 'refused', reason: answer.rejection })
+    this.#ports.gaveUp(command.noteId, answer.rejection)
   }
 
   #catchUp(open: OpenNote, heard: readonly AppliedChange[]): void {

@@ -191,7 +191,7 @@ export class Proposer {
     try {
       await this.#ports.outbox.put(pending, open.document.baseChange)
     } catch (error) {
-      this.#refusedByDisk(open, error)
+      this.#onDiskFailure(open, error)
       throw error
     }
     this.#unblock()
@@ -200,10 +200,10 @@ export class Proposer {
     else this.#propose(open)
   }
 
-  #refusedByDisk(open: OpenNote, error: unknown): void {
+  #onDiskFailure(open: OpenNote, error: unknown): void {
     if (!isTransient(error)) return this.#ports.failed(error)
     open.handed = open.durable ?? { ...open.handed, commands: [] }
-    this.#diskRetry.refused(error.failure)
+    this.#diskRetry.recordFailure(error.failure)
   }
 
   #unblock(): void {

@@ -24,7 +24,7 @@ import { type HeldNote, isAwake } from '../../../src-shared/notes/resting.ts'
 import { hasTag, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type Head, headOf } from '../../../src-shared/notes/title.ts'
 import { durabilityOf, type Holdings } from '../../cluster/replication/replication-status.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import type { Documents } from '../editing/documents.ts'
@@ -137,7 +137,7 @@ export class NotesView {
     }
   }
 
-  page(ask: ListNotes): Outcome<NotePage, Refused> {
+  page(ask: ListNotes): Outcome<NotePage, ApiError> {
     const after = ask.cursor === null ? null : readCursor(ask.cursor)
     if (ask.cursor !== null && after === null) {
       return fail({ kind: 'malformed', message: 'cursor: invalid' })

@@ -14,7 +14,7 @@ import { encodeRename } from '../../../src-shared/notes/replicated/command-codec
 import { isSoleMember, usesFormat2 } from '../../../src-shared/notes/replicated/format.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { NotesState } from '../../../src-shared/notes/replicated/state.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { notNow } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
@@ -34,7 +34,7 @@ export interface RenamesPorts extends StoredListPorts, LateArrivalsPorts {
   readonly writes: Pick<Writes, 'change'>
   state(): NotesState
   /** Why writes are refused now; null: they are allowed. */
-  refusal(): Refused | null
+  writeBlocker(): ApiError | null
   isLed(): boolean
   /** Resolves to true when this device has applied everything that was committed before the call. */
   catchUp(): Promise<boolean>
@@ -90,7 +90,7 @@ export class Renames {
     return this.#jobs.items.filter(({ stage }) => stage !== 'watching')
   }
 
-  async rename(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, Refused>> {
+  async rename(change: NameChange, wait: Wait): Promise<Outcome<RenamedNames, ApiError>> {
     const { conditions, documents, applied } = this.#ports
     const queuing = this.#queue.then(() => this.#begin(change))
     this.#queue = queuing.catch(() => undefined) // the caller gets the error
@@ -119,10 +119,10 @@ export class Renames {
 
   async #begin(
     change: NameChange,
-  ): Promise<Outcome<{ readonly id: string; readonly notes: readonly NoteId[] }, Refused>> {
-    const { refusal, random, clock, state, applied } = this.#ports
-    const refused = refusal() ?? this.#whyNot(change)
-    if (refused !== null) return fail(refused)
+  ): Promise<Outcome<{ readonly id: string; readonly notes: readonly NoteId[] }, ApiError>> {
+    const { writeBlocker, random, clock, state, applied } = this.#ports
+    const error = writeBlocker() ?? this.#whyNot(change)
+    if (error !== null) return fail(error)
     const { what, from, to } = change
     const id = newEpoch(random)
     if (from === to) return ok({ id, notes: [] })
@@ -142,7 +142,7 @@ export class Renames {
     return ok({ id, notes: await this.#move(job) })
   }
 
-  #whyNot(change: NameChange): Refused | null {
+  #whyNot(change: NameChange): ApiError | null {
     const faultOf = change.what === 'tag' ? tagFault : notebookFault
     const names = [...this.#covered(change).values()].flat().map(({ to }) => to)
     for (const name of new Set([change.from, change.to, ...names])) {
@@ -189,7 +189,7 @@ export class Renames {
       ),
     )
     await Promise.all(moving)
-    if (this.#ports.refusal() === null) await this.#reach(job, 'waiting')
+    if (this.#ports.writeBlocker() === null) await this.#reach(job, 'waiting')
     return covered.map(([id]) => id)
   }
 

@@ -23,7 +23,7 @@ import {
   replacing,
   weightOf,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import type { Edited, PlannedEdit } from './planned-edit.ts'
 
 /**
@@ -31,7 +31,7 @@ import type { Edited, PlannedEdit } from './planned-edit.ts'
  * pending ones, so that they merge and never overwrite.
  */
 
-export const tooLarge: Refused = userError(
+export const tooLarge: ApiError = userError(
   'too-large',
   message(
     'note.too-large',
@@ -57,7 +57,7 @@ function changesSince(note: Note, rev: number): Note['recent'] | null {
   return since.length === note.rev - rev ? since : null
 }
 
-type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, Refused>
+type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, ApiError>
 
 /** Plans a change set that was made at `baseRev`. */
 export function planChanges(
@@ -65,12 +65,12 @@ export function planChanges(
   ask: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
 ): Planned {
   const changes = readChanges(ask.changes)
-  if (changes === null) return refuse('does-not-fit', 'The changes are not a valid change set.')
+  if (changes === null) return reject('does-not-fit', 'The changes are not a valid change set.')
   const base = textAt(document.note, ask.baseRev)
   if (base === null) return baseUnknown(document, ask.baseRev)
   const fault = misfit(changes, base)
   if (fault !== null) {
-    return refuse('does-not-fit', `The changes do not fit the text at ${ask.baseRev}: ${fault}.`)
+    return reject('does-not-fit', `The changes do not fit the text at ${ask.baseRev}: ${fault}.`)
   }
   const since = sinceBase(document, base, ask)
   // Mapping costs by the changes; only a merge reads the whole text.
@@ -88,7 +88,7 @@ export function planText(
   const { baseRev, body, isLive } = ask
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
   const fault = textFault(body)
-  if (fault !== null) return refuse('does-not-fit', validationMessage(fault))
+  if (fault !== null) return reject('does-not-fit', validationMessage(fault))
   let since: SinceBase | null = null
   if (baseRev !== null) {
     const base = textAt(document.note, baseRev)
@@ -132,23 +132,23 @@ export function pushed(document: Document, edit: Rebased, at: string): Edited {
   if (after.ok) return after
   if (after.error.kind === 'too-large') return fail(tooLarge)
   const why = after.error.kind === 'refused' ? after.error.reason : after.error.kind
-  return refuse('does-not-fit', validationMessage(why))
+  return reject('does-not-fit', validationMessage(why))
 }
 
-function baseUnknown(document: Document, baseRev: number): Outcome<never, Refused> {
+function baseUnknown(document: Document, baseRev: number): Outcome<never, ApiError> {
   const rev = document.note?.rev ?? 0
   if (baseRev > rev) {
-    return refuse('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
+    return reject('does-not-fit', `There is no revision ${baseRev} yet; the newest is ${rev}.`)
   }
-  return refuse(
+  return reject(
     'rev-too-old',
     `Revision ${baseRev} is no longer known; read revision ${rev} and try again.`,
   )
 }
 
-function refuse(
-  kind: Refused['kind'],
+function reject(
+  kind: ApiError['kind'],
   text: Text,
-): { readonly ok: false; readonly error: Refused } {
+): { readonly ok: false; readonly error: ApiError } {
   return fail(userError(kind, text))
 }

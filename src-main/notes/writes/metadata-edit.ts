@@ -7,7 +7,7 @@ import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { settingsOf } from '../../../src-shared/notes/fields.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
 import type { Edited } from './planned-edit.ts'
 import type { EditNote } from './write-requests.ts'
@@ -52,6 +52,6 @@ function retagged(document: Document, after: readonly string[]): TagsEdit {
   }
 }
 
-export function doesNotFit(reason: string): Refused {
+export function doesNotFit(reason: string): ApiError {
   return userError('does-not-fit', validationMessage(reason))
 }

@@ -1,9 +1,9 @@
 import type { Offload } from '../../../src-shared/base/offload.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 
-export type Edited = Outcome<Document, Refused>
+export type Edited = Outcome<Document, ApiError>
 
 /** An edit in two steps: pure work that may take seconds, then a quick change of the document. */
 export interface PlannedEdit<A extends readonly unknown[], R> {
@@ -24,7 +24,7 @@ export const threadTriesMax = 3
 /** The edit that `plan` describes, with long work done in a thread. */
 export function offloaded<A extends readonly unknown[], R>(
   offload: Offload,
-  plan: (document: Document) => Outcome<PlannedEdit<A, R>, Refused>,
+  plan: (document: Document) => Outcome<PlannedEdit<A, R>, ApiError>,
 ): Edit {
   let done: { text: string; finish(document: Document, at: string): Edited } | null = null
   let tries = 0

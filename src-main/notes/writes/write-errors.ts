@@ -1,8 +1,8 @@
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 
-export const notSaved: Refused = userError(
+export const notSaved: ApiError = userError(
   'stopped',
   message(
     'write.disk-error',
@@ -10,7 +10,7 @@ export const notSaved: Refused = userError(
   ),
 )
 
-export const notPurged: Refused = userError(
+export const notPurged: ApiError = userError(
   'changed-meanwhile',
   message(
     'note.changed-elsewhere',
@@ -18,7 +18,7 @@ export const notPurged: Refused = userError(
   ),
 )
 
-export const unreadable: Refused = userError(
+export const unreadable: ApiError = userError(
   'stopped',
   message('note.unreadable', 'Couldn’t read this note from the disk. Nothing was changed.'),
 )

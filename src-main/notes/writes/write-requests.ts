@@ -6,7 +6,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { TagsEdit } from '../../../src-shared/ipc/contract.ts'
 import type { FieldValues } from '../../../src-shared/notes/fields.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 
 /** A new text, and optionally fields to set with it. */
 export interface PutText extends Partial<FieldValues> {
@@ -41,7 +41,7 @@ export type Written =
     }
   | { readonly state: 'saved'; readonly id: NoteId; readonly rev: number }
 
-export const reviewedElsewhere: Refused = userError(
+export const reviewedElsewhere: ApiError = userError(
   'not-now',
   message('conflict.resolved', 'This conflict was already resolved.'),
 )

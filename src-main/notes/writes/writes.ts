@@ -11,7 +11,7 @@ import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { reviewedAlready } from '../../../src-shared/notes/replicated/apply.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import { DiskFailed } from '../../disk/disk.ts'
-import type { Refused } from '../../requests/errors.ts'
+import type { ApiError } from '../../requests/errors.ts'
 import { noSuchNote } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../editing/documents.ts'
@@ -32,14 +32,14 @@ export interface WritesPorts {
   /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
   wake(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */
-  refusal(): Refused | null
+  writeBlocker(): ApiError | null
   /** The requesting window. The steps carry its id, so that it can undo them. */
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
 }
 
-type Result = Outcome<Written, Refused>
+type Result = Outcome<Written, ApiError>
 
 /**
  * Writes from a script or a menu, addressed by note id: each becomes a command in the note's queue. Saved means durable in this
@@ -54,8 +54,8 @@ export class Writes {
 
   /** `id`: the preferred id, used if it is free. */
   async create(note: Omit<Creation, 'at'>, wait: Wait, id: NoteId | null = null): Promise<Result> {
-    const refused = this.#ports.refusal()
-    if (refused !== null) return fail(refused)
+    const error = this.#ports.writeBlocker()
+    if (error !== null) return fail(error)
     const created = this.#ports.documents.create(note, id)
     if (!created.ok) return fail(doesNotFit(created.error))
     return this.#submit(created.value, created.value.document, wait)
@@ -139,10 +139,10 @@ export class Writes {
     if (earlier !== null) await earlier
     try {
       for (;;) {
-        const refused = this.#ports.refusal()
-        if (refused !== null) return fail(refused)
+        const error = this.#ports.writeBlocker()
+        if (error !== null) return fail(error)
         const waking = woken(this.#ports, id)
-        const unread = waking === null ? null : ((await waking) ?? this.#ports.refusal())
+        const unread = waking === null ? null : ((await waking) ?? this.#ports.writeBlocker())
         if (unread !== null) return fail(unread)
         const open = documents.find(id)
         if (open === null) return fail(noSuchNote)
@@ -224,16 +224,16 @@ export class Writes {
 
 /** Loads a note's text, or resolves to the reason why it cannot. Returns null synchronously if it is loaded. */
 export function woken(
-  { wake, refusal }: Pick<WritesPorts, 'wake' | 'refusal'>,
+  { wake, writeBlocker }: Pick<WritesPorts, 'wake' | 'writeBlocker'>,
   id: NoteId,
-): Promise<Refused | null> | null {
+): Promise<ApiError | null> | null {
   const waking = wake(id)
   if (waking === null) return null
   return waking.then(
     () => null,
     (cause) => {
       if (!(cause instanceof DiskFailed)) throw cause
-      return refusal() ?? unreadable
+      return writeBlocker() ?? unreadable
     },
   )
 }

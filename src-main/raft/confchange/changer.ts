@@ -9,10 +9,10 @@ import {
   finish,
   markLearner,
 } from './draft.ts'
+import type { ConfChangeError } from './errors.ts'
 import { brokenClaim } from './invariants.ts'
-import type { ConfChangeRefused } from './refused.ts'
 
-export type Changed = Outcome<Membership, ConfChangeRefused>
+export type Changed = Outcome<Membership, ConfChangeError>
 
 /**
  * Changes at most one voter, at once: any majority before and any after share a member (thesis

@@ -114,7 +114,7 @@ export function acknowledged(progress: Progress, index: number): boolean {
  * Handles a rejected append whose previous index was `rejected`. The logs can match at `hint` or before (paper §5.3). Returns
  * false and changes nothing if the rejection is stale: messages may be duplicated or reordered.
  */
-export function refused(progress: Progress, rejected: number, hint: number): boolean {
+export function recordRejection(progress: Progress, rejected: number, hint: number): boolean {
   if (progress.state === 'replicate') {
     if (rejected <= progress.match) return false
     progress.next = progress.match + 1

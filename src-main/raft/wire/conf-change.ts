@@ -1,5 +1,6 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { type ConfChange, type ConfChangeSingle, type ConfChangeV2, nobody } from '../entry.ts'
+import type { WireError } from './errors.ts'
 import {
   type AnyConfChangeTransition,
   type AnyConfChangeType,
@@ -9,7 +10,6 @@ import {
   transitionNumber,
 } from './names.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import { idSize, lengthDelimitedSize, typeSize, Writer } from './writer.ts'
 
 export type AnyConfChange = Omit<ConfChange, 'type'> & { readonly type: AnyConfChangeType }
@@ -36,9 +36,9 @@ export function encodeConfChange({ id, type, nodeId, context }: AnyConfChange): 
   return writer.finish()
 }
 
-export function decodeConfChange(bytes: Uint8Array): Outcome<ConfChange, WireRefused> {
+export function decodeConfChange(bytes: Uint8Array): Outcome<ConfChange, WireError> {
   const decoded = decode(bytes, readConfChange, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChange, WireRefused>
+  return decoded as Outcome<ConfChange, WireError>
 }
 
 export function encodeConfChangeSingle(change: AnyConfChangeSingle): Uint8Array {
@@ -47,9 +47,9 @@ export function encodeConfChangeSingle(change: AnyConfChangeSingle): Uint8Array 
   return writer.finish()
 }
 
-export function decodeConfChangeSingle(bytes: Uint8Array): Outcome<ConfChangeSingle, WireRefused> {
+export function decodeConfChangeSingle(bytes: Uint8Array): Outcome<ConfChangeSingle, WireError> {
   const decoded = decode(bytes, readConfChangeSingle, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChangeSingle, WireRefused>
+  return decoded as Outcome<ConfChangeSingle, WireError>
 }
 
 export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
@@ -70,9 +70,9 @@ export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
 }
 
 /** Empty input decodes to the empty change, which leaves a joint configuration. */
-export function decodeConfChangeV2(bytes: Uint8Array): Outcome<ConfChangeV2, WireRefused> {
+export function decodeConfChangeV2(bytes: Uint8Array): Outcome<ConfChangeV2, WireError> {
   const decoded = decode(bytes, readConfChangeV2, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChangeV2, WireRefused>
+  return decoded as Outcome<ConfChangeV2, WireError>
 }
 
 export function readConfChange(reader: Reader): AnyConfChange {

@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { ConfState, NodeId } from '../entry.ts'
+import type { WireError } from './errors.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import { idSize, Writer } from './writer.ts'
 
 const lastField = 5
@@ -21,7 +21,7 @@ export function encodeConfState(state: ConfState): Uint8Array {
   return writer.finish()
 }
 
-export function decodeConfState(bytes: Uint8Array): Outcome<ConfState, WireRefused> {
+export function decodeConfState(bytes: Uint8Array): Outcome<ConfState, WireError> {
   const read = (reader: Reader) => {
     const parts = noConfState()
     readConfState(reader, parts)

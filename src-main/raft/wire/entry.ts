@@ -1,8 +1,8 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Entry } from '../entry.ts'
+import type { WireError } from './errors.ts'
 import { type AnyEntryType, entryTypeNumber, entryTypes } from './names.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import { lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
 
 /** An entry whose type may be unknown to this version. */
@@ -22,8 +22,8 @@ export function encodeEntry(entry: AnyEntry): Uint8Array {
   return writer.finish()
 }
 
-export function decodeEntry(bytes: Uint8Array): Outcome<Entry, WireRefused> {
-  return decode(bytes, readEntry, { unknownTypes: 'refuse' }) as Outcome<Entry, WireRefused>
+export function decodeEntry(bytes: Uint8Array): Outcome<Entry, WireError> {
+  return decode(bytes, readEntry, { unknownTypes: 'refuse' }) as Outcome<Entry, WireError>
 }
 
 export function writeEntry(writer: Writer, { type, term, index, data }: AnyEntry): void {

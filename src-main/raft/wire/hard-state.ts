@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { type HardState, nobody } from '../entry.ts'
+import type { WireError } from './errors.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import { idSize, numberSize, Writer } from './writer.ts'
 
 const lastField = 3
@@ -14,7 +14,7 @@ export function encodeHardState({ term, vote, commit }: HardState): Uint8Array {
   return writer.finish()
 }
 
-export function decodeHardState(bytes: Uint8Array): Outcome<HardState, WireRefused> {
+export function decodeHardState(bytes: Uint8Array): Outcome<HardState, WireError> {
   return decode(bytes, readHardState, { unknownTypes: 'refuse' })
 }
 

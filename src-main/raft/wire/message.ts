@@ -8,9 +8,9 @@ import {
   newMessage,
 } from '../message.ts'
 import { type AnyEntry, encodedEntrySize, readEntry, writeEntry } from './entry.ts'
+import type { WireError } from './errors.ts'
 import { type AnyMessageType, messageTypeNumber } from './names.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import {
   noSnapshot,
   readSnapshot,
@@ -35,8 +35,8 @@ export function encodeMessage(message: AnyMessage): Uint8Array {
   return writer.finish()
 }
 
-export function decodeMessage(bytes: Uint8Array): Outcome<Message, WireRefused> {
-  return decode(bytes, readMessage, { unknownTypes: 'refuse' }) as Outcome<Message, WireRefused>
+export function decodeMessage(bytes: Uint8Array): Outcome<Message, WireError> {
+  return decode(bytes, readMessage, { unknownTypes: 'refuse' }) as Outcome<Message, WireError>
 }
 
 export function encodedMessageSize(message: AnyMessage): number {

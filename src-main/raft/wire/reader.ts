@@ -1,5 +1,5 @@
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
-import type { NumberField, WireRefused } from './refused.ts'
+import type { NumberField, WireError } from './errors.ts'
 
 /**
  * Messages within messages, or unknown groups within groups. Ours go two deep; without a limit a
@@ -28,10 +28,10 @@ export function decode<T>(
   bytes: Uint8Array,
   read: (reader: Reader) => T,
   options: DecodeOptions,
-): Outcome<T, WireRefused> {
+): Outcome<T, WireError> {
   const reader = new Reader(new Uint8Array(bytes), options)
   const value = read(reader)
-  return reader.refused === null ? ok(value) : fail(reader.refused)
+  return reader.error === null ? ok(value) : fail(reader.error)
 }
 
 /**
@@ -44,7 +44,7 @@ export class Reader {
   #at = 0
   #end: number
   #depth = 0
-  #refused: WireRefused | null = null
+  #error: WireError | null = null
 
   constructor(bytes: Uint8Array, { unknownTypes }: DecodeOptions) {
     this.#bytes = bytes
@@ -52,8 +52,8 @@ export class Reader {
     this.#keepsUnknown = unknownTypes === 'keep'
   }
 
-  get refused(): WireRefused | null {
-    return this.#refused
+  get error(): WireError | null {
+    return this.#error
   }
 
   /**
@@ -61,7 +61,7 @@ export class Reader {
    * read.
    */
   next(): number {
-    if (this.#at >= this.#end || this.#refused !== null) return 0
+    if (this.#at >= this.#end || this.#error !== null) return 0
     const at = this.#at
     const byte = this.#bytes[at] ?? 0
     if (byte < 0x80 && byte >= 0x08) {
@@ -78,7 +78,7 @@ export class Reader {
     const at = this.#at
     const value = this.#varint()
     if (value <= Number.MAX_SAFE_INTEGER) return value
-    return this.#refuse({ kind: 'out-of-range', at, field })
+    return this.#fail({ kind: 'out-of-range', at, field })
   }
 
   /** All 64 bits. */
@@ -99,7 +99,7 @@ export class Reader {
     const number = value <= 0x7fff_ffff ? value : Number(BigInt.asIntN(32, this.#wide(at)))
     const name = names[number]
     if (name !== undefined) return name
-    if (!this.#keepsUnknown) this.#refuse({ kind: 'unknown-type', at, number })
+    if (!this.#keepsUnknown) this.#fail({ kind: 'unknown-type', at, number })
     return `${number}`
   }
 
@@ -113,7 +113,7 @@ export class Reader {
   /** A repeated id in packed form: any number of them in one field. */
   packedIds(into: bigint[]): void {
     const outer = this.enter()
-    while (this.#at < this.#end && this.#refused === null) into.push(this.id())
+    while (this.#at < this.#end && this.#error === null) into.push(this.id())
     this.leave(outer)
   }
 
@@ -121,7 +121,7 @@ export class Reader {
   enter(): number {
     const length = this.#length()
     const outer = this.#end
-    if (++this.#depth > nestingMax) this.#refuse({ kind: 'too-deep', at: this.#at })
+    if (++this.#depth > nestingMax) this.#fail({ kind: 'too-deep', at: this.#at })
     this.#end = this.#at + length
     return outer
   }
@@ -146,12 +146,12 @@ export class Reader {
       const at = this.#at
       const tag = this.next()
       if (tag === 0) {
-        this.#refuse({ kind: 'truncated', at })
+        this.#fail({ kind: 'truncated', at })
         return
       }
       if ((tag & 7) === wireGroupStart) {
         open.push(tag >>> 3)
-        if (open.length > nestingMax) this.#refuse({ kind: 'too-deep', at })
+        if (open.length > nestingMax) this.#fail({ kind: 'too-deep', at })
       } else if ((tag & 7) !== wireGroupEnd) {
         this.#skipValue(tag & 7, at)
       } else if (open.pop() !== tag >>> 3) {
@@ -170,7 +170,7 @@ export class Reader {
   }
 
   #pass(length: number): void {
-    if (length > this.#end - this.#at) this.#refuse({ kind: 'truncated', at: this.#at })
+    if (length > this.#end - this.#at) this.#fail({ kind: 'truncated', at: this.#at })
     else this.#at += length
   }
 
@@ -178,12 +178,12 @@ export class Reader {
   #length(): number {
     const at = this.#at
     const length = this.#varint()
-    return length <= this.#end - this.#at ? length : this.#refuse({ kind: 'truncated', at })
+    return length <= this.#end - this.#at ? length : this.#fail({ kind: 'truncated', at })
   }
 
   /** Exact up to 2^53 - 1. Larger values are rounded; `#wide` reads them exactly. */
   #varint(): number {
-    if (this.#refused !== null) return 0
+    if (this.#error !== null) return 0
     const first = this.#at
     let value = 0
     let scale = 1
@@ -200,7 +200,7 @@ export class Reader {
         return value
       }
     }
-    return this.#refuse({ kind: 'truncated', at: first })
+    return this.#fail({ kind: 'truncated', at: first })
   }
 
   /** The varint at `at`, which `#varint` has already validated. */
@@ -215,11 +215,11 @@ export class Reader {
   }
 
   #malformed(claim: string, at: number): 0 {
-    return this.#refuse({ kind: 'malformed', at, claim })
+    return this.#fail({ kind: 'malformed', at, claim })
   }
 
-  #refuse(refused: WireRefused): 0 {
-    this.#refused ??= refused
+  #fail(error: WireError): 0 {
+    this.#error ??= error
     this.#at = this.#end
     return 0
   }

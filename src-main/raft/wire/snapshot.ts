@@ -7,8 +7,8 @@ import {
   readConfState,
   writeConfState,
 } from './conf-state.ts'
+import type { WireError } from './errors.ts'
 import { decode, type Reader } from './reader.ts'
-import type { WireRefused } from './refused.ts'
 import { lengthDelimitedSize, numberSize, Writer } from './writer.ts'
 
 const lastSnapshotField = 2
@@ -32,7 +32,7 @@ export function encodeSnapshotMetadata(metadata: SnapshotMetadata): Uint8Array {
   return writer.finish()
 }
 
-export function decodeSnapshotMetadata(bytes: Uint8Array): Outcome<SnapshotMetadata, WireRefused> {
+export function decodeSnapshotMetadata(bytes: Uint8Array): Outcome<SnapshotMetadata, WireError> {
   const read = (reader: Reader) => {
     const parts = noMetadata()
     readMetadata(reader, parts)
@@ -47,7 +47,7 @@ export function encodeSnapshot(snapshot: Snapshot): Uint8Array {
   return writer.finish()
 }
 
-export function decodeSnapshot(bytes: Uint8Array): Outcome<Snapshot, WireRefused> {
+export function decodeSnapshot(bytes: Uint8Array): Outcome<Snapshot, WireError> {
   const read = (reader: Reader) => {
     const parts = noSnapshot()
     readSnapshot(reader, parts)

@@ -2,7 +2,7 @@ import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, json, queryOf, refusal, waitOf, yesOrNo } from '../answer.ts'
+import { badWait, errorResponse, json, queryOf, waitOf, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { fileAnswer } from '../file-answer.ts'
 import { problemResponse } from '../problem.ts'
@@ -23,7 +23,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const address = addressIn(c.req.url)
     if (address === null) return noAddress()
     const opened = await files.open(address)
-    if (!opened.ok) return refusal(opened.error)
+    if (!opened.ok) return errorResponse(opened.error)
     return fileAnswer(opened.value, c.req.raw.headers, 'saved')
   })
 
@@ -37,7 +37,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     }
     const bytes = c.env.incoming.iterator({ destroyOnReturn: false })
     const put = await files.put(address, bytes, wait)
-    if (!put.ok) return refusal(put.error)
+    if (!put.ok) return errorResponse(put.error)
     const { facts, state } = put.value
     if (state === 'saved') return json({ ...shown(facts), state }, 202)
     return json(shown(facts), state === 'applied' ? 201 : 200)
@@ -49,7 +49,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const purge = yesOrNo(queryOf(c.req.url).get('purge') ?? 'false')
     if (purge === null) return problemResponse('malformed', 'purge: true or false')
     const marked = await files.mark(address, purge ? 'purged' : 'trashed')
-    return marked.ok ? json(shown(marked.value)) : refusal(marked.error)
+    return marked.ok ? json(shown(marked.value)) : errorResponse(marked.error)
   })
 
   app.post('/v1/files/*', async (c) => {
@@ -59,7 +59,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     if (!address.endsWith(ending))
       return problemResponse('no-such-call', 'see docs/api.md for the routes')
     const marked = await files.mark(address.slice(0, -ending.length), 'kept')
-    return marked.ok ? json(shown(marked.value)) : refusal(marked.error)
+    return marked.ok ? json(shown(marked.value)) : errorResponse(marked.error)
   })
 }
 

@@ -2,7 +2,7 @@ import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { json, outcome, refusal } from '../answer.ts'
+import { errorResponse, json, outcome } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
@@ -15,7 +15,7 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
     const request = await readJson(c.env.incoming, z.strictObject({ folder: fullPath.nullable() }))
     if (!request.ok) return request.error
     const chosen = await mirror.choose(request.value.folder)
-    return chosen.ok ? json({ mirror: chosen.value }) : refusal(chosen.error)
+    return chosen.ok ? json({ mirror: chosen.value }) : errorResponse(chosen.error)
   })
 
   app.get('/v1/backups', async (c) => {
@@ -29,7 +29,7 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
     const request = await readJson(c.env.incoming, z.strictObject({ folder: fullPath }))
     if (!request.ok) return request.error
     const created = await backup.create(request.value.folder)
-    return created.ok ? json(created.value, 201) : refusal(created.error)
+    return created.ok ? json(created.value, 201) : errorResponse(created.error)
   })
 
   app.put('/v1/backups/schedule', async (c) => {
@@ -46,13 +46,13 @@ export function backupRoutes(app: Api, { backup, mirror }: Device): void {
     const path = c.req.query('path') ?? ''
     if (!isAbsolute(path)) return problemResponse('malformed', `path: ${needsFullPath}`)
     const notes = await backup.notes(path)
-    return notes.ok ? json({ notes: notes.value }) : refusal(notes.error)
+    return notes.ok ? json({ notes: notes.value }) : errorResponse(notes.error)
   })
 
   app.post('/v1/backups/restore', async (c) => {
     const request = await readJson(c.env.incoming, notesToRestore.extend({ path: fullPath }))
     if (!request.ok) return request.error
     const restored = await backup.restore(request.value.path, request.value.ids)
-    return restored.ok ? json({ restored: restored.value }) : refusal(restored.error)
+    return restored.ok ? json({ restored: restored.value }) : errorResponse(restored.error)
   })
 }

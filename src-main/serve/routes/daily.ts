@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { daySchema, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, json, queryOf, refusal, waitOf, wholeNumber, written } from '../answer.ts'
+import { badWait, errorResponse, json, queryOf, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
@@ -18,7 +18,7 @@ export function dailyRoutes(app: Api, device: Device): void {
     const day = await readJson(c.env.incoming, daySchema)
     if (!day.ok) return day.error
     const opened = await device.daily.open(day.value, wait)
-    if (!opened.ok) return refusal(opened.error)
+    if (!opened.ok) return errorResponse(opened.error)
     const { written: write, ...note } = opened.value
     return json(note, write?.state === 'saved' ? 202 : note.state === 'created' ? 201 : 200)
   })

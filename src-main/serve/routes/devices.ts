@@ -10,7 +10,7 @@ import {
   votersSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { json, outcome, refusal } from '../answer.ts'
+import { errorResponse, json, outcome } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { metricsText, metricsType } from '../metrics.ts'
@@ -49,7 +49,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.get('/v1/pairing', async () => json(await device.pairing.state()))
   app.post('/v1/pairing', async () => {
     const opened = await device.pairing.open()
-    if (!opened.ok) return refusal(opened.error)
+    if (!opened.ok) return errorResponse(opened.error)
     const { code, expiresAt, address, otherAddresses, opening } = opened.value
     return json({ code, expiresAt, address, otherAddresses, opening }, 201)
   })
@@ -88,14 +88,14 @@ export function deviceRoutes(app: Api, device: Device): void {
     const ask = await readJson(c.env.incoming, renameSchema)
     if (!ask.ok) return ask.error
     const renamed = await device.group.rename(id, ask.value.name)
-    return renamed.ok ? json({ id, name: ask.value.name }) : refusal(renamed.error)
+    return renamed.ok ? json({ id, name: ask.value.name }) : errorResponse(renamed.error)
   })
 
   app.delete('/v1/devices/:id', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
     const removed = await device.group.remove(id)
-    return removed.ok ? json({ id }) : refusal(removed.error)
+    return removed.ok ? json({ id }) : errorResponse(removed.error)
   })
 
   app.post('/v1/devices/:id/replace', async (c) => {
@@ -104,7 +104,7 @@ export function deviceRoutes(app: Api, device: Device): void {
     const ask = await readJson(c.env.incoming, replaceSchema)
     if (!ask.ok) return ask.error
     const replaced = await device.group.remove(id, ask.value.by)
-    return replaced.ok ? json({ id, by: ask.value.by }) : refusal(replaced.error)
+    return replaced.ok ? json({ id, by: ask.value.by }) : errorResponse(replaced.error)
   })
 
   app.get('/v1/outbox', async () => json({ notes: await device.group.unsent() }))
@@ -114,7 +114,7 @@ export function deviceRoutes(app: Api, device: Device): void {
     const ask = await readJson(c.env.incoming, confirmSchema)
     if (!ask.ok) return ask.error
     const recovered = await device.group.recover(ask.value.confirm)
-    if (!recovered.ok) return refusal(recovered.error)
+    if (!recovered.ok) return errorResponse(recovered.error)
     const { device: self, cluster } = await device.status()
     return json({ deviceId: self.id, clusterId: cluster.id, backup: recovered.value.backup })
   })
@@ -123,7 +123,7 @@ export function deviceRoutes(app: Api, device: Device): void {
     const ask = await readJson(c.env.incoming, confirmSchema)
     if (!ask.ok) return ask.error
     const erased = await device.group.erase(ask.value.confirm)
-    if (!erased.ok) return refusal(erased.error)
+    if (!erased.ok) return errorResponse(erased.error)
     return json({ deviceId: (await device.status()).device.id })
   })
 
@@ -143,7 +143,7 @@ export function deviceRoutes(app: Api, device: Device): void {
     if (!ask.ok) return ask.error
     const { deviceId } = ask.value
     const led = await device.group.lead(deviceId)
-    return led.ok ? json({ deviceId }) : refusal(led.error)
+    return led.ok ? json({ deviceId }) : errorResponse(led.error)
   })
 
   app.post('/v1/voters', async (c) => {
@@ -151,13 +151,13 @@ export function deviceRoutes(app: Api, device: Device): void {
     if (!ask.ok) return ask.error
     const { deviceId } = ask.value
     const votes = await device.group.letVote(deviceId)
-    return votes.ok ? json({ deviceId }) : refusal(votes.error)
+    return votes.ok ? json({ deviceId }) : errorResponse(votes.error)
   })
   app.put('/v1/voters', async (c) => {
     const ask = await readJson(c.env.incoming, votersSchema)
     if (!ask.ok) return ask.error
     const wished = await device.group.wishVoters(ask.value.most)
-    return wished.ok ? json(ask.value) : refusal(wished.error)
+    return wished.ok ? json(ask.value) : errorResponse(wished.error)
   })
 }
 

@@ -9,7 +9,7 @@ import {
 import type { Device } from '../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
 import type { Wait } from '../../requests/wait.ts'
-import { badWait, json, queryOf, refusal, waitOf, wholeNumber, written } from '../answer.ts'
+import { badWait, errorResponse, json, queryOf, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
@@ -42,7 +42,7 @@ export function historyRoutes(app: Api, device: Device): void {
       return problemResponse('malformed', 'cursor: invalid')
     }
     const page = await device.versions.list(id, { limit, cursor })
-    if (!page.ok) return refusal(page.error)
+    if (!page.ok) return errorResponse(page.error)
     const { versions, cursor: next, isComplete: complete, kept } = page.value
     const retention = retentionOf(kept)
     return json({ versions: versions.map(factsOf), cursor: next, complete, retention, kept })
@@ -63,7 +63,7 @@ export function historyRoutes(app: Api, device: Device): void {
   app.get('/v1/notes/:id/history/:rev', (c) =>
     named(c.req, async (id, rev) => {
       const version = await device.versions.read(id, rev)
-      if (!version.ok) return refusal(version.error)
+      if (!version.ok) return errorResponse(version.error)
       return json({ id, ...factsOf(version.value), body: version.value.text })
     }),
   )
@@ -78,7 +78,7 @@ export function historyRoutes(app: Api, device: Device): void {
     const id = c.req.param('id')
     if (!isNoteId(id)) return noNote(id)
     const reviews = await device.versions.reviews(id)
-    return reviews.ok ? json({ receipts: reviews.value }) : refusal(reviews.error)
+    return reviews.ok ? json({ receipts: reviews.value }) : errorResponse(reviews.error)
   })
 
   app.post('/v1/notes/:id/receipts/:review', async (c) => {

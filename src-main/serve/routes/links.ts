@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { titleInputLengthMax } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, json, outcome, queryOf, refusal, waitOf } from '../answer.ts'
+import { badWait, errorResponse, json, outcome, queryOf, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { noNote } from './notes.ts'
@@ -23,7 +23,7 @@ export function linkRoutes(app: Api, device: Device): void {
     const request = await readJson(c.env.incoming, renameSchema)
     if (!request.ok) return request.error
     const renamed = await device.links.rename(id, request.value.name)
-    if (!renamed.ok) return refusal(renamed.error)
+    if (!renamed.ok) return errorResponse(renamed.error)
     const { updated } = renamed.value
     const isApplied = await device.links.areApplied([id, ...updated], wait)
     return isApplied ? json({ id, updated }) : json({ id, updated, state: 'saved' }, 202)

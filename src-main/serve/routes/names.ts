@@ -1,7 +1,7 @@
 import { z } from 'zod'
 
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, json, queryOf, refusal, waitOf } from '../answer.ts'
+import { badWait, errorResponse, json, queryOf, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 
@@ -18,7 +18,7 @@ export function nameRoutes(app: Api, device: Device): void {
       const request = await readJson(c.env.incoming, renameSchema)
       if (!request.ok) return request.error
       const renamed = await device.notes.renameAll({ what, ...request.value }, wait)
-      if (!renamed.ok) return refusal(renamed.error)
+      if (!renamed.ok) return errorResponse(renamed.error)
       const { notes, index } = renamed.value
       const body = { ...request.value, notes: notes.length }
       return index === null ? json({ ...body, state: 'saved' }, 202) : json({ ...body, index })

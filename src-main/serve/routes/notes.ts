@@ -17,9 +17,9 @@ import type { EditNote } from '../../notes/writes/write-requests.ts'
 import type { Wait } from '../../requests/wait.ts'
 import {
   badWait,
+  errorResponse,
   json,
   queryOf,
-  refusal,
   waitOf,
   wholeNumber,
   written,
@@ -76,7 +76,7 @@ export function noteRoutes(app: Api, device: Device): void {
     const ask = listAsk(queryOf(c.req.url))
     if (typeof ask === 'string') return problemResponse('malformed', ask)
     const page = await device.notes.list(ask)
-    if (!page.ok) return refusal(page.error)
+    if (!page.ok) return errorResponse(page.error)
     const notes = page.value.notes.map(async (note) => ({
       ...listed(note),
       files: (await device.files.linkedFrom(note.id)).map(shownFile),
@@ -102,7 +102,7 @@ export function noteRoutes(app: Api, device: Device): void {
       return problemResponse('malformed', 'read: linearizable, or local (the default)')
     }
     const note = await device.notes.read(id, { linearizable: read === 'linearizable' })
-    return note.ok ? json(detailed(note.value)) : refusal(note.error)
+    return note.ok ? json(detailed(note.value)) : errorResponse(note.error)
   })
 
   const writing = (c: { req: { param(name: 'id'): string; url: string } }, write: Write) => {

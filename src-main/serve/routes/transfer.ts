@@ -31,8 +31,8 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
     const ask = await readJson(c.env.incoming, chosenNotesSchema.partial())
     if (!ask.ok) return ask.error
     const { ids = null } = ask.value
-    const refused = await unknownNote(device, ids ?? [])
-    if (refused !== null) return refused
+    const error = await unknownNote(device, ids ?? [])
+    if (error !== null) return error
     const key = randomUUID()
     downloads.set(key, ids)
     setTimeout(() => downloads.delete(key), downloadMs).unref()

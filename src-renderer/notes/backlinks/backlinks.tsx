@@ -3,7 +3,7 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LinkContext, LinkingNotes } from '../../../src-shared/ipc/links.ts'
-import { refusalOf } from '../../bridge.ts'
+import { errorMessageOf } from '../../bridge.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
@@ -76,10 +76,10 @@ function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: ()
     gapMs: mentionsGapMs,
   })
   const link = async (note: NoteId, { from, to, match }: LinkContext): Promise<void> => {
-    const refused = await refusalOf(
+    const error = await errorMessageOf(
       device.call('links/link-mention', { id, note, from, to, match }),
     )
-    if (refused !== null) notices.say(refused)
+    if (error !== null) notices.say(error)
     onLinked()
     await refresh()
   }

@@ -48,8 +48,8 @@ export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
     const add = byId.get(template)?.tags ?? []
     if (add.length === 0) return
     const id = await session.ensureNote()
-    const refused = await notes.store.edit({ id, tags: { add, remove: [] } })
-    if (refused !== null) notes.notices.say(refused)
+    const error = await notes.store.edit({ id, tags: { add, remove: [] } })
+    if (error !== null) notes.notices.say(error)
   })
 }
 

@@ -133,7 +133,7 @@ export async function addFiles(
   }
   session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))
   /** The names of the refused files by reason: a full disk is said once. */
-  const refusals = new Map<string, readonly string[]>()
+  const errors = new Map<string, readonly string[]>()
   let separator = ''
   try {
     const note = await session.ensureNote()
@@ -141,7 +141,7 @@ export async function addFiles(
       const answer = await store.add(note, file)
       if (typeof answer === 'string') {
         const name = answer.includes(file.name) ? [] : [`“${file.name}”`]
-        refusals.set(answer, [...(refusals.get(answer) ?? []), ...name])
+        errors.set(answer, [...(errors.get(answer) ?? []), ...name])
         continue
       }
       session.change((state) => {
@@ -163,10 +163,10 @@ export async function addFiles(
       separator = '\n'
     }
   } catch (error) {
-    refusals.set(errorText(error), [])
+    errors.set(errorText(error), [])
   }
   session.change((state) => state.update({ effects: end.of(id) }))
-  const said = [...refusals].map(([why, names]) =>
+  const said = [...errors].map(([why, names]) =>
     names.length === 0 ? why : `${names.join(', ')}: ${why}`,
   )
   return said.join(' ') || null

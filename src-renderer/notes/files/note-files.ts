@@ -42,11 +42,11 @@ export function createNoteFiles(
   const store = createFileStore(bridge)
   const enlarged: NoteFiles['enlarged'] =
     createStore<ReturnType<NoteFiles['enlarged']['get']>>(null)
-  const sayIfRefused = (refused: string | null): void => {
-    if (refused !== null) notices.say(refused)
+  const notifyIfError = (error: string | null): void => {
+    if (error !== null) notices.say(error)
   }
-  const save = (file: FileFacts): void => void store.save(file).then(sayIfRefused)
-  const openOutside = (file: FileFacts): void => void store.open(file).then(sayIfRefused)
+  const save = (file: FileFacts): void => void store.save(file).then(notifyIfError)
+  const openOutside = (file: FileFacts): void => void store.open(file).then(notifyIfError)
   const additions = new Map<Promise<unknown>, NoteSession>()
   const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
     additions.set(addition, session)
@@ -82,8 +82,8 @@ export function createNoteFiles(
       (note, link) => store.facts(note, link)?.path === file.path,
     )
   const mark: NoteFiles['mark'] = async (file, as) => {
-    const refused = await store.mark(file, as)
-    if (refused !== null) notices.say(refused)
+    const error = await store.mark(file, as)
+    if (error !== null) notices.say(error)
     else if (as === 'trashed') {
       const back = undoAction(() => void mark(file, 'kept'))
       notices.say(t('Deleted {name}.', { name: nameOf(file) }), back)
@@ -93,8 +93,8 @@ export function createNoteFiles(
     const session = open()
     if (session === null || files.length === 0) return
     const place = at ?? session.state.selection.main.head
-    const refused = await track(session, addFiles(session, store, { files, at: place }))
-    if (refused !== null) notices.say(refused)
+    const error = await track(session, addFiles(session, store, { files, at: place }))
+    if (error !== null) notices.say(error)
   }
   const inText = [
     addingFiles({ take: (files, at) => void attach(files, at) }),

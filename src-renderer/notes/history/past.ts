@@ -3,10 +3,10 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
+  CallError,
   HistoryPage,
   PastText,
   PlaceChoice,
-  Refusal,
   Review,
 } from '../../../src-shared/ipc/contract.ts'
 import type { WindowBridge } from '../../bridge.ts'
@@ -15,17 +15,17 @@ export type ResolvedAs = Calls['notes/resolve']['ask']['as']
 
 /** Calls for a note's history and pending reviews. A lost connection is returned as a refusal. */
 export interface PastCalls {
-  history(id: NoteId, cursor: string | null): Promise<Outcome<HistoryPage, Refusal>>
-  version(id: NoteId, rev: number): Promise<Outcome<PastText, Refusal>>
-  forget(id: NoteId, before: number): Promise<Outcome<null, Refusal>>
-  reviews(id: NoteId): Promise<Outcome<readonly Review[], Refusal>>
+  history(id: NoteId, cursor: string | null): Promise<Outcome<HistoryPage, CallError>>
+  version(id: NoteId, rev: number): Promise<Outcome<PastText, CallError>>
+  forget(id: NoteId, before: number): Promise<Outcome<null, CallError>>
+  reviews(id: NoteId): Promise<Outcome<readonly Review[], CallError>>
   /** `places`: one choice per merged place. If absent, `as` applies to all places. */
   resolve(
     id: NoteId,
     review: string,
     as: ResolvedAs,
     places?: readonly PlaceChoice[],
-  ): Promise<Outcome<null, Refusal>>
+  ): Promise<Outcome<null, CallError>>
 }
 
 export function createPast(bridge: WindowBridge): PastCalls {

@@ -2,7 +2,7 @@ import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ImportReport, Refusal } from '../../../src-shared/ipc/contract.ts'
+import type { CallError, ImportReport } from '../../../src-shared/ipc/contract.ts'
 import type { ImportPreview, ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -59,7 +59,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   /** Null if the call failed, which is then shown, or if the run was cancelled meanwhile. */
   async function answerOf<T>(
     run: Run,
-    call: Promise<Outcome<T, Refusal>>,
+    call: Promise<Outcome<T, CallError>>,
     title = t('Nothing was imported'),
   ): Promise<{ value: T } | null> {
     const answer = await call.catch((error: unknown) => inWords(error))

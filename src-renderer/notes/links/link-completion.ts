@@ -19,7 +19,7 @@ import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.t
 import { wikiSpelling } from '../../../src-shared/links/note-names.ts'
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { plainWords } from '../../../src-shared/notes/title.ts'
-import { refusalOf, unlessLost, type WindowBridge } from '../../bridge.ts'
+import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { noteOf } from '../session/note-of.ts'
@@ -128,8 +128,8 @@ function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blo
       const apply: Apply = (...where) => {
         const block = randomHex(3)
         inserting(`${name}#^${block}`, null)(...where)
-        void refusalOf(bridge.call('links/name-block', { id, paragraph, block })).then(
-          (refused) => refused !== null && notices.say(refused),
+        void errorMessageOf(bridge.call('links/name-block', { id, paragraph, block })).then(
+          (error) => error !== null && notices.say(error),
         )
       }
       return { label: labelOf(paragraph), apply }

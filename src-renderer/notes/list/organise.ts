@@ -48,8 +48,8 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
   const act = async (edits: readonly NoteEdit[], done: string, place?: Scope): Promise<void> => {
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
-    const refused = edits.length === 0 ? null : await store.editAll(edits)
-    if (refused !== null) return notices.say(refused)
+    const error = edits.length === 0 ? null : await store.editAll(edits)
+    if (error !== null) return notices.say(error)
     if (place !== undefined) browse.show(place)
     notices.say(
       done,
@@ -66,8 +66,8 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const { what, from, to } = change
     const renamed = (name: string) => renamedName(name, change, isSameName)
     const [was, names, notes] = [browse.get().filter, empty.get(), every()]
-    const refused = await store.renameAll(change)
-    if (refused !== null) return notices.say(refused)
+    const error = await store.renameAll(change)
+    if (error !== null) return notices.say(error)
     if (what === 'notebook') keep(names.map(renamed))
     browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
     const undo = async (): Promise<void> => {

@@ -1,6 +1,6 @@
 /** Sends a typed title, and keeps it until the device has confirmed it. */
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import type { Refusal } from '../../../src-shared/ipc/contract.ts'
+import type { CallError } from '../../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { LostConnection } from '../../bridge.ts'
 import type { Store } from '../../ui/store.ts'
@@ -23,14 +23,14 @@ export class PendingTitle {
     this.#note = note
   }
 
-  async rename(title: string, done?: (renamed: Renamed) => void): Promise<Refusal | null> {
+  async rename(title: string, done?: (renamed: Renamed) => void): Promise<CallError | null> {
     this.#set(title)
     const error = await this.send(done)
     if (error !== null) this.#set(null)
     return error
   }
 
-  async send(done?: (renamed: Renamed) => void): Promise<Refusal | null> {
+  async send(done?: (renamed: Renamed) => void): Promise<CallError | null> {
     const title = this.#title.get()
     if (title === null || this.#note.isOver()) return null
     try {

@@ -8,7 +8,7 @@
 import { ChangeSet, EditorState, Text, type Transaction } from '@codemirror/state'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
-import type { OpenedNote, Refusal, StepBatch } from '../../../src-shared/ipc/contract.ts'
+import type { CallError, OpenedNote, StepBatch } from '../../../src-shared/ipc/contract.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { LostConnection } from '../../bridge.ts'
@@ -31,7 +31,7 @@ export class NotCreated extends Error {
 /** Minimum interval between updates of `status.foreign` for the same author, in ms. */
 export const foreignGapMs = 1_000
 /** How long a refused push waits before it is tried again, in ms. */
-export const refusedRetryMs = 3_000
+export const rejectedRetryMs = 3_000
 
 export class NoteSession {
   readonly status = createStore<SessionStatus>({
@@ -222,7 +222,7 @@ export class NoteSession {
    * Renames the note; '' makes the title follow the first line again. Without a connection, the title is sent on reconnect. Returns the
    * refusal, if any. Rejects with NotCreated.
    */
-  retitle(title: string, done?: (renamed: Renamed) => void): Promise<Refusal | null> {
+  retitle(title: string, done?: (renamed: Renamed) => void): Promise<CallError | null> {
     return this.#title.rename(title, done)
   }
 
@@ -282,7 +282,7 @@ export class NoteSession {
   async #open(id: NoteId): Promise<void> {
     this.#held = []
     const opened = await this.#ports.call('notes/open', { id })
-    if (!opened.ok) return this.#refused(opened.error)
+    if (!opened.ok) return this.#onRejected(opened.error)
     if (!this.#isOpening) return this.#stand(opened.value)
     const { text, version, epoch } = opened.value
     const resumes = this.#resumes
@@ -314,7 +314,7 @@ export class NoteSession {
     if (this.#unanswered > 0 || this.#isRestored) {
       // The text may include steps of ours that are not durable yet, so wait until they are.
       const kept = await this.#ports.call('notes/kept', { id })
-      if (!kept.ok) return this.#refused(kept.error)
+      if (!kept.ok) return this.#onRejected(kept.error)
     }
     this.#epoch = opened.epoch
     const known = this.#early?.text === opened.text ? this.#early.doc : null
@@ -440,7 +440,7 @@ export class NoteSession {
       } else if ('missed' in answer.error) {
         this.receive(answer.error.missed)
       } else {
-        this.#refused(answer.error)
+        this.#onRejected(answer.error)
       }
     } catch (error) {
       if (!(error instanceof LostConnection)) throw error // kept; the next connection resumes
@@ -451,10 +451,10 @@ export class NoteSession {
     await this.#push()
   }
 
-  #refused(refusal: Refusal): void {
-    if (refusal.kind === 'not-found') return this.gone()
-    this.status.merge({ problem: errorText(refusal) })
-    this.#cancelRetry ??= this.#ports.after(refusedRetryMs, () => {
+  #onRejected(error: CallError): void {
+    if (error.kind === 'not-found') return this.gone()
+    this.status.merge({ problem: errorText(error) })
+    this.#cancelRetry ??= this.#ports.after(rejectedRetryMs, () => {
       this.#cancelRetry = null
       void this.resume()
     })
@@ -476,7 +476,7 @@ export class NoteSession {
       .call('notes/create', { id: this.#ports.draftId })
       .then(async (created) => {
         if (!created.ok) {
-          this.#refused(created.error)
+          this.#onRejected(created.error)
           throw new NotCreated(errorText(created.error))
         }
         this.#id = created.value.id

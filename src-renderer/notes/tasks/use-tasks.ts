@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'react'
 import type { ListedTask, TasksRequest } from '../../../src-shared/ipc/daily-calls.ts'
-import { refusalOf } from '../../bridge.ts'
+import { errorMessageOf } from '../../bridge.ts'
 import { useLiveQuery } from '../live-query.ts'
 import { useNotes } from '../notes.ts'
 import { taskId, withKeptRows } from './task-groups.ts'
@@ -34,8 +34,8 @@ export function useTasks(request: TasksRequest): Tasks {
       const [id, change] = [taskId(task), { done }]
       setPending((old) => new Map(old).set(id, change))
       const tick = { id: task.noteId, key: task.key, done }
-      const refused = await refusalOf(device.call('tasks/tick', tick))
-      if (refused !== null) notices.say(refused)
+      const error = await errorMessageOf(device.call('tasks/tick', tick))
+      if (error !== null) notices.say(error)
       else if (done) ticked.current.add(id)
       else ticked.current.delete(id)
       await refresh()

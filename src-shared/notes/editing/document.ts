@@ -1,7 +1,7 @@
 /**
  * A note as its device edits it: the agreed text plus the pending commands. Pure: every function takes a document and returns
  * the next one. opening.ts creates documents, window-steps.ts and wishes.ts add the user's edits, sending.ts selects commands
- * to propose, and advance.ts and refused-commands.ts handle the group's results.
+ * to propose, and advance.ts and rejected-commands.ts handle the group's results.
  *
  * The caller must guarantee:
  *
@@ -68,7 +68,7 @@ export const stepsLengthMax = 4 * 1024 * 1024
 /** Limit on sent but unconfirmed commands per note. */
 export const inFlightMax = 4
 
-export interface EditRefused {
+export interface EditError {
   readonly kind: 'refused'
   /** Worded for the user. */
   readonly reason: string

@@ -8,7 +8,7 @@ import { mergedBodyBytesMax, mergedBodyMaxInWords } from '../replicated/limits.t
 import type { Note } from '../replicated/note.ts'
 import { advance, noneApart } from './advance.ts'
 import { pendingCreation } from './creation.ts'
-import type { Document, EditRefused } from './document.ts'
+import type { Document, EditError } from './document.ts'
 import type { PendingNote } from './pending.ts'
 import { textOf } from './queue.ts'
 
@@ -59,11 +59,11 @@ export type Creation = Omit<CreateNote, 'kind' | 'noteId' | 'client' | 'seq'>
 export function createDocument(
   opening: Pick<Opening, 'noteId' | 'client' | 'version'>,
   note: Creation,
-): Outcome<Document, EditRefused> {
+): Outcome<Document, EditError> {
   const { noteId, client } = opening
   const command: CreateNote = { kind: 'note.create', noteId, client, seq: 1, ...note }
   if (!fitsInBytes(note.body, mergedBodyBytesMax)) {
-    return refuse(`the text is longer than ${mergedBodyMaxInWords}`)
+    return reject(`the text is longer than ${mergedBodyMaxInWords}`)
   }
   const pending = pendingCreation(command)
   const faults = [
@@ -71,10 +71,10 @@ export function createDocument(
     ...Object.entries(note.fields).map(([name, value]) => fieldFault(name, value)),
   ]
   const fault = faults.find((each) => each !== null)
-  if (fault) return refuse(fault)
+  if (fault) return reject(fault)
   return ok(openDocument({ note: null, pending, ...opening }))
 }
 
-function refuse(reason: string): { readonly ok: false; readonly error: EditRefused } {
+function reject(reason: string): { readonly ok: false; readonly error: EditError } {
   return fail({ kind: 'refused', reason })
 }

@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { ChangeNote, NoteCommand, ReviewChoice } from '../replicated/command.ts'
 import { type Changes, invert, isIdle, misfit, removedBy, splice } from '../replicated/splice.ts'
-import { type Document, type EditRefused, isGone, saying, withSteps } from './document.ts'
+import { type Document, type EditError, isGone, saying, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
@@ -20,7 +20,7 @@ export function resolve(
   document: Document,
   { receipt, as, changes }: Resolving,
   at: string,
-): Outcome<Document, EditRefused> {
+): Outcome<Document, EditError> {
   if (isGone(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
   const { note, pending, text } = document
   const isOpen = note?.receipts.some(({ index }) => index === receipt) === true

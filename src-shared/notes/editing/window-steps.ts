@@ -18,7 +18,7 @@ import {
 } from '../replicated/splice.ts'
 import {
   type Document,
-  type EditRefused,
+  type EditError,
   isGone,
   saying,
   type TextStep,
@@ -27,8 +27,8 @@ import {
 import { addChanges } from './queue.ts'
 import { composeAll } from './text.ts'
 
-export type PushRefused =
-  | EditRefused
+export type PushError =
+  | EditError
   /** The edit or the resulting text exceeds its size limit. */
   | { readonly kind: 'too-large' }
   /** The window must apply `missed` and retry. Its own steps among them were accepted already. */
@@ -46,18 +46,18 @@ export function push(
   given: readonly { readonly author: string; readonly changes: unknown }[],
   at: string,
   merged?: MergedFrom,
-): Outcome<Document, PushRefused> {
+): Outcome<Document, PushError> {
   if (version !== document.version) {
     const missed = missedSince(document, version)
     return fail(missed === null ? { kind: 'reopen' } : { kind: 'behind', missed })
   }
-  if (isGone(document)) return refuse('the note was deleted')
+  if (isGone(document)) return reject('the note was deleted')
   let { length } = document.text
   const steps: TextStep[] = []
   for (const { author, changes: value } of given) {
     const changes = readChanges(value)
-    if (changes === null) return refuse('that is not a change')
-    if (lengthBefore(changes) !== length) return refuse('the lengths do not add up to the text')
+    if (changes === null) return reject('that is not a change')
+    if (lengthBefore(changes) !== length) return reject('the lengths do not add up to the text')
     length = lengthAfter(changes)
     steps.push({ author, changes })
   }
@@ -67,8 +67,8 @@ export function push(
   // Only the sum of the steps meets the text, because each splice copies all of it.
   const edit = composeAll([first, ...rest])
   const fault = misfit(edit, document.text)
-  if (fault !== null) return refuse(fault)
-  if (rest.length > 0 && !edit.every(isWhole)) return refuse('a boundary splits a surrogate pair')
+  if (fault !== null) return reject(fault)
+  if (rest.length > 0 && !edit.every(isWhole)) return reject('a boundary splits a surrogate pair')
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
@@ -83,7 +83,7 @@ function isWhole(section: Section): boolean {
 
 const tooLarge = { kind: 'too-large' } as const
 
-function refuse(reason: string): { readonly ok: false; readonly error: EditRefused } {
+function reject(reason: string): { readonly ok: false; readonly error: EditError } {
   return fail({ kind: 'refused', reason })
 }
 

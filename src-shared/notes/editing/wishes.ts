@@ -8,7 +8,7 @@ import { type FieldSetting, withField } from '../replicated/field-map.ts'
 import { forgetting, keptFrom } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
 import type { Note, Origin } from '../replicated/note.ts'
-import { type Document, draftOfDocument, type EditRefused, isGone, saying } from './document.ts'
+import { type Document, draftOfDocument, type EditError, isGone, saying } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 
@@ -27,15 +27,15 @@ export type Wish =
   | { readonly kind: 'purge' }
 
 /** Queues a command for the change. Returns the same document if the change has no effect. */
-export function wish(document: Document, wanted: Wish, at: string): Outcome<Document, EditRefused> {
+export function wish(document: Document, wanted: Wish, at: string): Outcome<Document, EditError> {
   const draft = draftOfDocument(document)
-  if (draft === null || isGone(document)) return refuse('the note was deleted')
+  if (draft === null || isGone(document)) return reject('the note was deleted')
   if (changesNothing(draft, wanted, document.note)) return ok(document)
   const command = commandFor(document, wanted, { at, title: draft.title })
   const fault = commandFault(command) ?? misshapen(command) ?? misplaced(document, command)
-  if (fault !== null) return refuse(fault)
+  if (fault !== null) return reject(fault)
   if (wanted.kind === 'tags' && isTooMany(draft, wanted)) {
-    return refuse(`a note holds at most ${tagsMax} tags`)
+    return reject(`a note holds at most ${tagsMax} tags`)
   }
   const { pending } = document
   if (wanted.kind === 'purge' && pending.base === 0 && pending.sentCount === 0) {
@@ -120,6 +120,6 @@ function commandFor(
   }
 }
 
-function refuse(reason: string): { readonly ok: false; readonly error: EditRefused } {
+function reject(reason: string): { readonly ok: false; readonly error: EditError } {
   return fail({ kind: 'refused', reason })
 }

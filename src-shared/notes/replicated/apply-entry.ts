@@ -23,7 +23,7 @@ import {
   type Decoded,
   decodeEntry,
   decodeLongForm,
-  type EntryRefused,
+  type EntryError,
   seriesOf,
 } from './command-codec.ts'
 import { isFileCommand, isNoteCommand } from './command-tuple.ts'
@@ -54,7 +54,7 @@ export type Applied =
   /** Also `resting`: nothing changed, because a note's text is not in memory. Load it and apply the entry again. */
   | AppliedRename
   /** Nothing changed. Every member skips a `malformed` entry; a `newer` entry must stop this member from applying. */
-  | EntryRefused
+  | EntryError
 
 /** `assembled`: the result of `assemble` for this entry, if the caller has computed it ahead. */
 export function applyEntry(
@@ -161,7 +161,7 @@ export interface Assembly extends Omit<ChainLink, 'chain'> {
 
 export type Assembled = Outcome<
   { readonly command: NoteCommand; readonly link: ChainLink },
-  EntryRefused
+  EntryError
 >
 
 /** The slow half of applying a long command: verifying, decoding and hashing it. Needs no state, so any thread may run it. */

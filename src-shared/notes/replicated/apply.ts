@@ -54,8 +54,8 @@ export function applyNote(
   seen?: number,
 ): AppliedNote {
   const note = awakeNote(state, command.noteId) ?? null
-  const refusal = refusalOf(state, note, command)
-  if (refusal !== null) return { result: refusal, note, change: null }
+  const error = checkCommand(state, note, command)
+  if (error !== null) return { result: error, note, change: null }
   if (command.kind === 'note.purge') {
     const { noteId: id, client, seq } = command
     if (note !== null && seen !== undefined && isChangedByOthers(note, client, seen)) {
@@ -77,7 +77,7 @@ export function applyNote(
 }
 
 /** The checks that all kinds of command share. */
-function refusalOf(state: NotesState, note: Note | null, command: NoteCommand): Result | null {
+function checkCommand(state: NotesState, note: Note | null, command: NoteCommand): Result | null {
   const { client, seq } = command
   if (isTombstoned(state.members, client)) return { kind: 'removed' }
   const purged = state.purged.get(command.noteId)

@@ -45,7 +45,7 @@ export type Decoded =
   | { readonly kind: 'part'; readonly part: CommandPart; readonly seen?: number }
   | { readonly kind: 'rename'; readonly command: RenameNames; readonly seen: number }
 
-export type EntryRefused =
+export type EntryError =
   | { readonly kind: 'malformed'; readonly reason: string }
   /** Written by a newer app version: the member stops applying, keeps voting, and asks the user to update. */
   | { readonly kind: 'newer'; readonly version: number }
@@ -77,7 +77,7 @@ export function encodeRename(command: RenameNames, seen: number): Uint8Array {
   return inFormat2(framed([writeJson([renameMark, id, client, at, what, from, to])]), seen)
 }
 
-export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
+export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const version = bytes[0] ?? 0
   if (version === 0) return malformed('no version')
   if (version > commandVersion) return fail({ kind: 'newer', version })
@@ -94,14 +94,14 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
   return command === null ? decoded : ok({ kind: 'rename', command, seen })
 }
 
-function decodeFormat1(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
+function decodeFormat1(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   if (bytes[0] === partMark) return decodePart(bytes.subarray(1))
   const command = commandFromTuple(readJson(bytes))
   return command === null ? malformed('not a command') : ok({ kind: 'command', command })
 }
 
 /** Decodes the concatenated parts of a series. */
-export function decodeLongForm(bytes: Uint8Array): Outcome<NoteCommand, EntryRefused> {
+export function decodeLongForm(bytes: Uint8Array): Outcome<NoteCommand, EntryError> {
   const end = bytes.indexOf(newline)
   if (end < 0) return malformed('no end of the header')
   const text = fromUtf8(bytes.subarray(end + 1))
@@ -156,7 +156,7 @@ function inParts(command: NoteCommand, long: Uint8Array): [Uint8Array, ...Uint8A
 
 const seriesPattern = /^[0-9a-f]{32}$/
 
-function decodePart(bytes: Uint8Array): Outcome<Decoded, EntryRefused> {
+function decodePart(bytes: Uint8Array): Outcome<Decoded, EntryError> {
   const end = bytes.indexOf(newline)
   const header = end < 0 ? undefined : readJson(bytes.subarray(0, end))
   if (!Array.isArray(header) || header.length !== 6) return malformed('no header of a part')
@@ -223,6 +223,6 @@ function withTexts(value: unknown, text: string): unknown {
   return at === text.length ? value.with(textPlace, sections) : null
 }
 
-function malformed(reason: string): { readonly ok: false; readonly error: EntryRefused } {
+function malformed(reason: string): { readonly ok: false; readonly error: EntryError } {
   return fail({ kind: 'malformed', reason })
 }

@@ -44,7 +44,7 @@ export interface KeyedRecord {
   readonly bytes: Uint8Array
 }
 
-export type SnapshotRefused =
+export type SnapshotError =
   | { readonly kind: 'malformed'; readonly reason: string }
   /** Written by an app that is newer than this one. */
   | { readonly kind: 'newer'; readonly version: number }
@@ -172,7 +172,7 @@ interface Head {
 export function readRecord(
   reading: SnapshotReading,
   bytes: Uint8Array,
-): Outcome<null, SnapshotRefused> {
+): Outcome<null, SnapshotError> {
   const version = bytes[0] ?? 0
   if (version === 0 || bytes.length < 6) return malformed('no record')
   if (version > snapshotVersion) return fail({ kind: 'newer', version })
@@ -191,7 +191,7 @@ export function readRecord(
   return ok(null)
 }
 
-export function finishReading(reading: SnapshotReading): Outcome<NotesState, SnapshotRefused> {
+export function finishReading(reading: SnapshotReading): Outcome<NotesState, SnapshotError> {
   const { state, head, seen } = reading
   if (head === null || !seen.has('members') || !seen.has('purged')) return malformed('no head')
   if (seen.size !== head.records) return malformed('a record is missing')
@@ -284,6 +284,6 @@ function keyed(kind: RecordKind, key: string, header: object, raw?: Uint8Array):
   return { key, bytes }
 }
 
-function malformed(reason: string): { readonly ok: false; readonly error: SnapshotRefused } {
+function malformed(reason: string): { readonly ok: false; readonly error: SnapshotError } {
   return fail({ kind: 'malformed', reason })
 }

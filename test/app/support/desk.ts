@@ -120,7 +120,7 @@ export class Desk {
       offload,
       documents,
       clock,
-      refusal: () => null,
+      writeBlocker: () => null,
     })
   }
 

@@ -33,7 +33,7 @@ export function value<T, E>(outcome: Outcome<T, E>): T {
   return outcome.value
 }
 
-export function refusal<T, E>(outcome: Outcome<T, E>): E {
+export function errorOf<T, E>(outcome: Outcome<T, E>): E {
   if (outcome.ok) throw new Error(`not refused: ${JSON.stringify(outcome.value)}`)
   return outcome.error
 }

@@ -59,7 +59,7 @@ export class Shelf {
       changed: () => undefined,
       isBeside: false,
       isClosed: () => false,
-      refusal: () => null,
+      writeBlocker: () => null,
     })
   }
 

@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import {
   applied,
+  errorOf,
   Household,
-  refusal,
   textOf,
   until,
   value,
@@ -50,18 +50,18 @@ test('disconnected members given two addresses reconnect and pass them on to the
 
 test('a typed address gives a distinct error for another device, no response, a bad address and an unknown member', async () => {
   const [a, b, c] = (await moved(['A', 'B', 'C'])) as [Device, Device, Device]
-  expect(refusal(await a.group.reach(b.id, c.peerAddress))).toMatchObject({
+  expect(errorOf(await a.group.reach(b.id, c.peerAddress))).toMatchObject({
     kind: 'unreachable',
     message: `Another device is at ${c.peerAddress}, not B.`,
   })
   expect(value(await a.group.reach(b.id, '127.0.0.9:9')).detail).toContain(
     'keep trying this address',
   )
-  expect(refusal(await a.group.reach(b.id, 'somewhere'))).toMatchObject({ kind: 'malformed' })
-  expect(refusal(await a.group.reach(a.id, b.peerAddress))).toMatchObject({
+  expect(errorOf(await a.group.reach(b.id, 'somewhere'))).toMatchObject({ kind: 'malformed' })
+  expect(errorOf(await a.group.reach(a.id, b.peerAddress))).toMatchObject({
     kind: 'unknown-device',
   })
-  expect(refusal(await a.group.reach('99', b.peerAddress))).toMatchObject({
+  expect(errorOf(await a.group.reach('99', b.peerAddress))).toMatchObject({
     kind: 'unknown-device',
   })
 })

@@ -6,6 +6,7 @@ import { serveAsset } from '../../../src-main/serve/assets.ts'
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
 import type { CallName, Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
+  CallError,
   Consequences,
   DoctorReport,
   Drastic,
@@ -13,7 +14,6 @@ import type {
   Nearby,
   PairingState,
   Presence,
-  Refusal,
   Status,
   Unsent,
 } from '../../../src-shared/ipc/contract.ts'
@@ -361,4 +361,4 @@ function importAll(main: FakeMain, files: Calls['files/import']['ask']['files'])
   return { imported: created.length, unchanged: 0, refused, files: filed }
 }
 
-const noVersion = fail<Refusal>({ kind: 'not-found', message: 'There is no such version.' })
+const noVersion = fail<CallError>({ kind: 'not-found', message: 'There is no such version.' })

@@ -5,12 +5,12 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
 import type {
+  CallError,
   Durability,
   Events,
   NoteEdit,
   NoteSummary,
   OpenedNote,
-  Refusal,
   SearchAnswer,
   StepBatch,
 } from '../../../src-shared/ipc/contract.ts'
@@ -90,7 +90,7 @@ export class FakeNotes {
     return [...this.all.values()].map(summaryOf)
   }
 
-  open(id: NoteId): Outcome<OpenedNote, Refusal> {
+  open(id: NoteId): Outcome<OpenedNote, CallError> {
     const note = this.all.get(id)
     if (note === undefined) return gone
     const [version, text] = [versionOf(note), note.text.toString()]
@@ -138,7 +138,7 @@ export class FakeNotes {
     }
   }
 
-  edit(edit: NoteEdit): Outcome<null, Refusal> {
+  edit(edit: NoteEdit): Outcome<null, CallError> {
     const { id, title, tags } = edit
     const note = this.all.get(id)
     if (note === undefined) return gone
@@ -149,7 +149,7 @@ export class FakeNotes {
     return ok(null)
   }
 
-  setTrashed(ids: readonly NoteId[], trashed: boolean): Outcome<null, Refusal> {
+  setTrashed(ids: readonly NoteId[], trashed: boolean): Outcome<null, CallError> {
     for (const id of ids) {
       const note = this.#get(id)
       note.trashed = trashed
@@ -158,7 +158,7 @@ export class FakeNotes {
     return ok(null)
   }
 
-  purge(ids: readonly NoteId[]): Outcome<null, Refusal> {
+  purge(ids: readonly NoteId[]): Outcome<null, CallError> {
     for (const id of ids) this.all.delete(id)
     this.#tell('notes', { changed: [], gone: ids })
     return ok(null)
@@ -198,7 +198,7 @@ export class FakeNotes {
   }
 }
 
-const gone = fail<Refusal>({ kind: 'not-found', message: 'This note is no more.' })
+const gone = fail<CallError>({ kind: 'not-found', message: 'This note is no more.' })
 
 function versionOf(note: FakeNote): number {
   return note.since + note.steps.length

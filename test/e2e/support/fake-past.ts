@@ -1,5 +1,5 @@
 import { fail, ok } from '../../../src-shared/base/outcome.ts'
-import type { NoteVersion, Refusal, Review } from '../../../src-shared/ipc/contract.ts'
+import type { CallError, NoteVersion, Review } from '../../../src-shared/ipc/contract.ts'
 import type { FakeMain } from './fake-main.ts'
 
 /** A version of a note's past: minutes before now, by which device, with which text. */
@@ -58,4 +58,4 @@ export function givePast(
 }
 
 const pageVersions = 500
-const noVersion = fail<Refusal>({ kind: 'not-found', message: 'There is no such version.' })
+const noVersion = fail<CallError>({ kind: 'not-found', message: 'There is no such version.' })

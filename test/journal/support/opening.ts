@@ -1,7 +1,7 @@
 import type { Disk } from '../../../src-main/disk/disk.ts'
+import type { JournalError, JournalNotice } from '../../../src-main/journal/errors.ts'
 import { type OpenedJournal, openJournal } from '../../../src-main/journal/open.ts'
 import type { Restore } from '../../../src-main/journal/read-shelf.ts'
-import type { JournalNotice, JournalRefused } from '../../../src-main/journal/refused.ts'
 import type { Entry, HardState, SnapshotMetadata } from '../../../src-main/raft/entry.ts'
 import type { FrozenState, StateRecord } from '../../../src-main/replica/ports.ts'
 import type { Clock } from '../../../src-shared/base/clock.ts'
@@ -20,7 +20,7 @@ export interface Opening {
 export function open(
   disk: Disk,
   opening: Opening = {},
-): Promise<Outcome<OpenedJournal, JournalRefused>> {
+): Promise<Outcome<OpenedJournal, JournalError>> {
   const { clock = new StillClock(), seed = 1, ...rest } = opening
   return openJournal(disk, { clock, random: seededRandom(seed), ...rest })
 }
@@ -31,7 +31,7 @@ export async function opened(disk: Disk, opening: Opening = {}): Promise<OpenedJ
   return outcome.value
 }
 
-export async function refusal(disk: Disk, opening: Opening = {}): Promise<JournalRefused> {
+export async function openError(disk: Disk, opening: Opening = {}): Promise<JournalError> {
   const outcome = await open(disk, opening)
   if (outcome.ok) throw new Error('it was opened')
   return outcome.error

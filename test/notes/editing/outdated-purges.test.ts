@@ -3,7 +3,7 @@ import { KeptNotes, keptNotesMax } from '../../../src-main/notes/editing/kept-no
 import { ProposalGate } from '../../../src-main/notes/editing/proposal-gate.ts'
 import { switchToFormat2 } from '../../../src-shared/notes/replicated/state.ts'
 import { Desk, deskWithNote, turns } from '../../app/support/desk.ts'
-import { refusal, value } from '../../app/support/devices.ts'
+import { errorOf, value } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 
 const now = { ms: 0 }
@@ -25,7 +25,7 @@ test('a purge that is on its way when the note changes is refused, and the calle
   await turns()
   await desk.commit(log)
   desk.clock.advance(1_000)
-  expect(refusal(await purging).kind).toBe('changed-meanwhile')
+  expect(errorOf(await purging).kind).toBe('changed-meanwhile')
   await desk.commit(log)
   expect(desk.machine.state.notes.get(id)?.body).toBe('Chapter one')
   expect([desk.notPurged, desk.proposer.sizes.commands]).toEqual([[id], 0])

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { renameJobsMax } from '../../../src-main/notes/renaming/rename-job.ts'
-import { applied, Household, refusal, until, value, wait } from '../../app/support/devices.ts'
+import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -73,7 +73,7 @@ test('renames made offline apply in order, up to their limit, and history follow
     expect(value(await rename(a, 'notebook', from, to, now)).index).toBe(null)
   value(await rename(a, 'tag', 'p', 'p/x', now))
   for (let n = 4; n < renameJobsMax; n++) value(await rename(a, 'tag', `t${n}`, 'u', now))
-  expect(refusal(await rename(a, 'tag', 'one', 'more', now)).kind).toBe('not-now')
+  expect(errorOf(await rename(a, 'tag', 'one', 'more', now)).kind).toBe('not-now')
   const expected = { One: ['Right', 'p/x', 'p/x/x'], Two: ['Left'] }
   expect(await shown(a)).toEqual(expected)
 

@@ -12,7 +12,7 @@ import {
   newProgress,
   type Progress,
   type ProgressState,
-  refused,
+  recordRejection,
 } from '../../../src-main/raft/tracker/progress.ts'
 
 const limit = { messages: 2, bytes: Number.POSITIVE_INFINITY }
@@ -144,14 +144,14 @@ test.each<[ProgressState, number, number, number, number, boolean, number]>([
 ])('[B32] in %s with match %i and next %i, a refusal of %i with hint %i counts: %s', (...row) => {
   const [state, match, next, rejected, hint, counts, nextAfter] = row
   const peer = progress({ state, match, next, appendsPaused: true })
-  expect(refused(peer, rejected, hint)).toBe(counts)
+  expect(recordRejection(peer, rejected, hint)).toBe(counts)
   expect([peer.match, peer.next]).toEqual([match, nextAfter])
   if (state === 'probe') expect(peer.appendsPaused).toBe(!counts)
 })
 
 test('[B32] next never falls to match, however low the hint', () => {
   const peer = progress({ match: 4, next: 10 })
-  expect(refused(peer, 9, 1)).toBe(true)
+  expect(recordRejection(peer, 9, 1)).toBe(true)
   expect(peer.next).toBe(5)
 })
 
@@ -162,10 +162,10 @@ test.each<[ProgressState, number]>([
   '[B43] in %s a rejection lowers the sent commit index to what the peer may have',
   (state, next) => {
     const peer = progress({ match: 3, next: 10, state, sentCommit: 9 })
-    expect(refused(peer, 9, 5)).toBe(true)
+    expect(recordRejection(peer, 9, 5)).toBe(true)
     expect(peer).toMatchObject({ next, sentCommit: next - 1 })
     const behind = progress({ match: 3, next: 10, state, sentCommit: 1 })
-    expect(refused(behind, 9, 5)).toBe(true)
+    expect(recordRejection(behind, 9, 5)).toBe(true)
     expect(behind.sentCommit).toBe(1)
   },
 )
@@ -177,7 +177,7 @@ test('[B36] the commit index is resent only if it can advance the peer, up to ne
   expect(canRaiseCommit(peer, 4)).toBe(true)
   commitSent(peer, 4)
   expect(canRaiseCommit(peer, 9)).toBe(false)
-  expect(refused(peer, 4, 3)).toBe(true)
+  expect(recordRejection(peer, 4, 3)).toBe(true)
   expect(peer.next).toBe(4)
   expect(canRaiseCommit(peer, 9)).toBe(false)
 })

@@ -10,13 +10,13 @@ import {
 } from '../../../src-main/raft/wire/conf-change.ts'
 import { decodeConfState, encodeConfState } from '../../../src-main/raft/wire/conf-state.ts'
 import { decodeEntry, encodedEntrySize, encodeEntry } from '../../../src-main/raft/wire/entry.ts'
+import type { WireError } from '../../../src-main/raft/wire/errors.ts'
 import { decodeHardState, encodeHardState } from '../../../src-main/raft/wire/hard-state.ts'
 import {
   decodeMessage,
   encodedMessageSize,
   encodeMessage,
 } from '../../../src-main/raft/wire/message.ts'
-import type { WireRefused } from '../../../src-main/raft/wire/refused.ts'
 import {
   decodeSnapshot,
   decodeSnapshotMetadata,
@@ -32,7 +32,7 @@ import {
 } from '../../support/presence-style.ts'
 import * as any from '../../support/raft-arbitraries.ts'
 
-type Decode = (bytes: Uint8Array) => Outcome<unknown, WireRefused>
+type Decode = (bytes: Uint8Array) => Outcome<unknown, WireError>
 
 interface Kind {
   readonly name: string

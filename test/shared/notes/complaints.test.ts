@@ -1,6 +1,6 @@
 /** What people complain about in other notes apps, each as a scenario that must not be possible here. */
 import { expect, test } from 'vitest'
-import { bury } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { create, Log, one, two } from './commands.ts'
 import { Desk } from './desk.ts'
 

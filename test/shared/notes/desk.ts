@@ -6,7 +6,7 @@ import {
   openDocument,
 } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'

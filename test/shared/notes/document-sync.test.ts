@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { advance, replayedSectionsMax } from '../../../src-shared/notes/editing/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
-import { answered, bury } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { answered, bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { missedSince, push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -269,7 +269,7 @@ test('an edit that can never be applied becomes a note of its own, and the queue
   const [sent] = desk.send()
   desk.wish({ kind: 'title', title: 'T' }).type(' KEPT', ' TOO')
   const answer = answered(desk.document, sent as never, { kind: 'invalid', reason: 'too long' })
-  expect(answer.refused).toBe('too long')
+  expect(answer.rejection).toBe('too long')
   expect(answer.rescued?.commands).toMatchObject([{ kind: 'note.create', body: '. KEPT TOOhello' }])
   expect(answer.document.text).toBe('.hello')
   expect(answer.document.pending.commands.map((c) => [c.kind, c.seq])).toEqual([

@@ -3,7 +3,7 @@ import { type Document, draftOfDocument } from '../../../src-shared/notes/editin
 import { createDocument, openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { textAfter } from '../../../src-shared/notes/editing/queue.ts'
-import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -191,10 +191,10 @@ export class Device {
       const document = this.documents.get(command.noteId)
       if (document === undefined) continue
       const answer = answered(document, command, result)
-      if (answer.refused !== null && answer.refused !== reviewedAlready)
-        throw new Error(`given up: ${answer.refused}`)
+      if (answer.rejection !== null && answer.rejection !== reviewedAlready)
+        throw new Error(`given up: ${answer.rejection}`)
       // Somebody was quicker with a review: what the choice had taken out is there again.
-      if (answer.refused !== null) this.#merges.brought(document.text, answer.document.text)
+      if (answer.rejection !== null) this.#merges.brought(document.text, answer.document.text)
       this.documents.set(command.noteId, answer.document)
     }
   }

@@ -72,8 +72,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the port closes before a refusal is said',
     file: 'src-main/identity/pairing-window.ts',
-    from: "    this.#refuse(talk, 'failed'",
-    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#refuse(talk, 'failed'",
+    from: "    this.#reject(talk, 'failed'",
+    to: "    this.#become({ kind: 'failed', reason: joined.error })\n    this.#reject(talk, 'failed'",
     tests,
   },
   {
@@ -93,8 +93,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'two devices add each other at once',
     file: 'src-main/pairing/joiner.ts',
-    from: 'if (!isAdding()) return this.#refusal()',
-    to: "if (name() !== '') return this.#refusal()",
+    from: 'if (!isAdding()) return this.#pairingBlocker()',
+    to: "if (name() !== '') return this.#pairingBlocker()",
     also: [
       {
         file: 'src-main/app/api/pairing-api.ts',

@@ -107,8 +107,8 @@ const commits: readonly Mutant[] = [
   {
     name: 'a refused append counts as held',
     file: 'src-main/raft/leader.ts',
-    from: 'if (message.reject) hearRefusal(raft, progress, message)',
-    to: 'if (message.reject && message.index === 0) hearRefusal(raft, progress, message)',
+    from: 'if (message.reject) handleAppendRejection(raft, progress, message)',
+    to: 'if (message.reject && message.index === 0) handleAppendRejection(raft, progress, message)',
   },
   {
     name: 'the answer to a leader of an earlier term acknowledges our log',
@@ -246,8 +246,8 @@ const agreement: readonly Mutant[] = [
   {
     name: 'a change that leaves no voter is taken',
     file: 'src-main/raft/propose.ts',
-    from: 'return changed.ok ? null : describeRefused(changed.error)',
-    to: 'return changed.ok || changed.error !== null ? null : describeRefused(changed.error)',
+    from: 'return changed.ok ? null : describeConfChangeError(changed.error)',
+    to: 'return changed.ok || changed.error !== null ? null : describeConfChangeError(changed.error)',
     tests: ['test/raft/membership.test.ts'],
   },
 ]

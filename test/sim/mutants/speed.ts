@@ -121,7 +121,7 @@ export const speedMutants: readonly Mutant[] = [
   {
     name: 'a sound disk that is behind loses history',
     file: 'src-main/history/storage/history.ts',
-    from: 'this.#isRefused && this.#waitingLength',
+    from: 'this.#isDiskUnwritable && this.#waitingLength',
     to: 'this.#waitingLength',
     tests: ['test/history/storage/history.test.ts'],
   },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { dayHours } from '../../../src-main/cluster/roles.ts'
-import type { Refused } from '../../../src-main/requests/errors.ts'
+import type { ApiError } from '../../../src-main/requests/errors.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 import type { Member } from '../member.ts'
 import type { World } from '../world.ts'
@@ -33,8 +33,8 @@ async function threeOf(founders: number): Promise<{ world: World; leader: Member
 }
 
 /** A person asks for it there, and time goes on meanwhile. */
-async function asked(world: World, asking: Promise<Outcome<null, Refused>>): Promise<void> {
-  let answer: Outcome<null, Refused> | null = null
+async function asked(world: World, asking: Promise<Outcome<null, ApiError>>): Promise<void> {
+  let answer: Outcome<null, ApiError> | null = null
   void asking.then((outcome) => {
     answer = outcome
   })

@@ -2,7 +2,7 @@ import type { HardState, NodeId, Snapshot } from '../../../src-main/raft/entry.t
 import { isStorageThread, type Message, type MessageType } from '../../../src-main/raft/message.ts'
 import { describeEntries, describeMessage, describeReady } from '../describe.ts'
 import { Output } from './output.ts'
-import { describeRefusal, orError, ScriptError } from './script-error.ts'
+import { describeStepError, orError, ScriptError } from './script-error.ts'
 import { type NodeTemplate, ScriptedNode } from './scripted-node.ts'
 
 export interface Recipient {
@@ -52,7 +52,7 @@ export class Environment {
 
   #step(message: Message): void {
     const stepped = this.node(Number(message.to)).raw.step(message)
-    if (!stepped.ok) this.output.write(`${describeRefusal(stepped.error)}\n`)
+    if (!stepped.ok) this.output.write(`${describeStepError(stepped.error)}\n`)
   }
 
   processReady(node: ScriptedNode): void {

@@ -1,4 +1,4 @@
-import type { StepRefused } from '../../../src-main/raft/raw-node.ts'
+import type { StepError } from '../../../src-main/raft/raw-node.ts'
 import type { Outcome } from '../../../src-shared/base/outcome.ts'
 
 /** What a command answers instead of doing its work: part of the expected output, not a failure. */
@@ -16,13 +16,13 @@ const texts: Readonly<Record<string, string>> = {
   'temporarily-unavailable': 'snapshot is temporarily unavailable',
 }
 
-export function describeRefusal(refused: StepRefused | string): string {
+export function describeStepError(refused: StepError | string): string {
   if (typeof refused === 'string') return texts[refused] ?? refused
   return refused.kind === 'malformed' ? refused.claim : (texts[refused.kind] ?? refused.kind)
 }
 
 /** The value of what went well; the error of what did not ends the command. */
-export function orError<T>(outcome: Outcome<T, StepRefused | string>): T {
-  if (!outcome.ok) throw new ScriptError(describeRefusal(outcome.error))
+export function orError<T>(outcome: Outcome<T, StepError | string>): T {
+  if (!outcome.ok) throw new ScriptError(describeStepError(outcome.error))
   return outcome.value
 }

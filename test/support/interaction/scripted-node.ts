@@ -12,7 +12,7 @@ import { MemoryStorage } from '../../../src-main/raft/log/memory-storage.ts'
 import type { MessageOf } from '../../../src-main/raft/message.ts'
 import { RawNode } from '../../../src-main/raft/raw-node.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../../../src-main/raft/wire/conf-change.ts'
-import { describeWireRefused } from '../../../src-main/raft/wire/refused.ts'
+import { describeWireError } from '../../../src-main/raft/wire/errors.ts'
 import { type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { orError, ScriptError } from './script-error.ts'
 
@@ -86,7 +86,7 @@ function changeIn({ type, data }: Entry): ConfChange | ConfChangeV2 | null {
   if (type === 'EntryNormal') return null
   const bytes = data ?? new Uint8Array(0)
   const decoded = type === 'EntryConfChange' ? decodeConfChange(bytes) : decodeConfChangeV2(bytes)
-  if (!decoded.ok) throw new ScriptError(describeWireRefused(decoded.error))
+  if (!decoded.ok) throw new ScriptError(describeWireError(decoded.error))
   return decoded.value
 }
 

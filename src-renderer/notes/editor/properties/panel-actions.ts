@@ -7,7 +7,7 @@ import type { Change } from './property-edits.ts'
 import { type Properties, type Property, readProperties } from './property-model.ts'
 
 /** Why an edit was not made; null if it was. */
-export type Refusal = string | null
+export type EditError = string | null
 
 /**
  * Makes an edit of the front matter as it is now, not as it was drawn. `make` returns a string to refuse. Keys typed into a value
@@ -17,7 +17,7 @@ export function editProperties(
   view: EditorView,
   make: (all: Properties) => Change | string,
   isTyping = false,
-): Refusal {
+): EditError {
   const all = view.state.field(propertiesField).properties
   if (all === null || view.state.readOnly) return t('This note can’t be edited right now.')
   const change = make(all)
@@ -37,7 +37,7 @@ export function editProperties(
 export type EditProperty = (
   make: (all: Properties, property: Property) => Change | string,
   isTyping?: boolean,
-) => Refusal
+) => EditError
 
 /** `editProperties` for the property of this name. */
 export function editorOf(view: EditorView, name: string): EditProperty {

@@ -5,7 +5,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { matches } from '../../../ui/keys.ts'
 import { tryToStore } from '../../../ui/storage.ts'
 import { redoAct, undoAct } from '../acts.ts'
-import { editorOf, editProperties, focusRow, focusText, type Refusal } from './panel-actions.ts'
+import { type EditError, editorOf, editProperties, focusRow, focusText } from './panel-actions.ts'
 import { foldedKey, type PropertiesState, propertiesField, setPanel } from './properties-state.ts'
 import { addProperty, removeProperty, renameProperty } from './property-edits.ts'
 import type { Properties } from './property-model.ts'
@@ -16,7 +16,7 @@ interface PanelProps {
   readonly shown: PropertiesState
 }
 
-function refuseTaken(all: Properties, name: string): string | null {
+function validateUniqueName(all: Properties, name: string): string | null {
   return all.list.some((each) => each.name === name)
     ? t('A property named “{name}” already exists.', { name })
     : null
@@ -25,7 +25,7 @@ function refuseTaken(all: Properties, name: string): string | null {
 export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding } }: PanelProps) {
   const list = properties?.list ?? []
   const panel = useRef<HTMLElement>(null)
-  const [problem, setProblem] = useState<Refusal>(null)
+  const [problem, setProblem] = useState<EditError>(null)
   /** React's key of each renamed row, so that the row keeps the focus. */
   const [rowKeys] = useState(() => new Map<string, string>())
   const added = useRef<string | null>(null)
@@ -43,13 +43,13 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
     if (isAdding) queueMicrotask(focus)
   }, [isAdding])
 
-  const report = (refusal: Refusal): Refusal => {
-    setProblem(refusal)
-    return refusal
+  const report = (error: EditError): EditError => {
+    setProblem(error)
+    return error
   }
-  const rename = (old: string, name: string): Refusal => {
+  const rename = (old: string, name: string): EditError => {
     const make = (all: Properties, now: (typeof list)[number]) => {
-      const taken = refuseTaken(all, name)
+      const taken = validateUniqueName(all, name)
       if (taken !== null) return taken
       rowKeys.set(name, rowKeys.get(old) ?? old)
       rowKeys.set(old, crypto.randomUUID())
@@ -57,11 +57,11 @@ export function PropertiesPanel({ view, shown: { properties, isFolded, isAdding 
     }
     return report(editorOf(view, old)(make))
   }
-  const add = (name: string): Refusal => {
+  const add = (name: string): EditError => {
     if (!view.state.field(propertiesField).isAdding) return null
-    const make = (all: Properties) => refuseTaken(all, name) ?? addProperty(all, name)
-    const refusal = report(name === '' ? null : editProperties(view, make))
-    if (refusal !== null) return refusal
+    const make = (all: Properties) => validateUniqueName(all, name) ?? addProperty(all, name)
+    const error = report(name === '' ? null : editProperties(view, make))
+    if (error !== null) return error
     if (name !== '') added.current = name
     view.dispatch({ effects: setPanel.of({ isAdding: false }) })
     if (name === '' && list.length === 0) editProperties(view, (all) => removeProperty(all, null))

@@ -15,7 +15,7 @@ import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { showMenu } from '../../../ui/show-menu.tsx'
 import { ListField } from './list-field.tsx'
-import { type EditProperty, editorOf, focusText, type Refusal } from './panel-actions.ts'
+import { type EditError, type EditProperty, editorOf, focusText } from './panel-actions.ts'
 import { setPanel } from './properties-state.ts'
 import { convert, removeProperty, textsOf } from './property-edits.ts'
 import { type Property, type PropertyType, typeOf } from './property-model.ts'
@@ -47,8 +47,8 @@ function iconOf(property: Property, type: PropertyType | null): LucideIcon {
 interface PropertyRowProps {
   readonly view: EditorView
   readonly property: Property
-  readonly rename: (name: string) => Refusal
-  readonly report: (refusal: Refusal) => Refusal
+  readonly rename: (name: string) => EditError
+  readonly report: (error: EditError) => EditError
 }
 
 export function PropertyRow({ view, property, rename, report }: PropertyRowProps) {
@@ -74,10 +74,10 @@ export function PropertyRow({ view, property, rename, report }: PropertyRowProps
       return void edit(removeProperty)
     }
     const wanted = key as PropertyType
-    const refusal = t('This value can’t be converted to “{type}”. Clear it first.', {
+    const error = t('This value can’t be converted to “{type}”. Clear it first.', {
       type: types[wanted].label,
     })
-    if (wanted !== type && edit((all, now) => convert(all, now, wanted) ?? refusal) === null) {
+    if (wanted !== type && edit((all, now) => convert(all, now, wanted) ?? error) === null) {
       setEmptyType(wanted)
     }
   }
@@ -143,12 +143,12 @@ interface NameFieldProps {
   /** Empty for a new property. */
   readonly name: string
   readonly isReadOnly: boolean
-  readonly onDone: (name: string) => Refusal
+  readonly onDone: (name: string) => EditError
 }
 
 /** A name is written when it is finished: half of one may be the name of another property. */
 export function NameField({ name, isReadOnly, onDone }: NameFieldProps) {
-  const finish = (field: HTMLInputElement): Refusal => {
+  const finish = (field: HTMLInputElement): EditError => {
     const typed = field.value.trim()
     return name !== '' && (typed === name || typed === '') ? null : onDone(typed)
   }

@@ -12,7 +12,7 @@ export interface ImportWarning extends Translatable<'reason'> {
 export type Reason = Text
 
 /** `path` is the original path, truncated for display. */
-export interface RefusedFile extends Translatable<'reason'> {
+export interface RejectedFile extends Translatable<'reason'> {
   readonly kind: 'refused'
   readonly path: string
   readonly reason: string
@@ -21,7 +21,7 @@ export interface RefusedFile extends Translatable<'reason'> {
 /** Limit for a path in a report, in UTF-16 units: a zip may hold 100,000 paths of maximum length. */
 export const shownPathLengthMax = 256
 
-export function refusal(path: string, reason: Reason): RefusedFile {
+export function rejectedFile(path: string, reason: Reason): RejectedFile {
   return { kind: 'refused', path: shownPath(path), ...textField('reason', reason) }
 }
 

@@ -1,6 +1,6 @@
 /** Words that the old note cannot take become a note of their own. */
 import { expect, test } from 'vitest'
-import { answered } from '../../../src-shared/notes/editing/refused-commands.ts'
+import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { create, Log, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -9,7 +9,7 @@ test('a rejected creation stays in the queue, so its text is kept', () => {
   const [sent] = desk.send()
   if (sent === undefined) throw new Error('it leaves')
   const answer = answered(desk.document, sent, { kind: 'invalid', reason: 'r' })
-  expect(answer).toEqual({ document: desk.document, rescued: null, refused: 'r' })
+  expect(answer).toEqual({ document: desk.document, rescued: null, rejection: 'r' })
 })
 
 test('a result for different text under the same number and time discards nothing', () => {

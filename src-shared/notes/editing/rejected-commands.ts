@@ -22,7 +22,7 @@ export interface Answered {
    */
   readonly rescued: PendingNote | null
   /** Why a command was given up; null if none was. */
-  readonly refused: string | null
+  readonly rejection: string | null
 }
 
 /**
@@ -43,7 +43,7 @@ export function answered(document: Document, command: NoteCommand, result: Resul
 }
 
 function same(document: Document): Answered {
-  return { document, rescued: null, refused: null }
+  return { document, rescued: null, rejection: null }
 }
 
 function isSameForm(own: NoteCommand, other: NoteCommand): boolean {
@@ -58,14 +58,14 @@ function isSameForm(own: NoteCommand, other: NoteCommand): boolean {
  */
 function giveUp(document: Document, first: NoteCommand, reason: string): Answered {
   const { pending } = document
-  if (first.kind === 'note.create') return { document, rescued: null, refused: reason }
+  if (first.kind === 'note.create') return { document, rescued: null, rejection: reason }
   if (first.kind !== 'note.change') {
     const commands = pending.commands.with(0, emptyCommand(first))
     const next = { ...document, pending: withCommands(pending, commands), proposedSeq: 0 }
-    return { document: next, rescued: null, refused: reason }
+    return { document: next, rescued: null, rejection: reason }
   }
   if (first.resolves !== undefined && reason === reviewedAlready) {
-    return { document: withoutChoice(document, first), rescued: null, refused: reason }
+    return { document: withoutChoice(document, first), rescued: null, rejection: reason }
   }
   const commands = pending.commands.flatMap((command, at): readonly NoteCommand[] => {
     if (command.kind !== 'note.change') return [command]
@@ -78,7 +78,7 @@ function giveUp(document: Document, first: NoteCommand, reason: string): Answere
     text: pending.baseText,
     proposedSeq: 0,
   }
-  return { document: cleared, rescued: rescuedFrom(document), refused: reason }
+  return { document: cleared, rescued: rescuedFrom(document), rejection: reason }
 }
 
 /** From the screen's text to the agreed one. Only for a queue that has changes. */

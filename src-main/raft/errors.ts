@@ -1,7 +1,7 @@
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 
 /** Why a message was not taken; it changed nothing. */
-export type StepRefused =
+export type StepError =
   /** A local message type came from a peer. */
   | { readonly kind: 'local-message' }
   /** A response came from a peer outside the configuration. */
@@ -11,7 +11,7 @@ export type StepRefused =
   /** No correct member sends such a message. `claim` is the violated rule. */
   | { readonly kind: 'malformed'; readonly claim: string }
 
-export type Stepped = Outcome<void, StepRefused>
+export type Stepped = Outcome<void, StepError>
 
 export const taken: Stepped = ok(undefined)
 export const dropped: Stepped = fail({ kind: 'proposal-dropped' })

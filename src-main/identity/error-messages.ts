@@ -1,7 +1,7 @@
 import { type Message, message } from '../../src-shared/i18n/message.ts'
-import type { PairingRefusedKind } from './pairing.ts'
+import type { PairingErrorKind } from './pairing.ts'
 
-export const refusalMessages: Record<PairingRefusedKind, Message> = {
+export const pairingErrorMessages: Record<PairingErrorKind, Message> = {
   'wrong-code': message('pairing.wrong-code', 'Wrong code.'),
   burnt: message(
     'pairing.too-many-attempts',

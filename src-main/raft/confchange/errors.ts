@@ -1,5 +1,5 @@
 /** Why a configuration was left as it was. */
-export type ConfChangeRefused =
+export type ConfChangeError =
   | { readonly kind: 'already-joint' }
   | { readonly kind: 'nothing-to-leave' }
   | { readonly kind: 'zero-voters-joint' }
@@ -9,8 +9,8 @@ export type ConfChangeRefused =
   /** Configuration and progress contradict each other, before the change or after it. */
   | { readonly kind: 'inconsistent'; readonly claim: string }
 
-export function describeRefused(refused: ConfChangeRefused): string {
-  switch (refused.kind) {
+export function describeConfChangeError(error: ConfChangeError): string {
+  switch (error.kind) {
     case 'already-joint':
       return 'config is already joint'
     case 'nothing-to-leave':
@@ -24,6 +24,6 @@ export function describeRefused(refused: ConfChangeRefused): string {
     case 'no-voters-left':
       return 'removed all voters'
     case 'inconsistent':
-      return refused.claim
+      return error.claim
   }
 }

@@ -1,5 +1,5 @@
 /** Why decoding failed. `at` is the byte offset in the input. */
-export type WireRefused =
+export type WireError =
   | { readonly kind: 'truncated'; readonly at: number }
   | { readonly kind: 'malformed'; readonly at: number; readonly claim: string }
   /** A term or index above 2^53 - 1. It is refused, never rounded. */
@@ -11,17 +11,17 @@ export type WireRefused =
 /** The fields that hold numbers rather than ids. */
 export type NumberField = 'term' | 'index' | 'logTerm' | 'commit' | 'rejectHint'
 
-export function describeWireRefused(refused: WireRefused): string {
-  switch (refused.kind) {
+export function describeWireError(error: WireError): string {
+  switch (error.kind) {
     case 'truncated':
-      return `the bytes end inside of a field at ${refused.at}`
+      return `the bytes end inside of a field at ${error.at}`
     case 'malformed':
-      return `${refused.claim} at ${refused.at}`
+      return `${error.claim} at ${error.at}`
     case 'out-of-range':
-      return `${refused.field} is above 2^53-1 at ${refused.at}`
+      return `${error.field} is above 2^53-1 at ${error.at}`
     case 'unknown-type':
-      return `type ${refused.number} is unknown at ${refused.at}`
+      return `type ${error.number} is unknown at ${error.at}`
     case 'too-deep':
-      return `messages within messages go too deep at ${refused.at}`
+      return `messages within messages go too deep at ${error.at}`
   }
 }

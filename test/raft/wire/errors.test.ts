@@ -5,10 +5,10 @@ import { newMessage } from '../../../src-main/raft/message.ts'
 import { decodeConfChange, decodeConfChangeV2 } from '../../../src-main/raft/wire/conf-change.ts'
 import { decodeConfState } from '../../../src-main/raft/wire/conf-state.ts'
 import { decodeEntry, encodeEntry, readEntry } from '../../../src-main/raft/wire/entry.ts'
+import { describeWireError } from '../../../src-main/raft/wire/errors.ts'
 import { decodeHardState, encodeHardState } from '../../../src-main/raft/wire/hard-state.ts'
 import { decodeMessage, encodeMessage } from '../../../src-main/raft/wire/message.ts'
 import { decode, nestingMax } from '../../../src-main/raft/wire/reader.ts'
-import { describeWireRefused } from '../../../src-main/raft/wire/refused.ts'
 import { decodeSnapshotMetadata } from '../../../src-main/raft/wire/snapshot.ts'
 import { InvariantBroken } from '../../../src-shared/base/assert.ts'
 
@@ -126,7 +126,7 @@ test('an unknown type is rejected unless it is to be kept, and then round-trips'
     const error = { kind: 'unknown-type', at: 1, number }
     expect(decodeEntry(hex(bytes))).toEqual({ ok: false, error })
     const kept = decode(hex(`${bytes} 1000 1800`), readEntry, { unknownTypes: 'keep' })
-    if (!kept.ok) throw new Error(describeWireRefused(kept.error))
+    if (!kept.ok) throw new Error(describeWireError(kept.error))
     expect(kept.value.type).toBe(String(number))
     expect(Buffer.from(encodeEntry(kept.value)).toString('hex')).toBe(`${bytes}10001800`)
   }
@@ -184,7 +184,7 @@ test('every decoding error has a message', () => {
     decodeHardState(varintField(1, 2n ** 53n)),
     decodeEntry(hex('0863')),
     decodeMessage(nested(nestingMax + 1)),
-  ].map((refused) => (refused.ok ? '' : describeWireRefused(refused.error)))
+  ].map((refused) => (refused.ok ? '' : describeWireError(refused.error)))
   expect(refusals).toEqual([
     'the bytes end inside of a field at 1',
     'a field number is out of range at 0',

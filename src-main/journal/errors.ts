@@ -12,7 +12,7 @@ import { type Message, message } from '../../src-shared/i18n/message.ts'
  * - newer-format: written by a newer version of the app.
  * - disk: an I/O error while reading or repairing; starting again may help.
  */
-export interface JournalRefused {
+export interface JournalError {
   readonly kind: 'damaged' | 'behind-its-mark' | 'newer-format' | 'disk'
   readonly file: string
   /** Bytes from the start of the file; null when it is the whole file or a missing one. */
@@ -44,7 +44,7 @@ const alone = message(
   'If this is your only device, restore a backup, or export the readable notes with “quire doctor --export FILE” and import them into an empty data directory.',
 )
 
-export const advices: Readonly<Record<JournalRefused['kind'], Message>> = {
+export const advices: Readonly<Record<JournalError['kind'], Message>> = {
   damaged: sentences(
     message(
       'log.advice-damaged',
@@ -63,17 +63,17 @@ export const advices: Readonly<Record<JournalRefused['kind'], Message>> = {
   disk: message('log.advice-disk', 'Check the disk and its permissions, then start Quire again.'),
 }
 
-export interface RefusedPlace {
+export interface ErrorLocation {
   readonly file: string
   readonly offset?: number | null
   readonly entryIndex?: number | null
 }
 
-export function refused(
-  kind: JournalRefused['kind'],
-  place: RefusedPlace,
+export function journalError(
+  kind: JournalError['kind'],
+  place: ErrorLocation,
   message: string,
-): JournalRefused {
+): JournalError {
   const { file, offset = null, entryIndex = null } = place
   return { kind, file, offset, entryIndex, message, advice: advices[kind].text }
 }
