@@ -16,7 +16,7 @@ import type {
   Unconfirmed,
 } from '../src-shared/ipc/desktop.ts'
 import { noteHash } from '../src-shared/ipc/note-address.ts'
-import { keepAsking } from './process-check.ts'
+import { startHeartbeat } from './process-check.ts'
 import { type Connection, LostConnection, type SocketLike, socketBridge } from './socket-bridge.ts'
 import { tryToStore } from './ui/storage.ts'
 import { createStore, type Readable } from './ui/store.ts'
@@ -80,8 +80,8 @@ export function openBridge(): WindowBridge {
 function desktopBridge(desktop: DesktopBridge): WindowBridge {
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
   let visits = 1
-  keepAsking({
-    ask: () => desktop.call('status/alive', null).catch(() => null), // an error also proves that it is alive
+  startHeartbeat({
+    ping: () => desktop.call('status/alive', null).catch(() => null), // an error also proves that it is alive
     after,
     now: () => performance.now(),
     silent: () => connection.set({ kind: 'lost', attempt: 1 }),
@@ -94,7 +94,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     shell: 'desktop',
     desktop: desktop.preferences,
     connection,
-    call: (name, ask) => desktop.call(name, ask),
+    call: (name, request) => desktop.call(name, request),
     hear: (name, listener) => desktop.hear(name, listener),
     retryNow: () => {},
     unlock: () => null,
@@ -164,7 +164,7 @@ function browserBridge(): WindowBridge {
     shell: 'browser',
     desktop: null,
     connection: bridge.connection,
-    call: (name, ask) => bridge.call(name, ask),
+    call: (name, request) => bridge.call(name, request),
     hear: (name, listener) => bridge.hear(name, listener),
     retryNow: () => bridge.retryNow(),
     unlock,

@@ -4,7 +4,7 @@ export const silenceMsMax = 1_500
 
 export interface HeartbeatPorts {
   /** Resolves when the main process replies; rejects when the connection is lost. */
-  ask(): Promise<unknown>
+  ping(): Promise<unknown>
   after(ms: number, call: () => void): () => void
   /** Monotonic time, in ms. */
   now(): number
@@ -15,7 +15,7 @@ export interface HeartbeatPorts {
 }
 
 /** Sends heartbeats, because a hung process keeps its connections open. Returns a function that stops them. */
-export function keepAsking(ports: HeartbeatPorts): () => void {
+export function startHeartbeat(ports: HeartbeatPorts): () => void {
   let cancel: () => void = () => {}
   let isStopped = false
   let isSilent = false
@@ -32,7 +32,7 @@ export function keepAsking(ports: HeartbeatPorts): () => void {
       }
       cancel = ports.after(beatMs, beat)
     }
-    ports.ask().then(answered, () => {
+    ports.ping().then(answered, () => {
       // The connection is lost; its owner notices that and stops the heartbeat.
     })
     listen(() => isAnswered)

@@ -1,7 +1,7 @@
 import { causeOf, type Text, TextError, type UserError } from '../src-shared/i18n/fields.ts'
 import type { Bridge, CallName, Calls } from '../src-shared/ipc/calls.ts'
 import { type EventName, type Events, eventNames } from '../src-shared/ipc/contract.ts'
-import { keepAsking } from './process-check.ts'
+import { startHeartbeat } from './process-check.ts'
 import { createStore, type Readable } from './ui/store.ts'
 
 /** State of the connection to the main process. In the desktop app it is only `open` or `lost`. */
@@ -91,24 +91,24 @@ class Carrier implements SocketBridge {
     this.#ports = ports
   }
 
-  call<N extends CallName>(name: N, ask: Calls[N]['ask']): Promise<Calls[N]['answer']> {
+  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['answer']> {
     const socket = this.#socket
     if (socket === null || this.connection.get().kind !== 'open') {
       return Promise.reject(new LostConnection('not connected to Quire'))
     }
-    return this.#send(socket, name, ask)
+    return this.#send(socket, name, request)
   }
 
   #send<N extends CallName>(
     socket: SocketLike,
     name: N,
-    ask: Calls[N]['ask'],
+    request: Calls[N]['params'],
   ): Promise<Calls[N]['answer']> {
     this.#lastId += 1
     const id = this.#lastId
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, { resolve, reject })
-      socket.send(JSON.stringify({ id, call: name, ask }))
+      socket.send(JSON.stringify({ id, call: name, ask: request }))
     })
   }
 
@@ -156,8 +156,8 @@ class Carrier implements SocketBridge {
     }
     this.#install = install
     this.#isHere()
-    this.#stopBeats = keepAsking({
-      ask: () => this.#send(socket, 'status/alive', null),
+    this.#stopBeats = startHeartbeat({
+      ping: () => this.#send(socket, 'status/alive', null),
       after: (ms, call) => this.#ports.after(ms, call),
       now: () => this.#ports.now(),
       // Keep the socket: sent calls stay queued in order, and are answered when the process resumes.

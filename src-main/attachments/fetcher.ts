@@ -24,12 +24,12 @@ export interface FetcherPorts {
   arrived(hash: string): void
 }
 
-export const pieceAsk = 'files/read'
+export const chunkRequest = 'files/read'
 /** Piece requests in flight: enough to hide the round trip, and a bound on memory. */
 export const piecesAhead = 8
 const pieceMs = 30_000
 
-export const rangeAsk = 'files/range'
+export const rangeRequest = 'files/range'
 /** From this size on, a dedicated connection (a pipe) is worth its setup cost. */
 export const pipedBytesMin = 4 * 1024 * 1024
 /** Size of one range request on a pipe. It adapts to the bandwidth, so that a range does not delay heartbeats too long. */
@@ -68,10 +68,10 @@ export class Fetcher {
   constructor(ports: FetcherPorts) {
     this.#ports = ports
     const { contents, peers, pipes } = ports
-    peers.on(pieceAsk, requestSchema, async ({ hash, from }) =>
+    peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
       ok(await contents.read(hash, from, from + pieceBytes)),
     )
-    peers.on(rangeAsk, rangeSchema, async ({ hash, from, to }, member) => {
+    peers.on(rangeRequest, rangeSchema, async ({ hash, from, to }, member) => {
       const pipe = pipes.pipeTo(member)
       const into = new Uint8Array(pieceBytes)
       for (let at = from; at < to; at += pieceBytes) {
@@ -191,17 +191,22 @@ export class Fetcher {
     hash: string,
     { size, arriving }: { readonly size: number; readonly arriving: Arriving },
   ): Promise<void> {
-    const ask = async (at: number): Promise<Uint8Array | null> => {
-      const answer = await this.#ports.peers.ask(from, pieceAsk, { hash, from: at }, pieceMs)
+    const requestChunk = async (at: number): Promise<Uint8Array | null> => {
+      const answer = await this.#ports.peers.request(
+        from,
+        chunkRequest,
+        { hash, from: at },
+        pieceMs,
+      )
       return answer.ok && answer.value instanceof Uint8Array ? answer.value : null
     }
     const underWay: Promise<Uint8Array | null>[] = []
-    let asked = arriving.at
+    let offset = arriving.at
     while (!arriving.isWhole && !this.#isInterrupted) {
       const isGivingWay = await this.#givesWay()
-      while (underWay.length < (isGivingWay ? 1 : piecesAhead) && asked < size) {
-        underWay.push(ask(asked))
-        asked += pieceBytes
+      while (underWay.length < (isGivingWay ? 1 : piecesAhead) && offset < size) {
+        underWay.push(requestChunk(offset))
+        offset += pieceBytes
       }
       const piece = await underWay.shift()
       const isNext = piece?.length === Math.min(pieceBytes, size - arriving.at)
@@ -219,20 +224,22 @@ export class Fetcher {
     const pipe = await pipes.pipeFrom(from)
     if (pipe === null) return
     let [buffer, spare] = [new Uint8Array(rangeBytesMax), new Uint8Array(rangeBytesMax)]
-    let asked = arriving.at
+    let offset = arriving.at
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
-      if (asked === size || this.#isInterrupted) return null
+      if (offset === size || this.#isInterrupted) return null
       const bytesMax = (await this.#givesWay()) ? Math.min(rangeBytes, pieceBytes) : rangeBytes
-      const bytes = buffer.subarray(0, Math.min(bytesMax, size - asked))
-      const range = { hash, from: asked, to: asked + bytes.length }
-      const askedAt = clock.now()
+      const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
+      const range = { hash, from: offset, to: offset + bytes.length }
+      const requestedAt = clock.now()
       const coming = pipe.fill(bytes)
-      void peers.ask(from, rangeAsk, range, pieceMs).then((answer) => answer.ok || pipe.close())
+      void peers
+        .request(from, rangeRequest, range, pieceMs)
+        .then((answer) => answer.ok || pipe.close())
       if (!(await coming)) return null
-      const wanted = rangeBytes * widening(clock.now() - askedAt, paceMs)
+      const wanted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
       rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, wanted))
-      asked = range.to
+      offset = range.to
       ;[buffer, spare] = [spare, buffer]
       return bytes
     }

@@ -19,13 +19,13 @@ export interface HoldersPorts {
   changed(): void
 }
 
-const lackingAsk = 'files/lacking'
-const lossAsk = 'files/lost'
+const lackingRequest = 'files/lacking'
+const lossRequest = 'files/lost'
 const lackingMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */
 export const lackingMax = 5_000
 /** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new link or a loss. */
-export const askAgainMs = 2_000
+export const repollMs = 2_000
 
 const responseSchema = z.strictObject({
   index: z.int().min(0),
@@ -44,7 +44,7 @@ interface Told {
 export class Holders {
   readonly #ports: HoldersPorts
   readonly #told = new Map<DeviceId, Told>()
-  readonly #askedAt = new Map<DeviceId, number>()
+  readonly #requestedAt = new Map<DeviceId, number>()
   /** Peers whose report may be out of date. */
   readonly #doubted = new Set<DeviceId>()
   /** Log index of the latest file command. */
@@ -54,8 +54,8 @@ export class Holders {
 
   constructor(ports: HoldersPorts) {
     this.#ports = ports
-    ports.peers.on(lackingAsk, z.null(), () => ok(this.#lacking()))
-    ports.peers.on(lossAsk, z.null(), (_, from) => {
+    ports.peers.on(lackingRequest, z.null(), () => ok(this.#lacking()))
+    ports.peers.on(lossRequest, z.null(), (_, from) => {
       this.#doubted.add(from)
       return ok(null)
     })
@@ -69,7 +69,7 @@ export class Holders {
   /** Makes the peers ask anew, because this device has lost a content. */
   tellOfLoss(): void {
     const { peers } = this.#ports
-    for (const id of peers.online()) void peers.ask(id, lossAsk, null, lackingMs)
+    for (const id of peers.online()) void peers.request(id, lossRequest, null, lackingMs)
   }
 
   /** Records that file names changed at this log index. */
@@ -142,15 +142,15 @@ export class Holders {
     for (const id of peers.online()) {
       const told = this.#told.get(id)
       const isKnown = told !== undefined && told.index >= this.#newest && told.lacks.size === 0
-      const askedAt = this.#askedAt.get(id) ?? Number.NEGATIVE_INFINITY
-      if ((isKnown && !this.#doubted.has(id)) || clock.now() - askedAt < askAgainMs) continue
-      this.#askedAt.set(id, clock.now())
-      void this.#ask(id)
+      const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
+      if ((isKnown && !this.#doubted.has(id)) || clock.now() - requestedAt < repollMs) continue
+      this.#requestedAt.set(id, clock.now())
+      void this.#request(id)
     }
   }
 
-  async #ask(id: DeviceId): Promise<void> {
-    const answer = await this.#ports.peers.ask(id, lackingAsk, null, lackingMs)
+  async #request(id: DeviceId): Promise<void> {
+    const answer = await this.#ports.peers.request(id, lackingRequest, null, lackingMs)
     const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data

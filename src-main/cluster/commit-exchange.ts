@@ -6,7 +6,7 @@ import type { Peers } from '../net/peer-requests.ts'
 import type { Replica } from '../replica/replica.ts'
 
 /** Request by which a member sends its commit index and term to a peer. */
-export const agreedAsk = 'group/agreed'
+export const commitRequest = 'group/agreed'
 export const agreedMs = 5_000
 /** Ticks between repeats while there is no leader, in case a message was lost. */
 export const agreedAgainTicks = 50
@@ -32,7 +32,7 @@ export class CommitExchange {
 
   constructor(ports: CommitExchangePorts) {
     this.#ports = ports
-    ports.peers.on(agreedAsk, schema, (agreed) => {
+    ports.peers.on(commitRequest, schema, (agreed) => {
       const isPossible = (agreed.reporterTerm ?? 0) <= ports.replica.term + termLeapMax
       if (isPossible) ports.replica.learnAgreed(agreed)
       return ok(null)
@@ -42,7 +42,7 @@ export class CommitExchange {
   met(id: DeviceId): void {
     const agreed = this.#ports.replica.agreed()
     // The reply is ignored: the message is repeated at every new connection.
-    if (agreed !== null) void this.#ports.peers.ask(id, agreedAsk, agreed, agreedMs)
+    if (agreed !== null) void this.#ports.peers.request(id, commitRequest, agreed, agreedMs)
   }
 
   /** Call once per tick. */

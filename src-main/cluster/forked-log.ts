@@ -7,7 +7,7 @@ import type { Message } from '../raft/message.ts'
 import type { BasicStatus } from '../raft/status.ts'
 
 /** Request by which a follower tells its leader that the leader's log has forked. */
-export const forkedAsk = 'group/forked'
+export const forkedRequest = 'group/forked'
 export const forkedMs = 5_000
 
 /** On a leader: a follower acknowledges more than the leader's whole log. */

@@ -34,7 +34,7 @@ export interface GroupPorts {
 }
 
 /** Timeout of one request to the leader; long enough to include a leadership transfer. */
-export const askMs = 12_000
+export const requestTimeoutMs = 12_000
 /** How long a leaving member that got no reply waits to see its removal in the log. */
 export const removedMs = 1_000
 /** Attempts to propose a rename or a voter limit, and the wait for each. */
@@ -53,36 +53,36 @@ export class Group {
 
   /** Whether a change could commit now. Has no side effects. */
   async canChange(): Promise<Outcome<null, ApiError>> {
-    const answered = await this.#askLeader('group/can-change', null)
+    const answered = await this.#requestFromLeader('group/can-change', null)
     return answered.ok ? ok(null) : answered
   }
 
   /** Resolves once the addition is committed and applied on this device. */
   async add(member: NewMember): Promise<Outcome<null, ApiError>> {
-    const asked = await this.#askLeader('group/add', member)
+    const response = await this.#requestFromLeader('group/add', member)
     const isIn = () => this.#isMember(member.id)
     // The change may have committed even if the reply was lost, so check the applied state.
-    const seen = await this.#ports.conditions.until(isIn, asked.ok ? changeMs : 0)
+    const seen = await this.#ports.conditions.until(isIn, response.ok ? changeMs : 0)
     if (seen) return ok(null)
-    return asked.ok ? fail(notSyncedYet) : asked
+    return response.ok ? fail(notSyncedYet) : response
   }
 
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
   async remove(id: DeviceId, successor: DeviceId | null): Promise<Outcome<null, ApiError>> {
     if (!this.#isMember(id)) return fail(unknownDevice)
-    const asked = await this.#askLeader('group/remove', { id, successor })
+    const response = await this.#requestFromLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
       // The removal closes the link, so the reply may be lost. In that case wait to see the removal itself.
       const { conditions, isRemoved, left } = this.#ports
-      if (asked.ok) left()
-      return asked.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : asked
+      if (response.ok) left()
+      return response.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : response
     }
     const seen = await this.#ports.conditions.until(
       () => !this.#isMember(id),
-      asked.ok ? changeMs : 0,
+      response.ok ? changeMs : 0,
     )
     if (seen) return ok(null)
-    return asked.ok ? fail(notSyncedYet) : asked
+    return response.ok ? fail(notSyncedYet) : response
   }
 
   async lead(id: DeviceId): Promise<Outcome<null, ApiError>> {
@@ -106,8 +106,8 @@ export class Group {
           }),
         ),
       )
-    const asked = await this.#askLeader('group/lead', { id })
-    if (!asked.ok) return asked
+    const response = await this.#requestFromLeader('group/lead', { id })
+    if (!response.ok) return response
     const led = await this.#ports.conditions.until(() => this.#ports.leaderId() === id, transferMs)
     return led
       ? ok(null)
@@ -128,10 +128,10 @@ export class Group {
       this.#ports.members().some((member) => member.id === id && member.role === 'voter')
     if (!this.#isMember(id)) return fail(unknownDevice)
     if (votes()) return ok(null)
-    const asked = await this.#askLeader('group/vote', { id })
-    const seen = await this.#ports.conditions.until(votes, asked.ok ? changeMs : 0)
+    const response = await this.#requestFromLeader('group/vote', { id })
+    const seen = await this.#ports.conditions.until(votes, response.ok ? changeMs : 0)
     if (seen) return ok(null)
-    return asked.ok ? fail(notSyncedYet) : asked
+    return response.ok ? fail(notSyncedYet) : response
   }
 
   rename(id: DeviceId, name: string): Promise<Outcome<null, ApiError>> {
@@ -184,7 +184,7 @@ export class Group {
   }
 
   /** Sends the request to the leader, and again after each change of leader, up to `leadersTried` times. */
-  async #askLeader(name: string, body: unknown): Promise<Outcome<unknown, ApiError>> {
+  async #requestFromLeader(name: string, body: unknown): Promise<Outcome<unknown, ApiError>> {
     const { conditions, selfId } = this.#ports
     let last: DeviceId | null = null
     for (let tries = 0; tries < leadersTried; tries++) {
@@ -196,15 +196,15 @@ export class Group {
       const answer =
         leader === selfId
           ? await this.#ports.peers.answer(selfId, name, body)
-          : await this.#askOther(leader, name, body)
+          : await this.#requestFromPeer(leader, name, body)
       if (answer.ok) return answer
       if (answer.error.kind !== notLeader.kind) return fail(toApiError(answer.error))
     }
     return fail(notNow(tooFewOnline))
   }
 
-  async #askOther(leader: DeviceId, name: string, body: unknown): Promise<Answer> {
-    const answer = await this.#ports.peers.ask(leader, name, body, askMs)
+  async #requestFromPeer(leader: DeviceId, name: string, body: unknown): Promise<Answer> {
+    const answer = await this.#ports.peers.request(leader, name, body, requestTimeoutMs)
     if (answer.ok) return answer
     if (answer.error.kind === 'refused') return fail(answer.error.refusal)
     return fail(answer.error.kind === 'timed-out' ? silent : notLeader)

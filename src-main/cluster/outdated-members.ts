@@ -10,10 +10,10 @@ export const disownedAgainMs = 10_000
 export const goneMs = 60_000
 
 /** Request that a member answers for as long as it runs. */
-export const aliveAsk = 'group/alive'
+export const aliveRequest = 'group/alive'
 const aliveMs = 5_000
 /** The last request of a member that has found itself outdated. */
-export const outdatedAsk = 'group/outdated'
+export const outdatedRequest = 'group/outdated'
 
 export interface OutdatedMembersPorts {
   readonly peers: Peers
@@ -41,8 +41,8 @@ export class OutdatedMembers {
 
   constructor(ports: OutdatedMembersPorts) {
     this.#ports = ports
-    ports.peers.on(aliveAsk, z.null(), () => ok(null))
-    ports.peers.on(outdatedAsk, z.null(), (_, from) => {
+    ports.peers.on(aliveRequest, z.null(), () => ok(null))
+    ports.peers.on(outdatedRequest, z.null(), (_, from) => {
       void this.#remove(from)
       return ok(null)
     })
@@ -67,7 +67,7 @@ export class OutdatedMembers {
     const { peers, isOnline } = this.#ports
     if (this.#all.has(id)) return
     // If the member still answers, or stays online, the outdated device was a clone and has been rejected. Keep the original.
-    if (isOnline(id) && (await peers.ask(id, aliveAsk, null, aliveMs)).ok) return
+    if (isOnline(id) && (await peers.request(id, aliveRequest, null, aliveMs)).ok) return
     await this.#remove(id)
   }
 

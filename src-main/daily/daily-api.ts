@@ -38,7 +38,10 @@ export class DailyApi {
     this.#parts = parts
   }
 
-  async open(day: Calls['daily/open']['ask'], wait: Wait): Promise<Outcome<OpenedDay, ApiError>> {
+  async open(
+    day: Calls['daily/open']['params'],
+    wait: Wait,
+  ): Promise<Outcome<OpenedDay, ApiError>> {
     const member = await this.#parts()
     const { clock, view, documents, links } = member
     const writes = member.writes()
@@ -69,7 +72,7 @@ export class DailyApi {
   }
 
   async tick(
-    { id, key, done }: Calls['tasks/tick']['ask'],
+    { id, key, done }: Calls['tasks/tick']['params'],
     wait: Wait,
   ): Promise<Outcome<Written, ApiError>> {
     const writes = (await this.#parts()).writes()

@@ -13,7 +13,7 @@ export interface PastFetcherPorts {
   readonly peers: Peers
 }
 
-export const pastAsk = 'history/read'
+export const historyRequest = 'history/read'
 /** Bytes of a history file per response. As base64 they fit well within a frame. */
 export const pieceBytesMax = 256 * 1024
 export const pieceMs = 10_000
@@ -40,7 +40,7 @@ export class PastFetcher {
 
   constructor(ports: PastFetcherPorts) {
     this.#ports = ports
-    ports.peers.on(pastAsk, requestSchema, (asked) => this.#answer(asked))
+    ports.peers.on(historyRequest, requestSchema, (request) => this.#answer(request))
   }
 
   /** Starts early if all history is missing, as after joining. */
@@ -101,7 +101,12 @@ export class PastFetcher {
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const pieces: Buffer[] = []
     for (let have = 0; ; ) {
-      const answer = await this.#ports.peers.ask(from, pastAsk, { id, from: have }, pieceMs)
+      const answer = await this.#ports.peers.request(
+        from,
+        historyRequest,
+        { id, from: have },
+        pieceMs,
+      )
       const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
       if (parsed?.success !== true || parsed.data === null) return null
       const piece = Buffer.from(parsed.data.bytes, 'base64')

@@ -45,14 +45,14 @@ export class PastView {
     this.#ports = ports
   }
 
-  async versions(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
-    const before = ask.cursor === null ? Number.POSITIVE_INFINITY : Number(ask.cursor)
+  async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
+    const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
     if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
     const past = await this.#whole(id)
     if (past === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(none)
     const all = versionsOf(past).filter(({ rev }) => rev < before)
-    const versions = all.slice(0, ask.limit)
+    const versions = all.slice(0, request.limit)
     const last = versions.at(-1)
     const isMore = all.length > versions.length && last !== undefined
     const { isComplete } = past

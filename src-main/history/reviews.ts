@@ -114,7 +114,7 @@ function changesSince(
   ]
 }
 
-export interface Ask {
+export interface ReviewRequest {
   readonly id: string
   readonly as: ReviewChoice
   /** What is chosen for each place, in order; absent: the same for all. */
@@ -137,7 +137,7 @@ export function resolveReview(
 export function withChoice(
   past: ReviewedPast,
   document: Document,
-  { id, as, places }: Ask,
+  { id, as, places }: ReviewRequest,
   at: string,
 ): Outcome<Document, ApiError> {
   const receipt = document.note?.receipts.find((each) => reviewId(each) === id)

@@ -27,8 +27,8 @@ export class VersionsApi {
   }
 
   /** Newest first. */
-  async list(id: NoteId, ask: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
-    return (await this.#parts()).past.versions(id, ask)
+  async list(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
+    return (await this.#parts()).past.versions(id, request)
   }
 
   /** The text at a revision. */
@@ -60,7 +60,7 @@ export class VersionsApi {
   /** `by`: the requesting window, which may undo the change. */
   async resolve(
     id: NoteId,
-    ask: ResolveReview,
+    request: ResolveReview,
     wait: Wait,
     by?: WindowId,
   ): Promise<Outcome<Written, ApiError>> {
@@ -68,6 +68,6 @@ export class VersionsApi {
     const note = await member.texts.note(id)
     if (note === undefined) return fail(noSuchNote)
     const writes = member.writes(by)
-    return resolveReview(writes, await member.past.forReview(note), ask, wait)
+    return resolveReview(writes, await member.past.forReview(note), request, wait)
   }
 }

@@ -28,16 +28,18 @@ export async function lockDirectory(
 /** The file `lock` names the owner. Another process creates `lock.ask` to request a heartbeat. */
 function placeAt(path: string): SharedPlace {
   const note = join(path, 'lock')
-  const ask = join(path, 'lock.ask')
+  const heartbeatFile = join(path, 'lock.ask')
   return {
     guard: async () => ((await isOnShare(path)) ? 'none' : lockByFile(path)),
     record: () => readOwnerRecord(note),
     isRecordGone: () => existsSync(path) && isGone(note),
     write: (record) => writeOwnerRecord(note, record),
     remove: () => promises.rm(note, { force: true }).catch(() => undefined),
-    isAsked: () => existsSync(ask),
-    ask: (isAsked) =>
-      isAsked ? promises.writeFile(ask, '', { mode: 0o600 }) : promises.rm(ask, { force: true }),
+    isHeartbeatRequested: () => existsSync(heartbeatFile),
+    requestHeartbeat: (isAsked) =>
+      isAsked
+        ? promises.writeFile(heartbeatFile, '', { mode: 0o600 })
+        : promises.rm(heartbeatFile, { force: true }),
     own: (isLocked) => ownRecord(randomBytes(16).toString('hex'), isLocked),
     isRunning: async ({ pid, mark }) =>
       pid !== process.pid && mark !== '-' && (await processMark(pid)) === mark,

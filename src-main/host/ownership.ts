@@ -42,8 +42,8 @@ export interface SharedPlace {
   write(record: OwnerRecord): Promise<boolean>
   remove(): Promise<void>
   /** Whether another process is waiting for the owner's heartbeat. */
-  isAsked(): boolean
-  ask(isAsked: boolean): Promise<void>
+  isHeartbeatRequested(): boolean
+  requestHeartbeat(isAsked: boolean): Promise<void>
   /** Creates this process's record, which is new at each start. */
   own(isLocked: boolean): Promise<OwnerRecord>
   /** Reliable only if both processes share a pid namespace. */
@@ -135,9 +135,9 @@ function held(
   }
   // Also without a pause: the share may have been out of reach.
   const stop = place.every(lookMs, () => {
-    if (!isOwner() || !place.isAsked()) return
+    if (!isOwner() || !place.isHeartbeatRequested()) return
     beat += 1
-    void place.ask(false).then(() => place.write({ ...own, beat }))
+    void place.requestHeartbeat(false).then(() => place.write({ ...own, beat }))
   })
   return {
     check,
@@ -151,7 +151,7 @@ function held(
 }
 
 async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boolean> {
-  await place.ask(true)
+  await place.requestHeartbeat(true)
   const until = place.now() + signMsMax
   while (place.now() < until) {
     await place.wait(lookMs / 4)
@@ -159,6 +159,6 @@ async function givesSign(place: SharedPlace, before: OwnerRecord): Promise<boole
     if (now === null) break // the owner has exited cleanly
     if (now.owner !== before.owner || now.beat !== before.beat) return true
   }
-  await place.ask(false)
+  await place.requestHeartbeat(false)
   return false
 }

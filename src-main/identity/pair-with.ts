@@ -5,12 +5,12 @@ import { type Message, message } from '../../src-shared/i18n/message.ts'
 import { Conversation, type Silence } from './conversation.ts'
 import { pairingErrorMessages, updateFirst } from './error-messages.ts'
 import {
-  askedMs,
   type CodeCheck,
   codeDigits,
   type DialPairing,
   type Invitation,
   joiningMs,
+  joinRequestTimeoutMs,
   longCodeDigits,
   type PairedNewcomer,
   type PairingError,
@@ -32,30 +32,30 @@ export interface PairWith {
 }
 
 /** The side where the code is typed: proves the code and receives the other device's description. */
-export async function pairWith(ask: PairWith): Promise<Outcome<PairedNewcomer, PairingError>> {
-  const code = ask.code.replace(/[\s-]/g, '')
+export async function pairWith(request: PairWith): Promise<Outcome<PairedNewcomer, PairingError>> {
+  const code = request.code.replace(/[\s-]/g, '')
   if (!/^[0-9]+$/.test(code) || (code.length !== codeDigits && code.length !== longCodeDigits)) {
     return reject(
       'malformed',
       message('pairing.code-length', 'Enter the code’s six or ten digits.'),
     )
   }
-  const dialled = await ask.dial(ask.address)
+  const dialled = await request.dial(request.address)
   if (!dialled.ok) return reject(dialled.error.kind, causeOf(dialled.error))
-  const talk = new Conversation(dialled.value, ask.clock)
-  const met = await prove(talk, ask, code)
+  const talk = new Conversation(dialled.value, request.clock)
+  const met = await prove(talk, request, code)
   if (!met.ok) talk.close()
   return met
 }
 
 async function prove(
   talk: Conversation,
-  ask: PairWith,
+  request: PairWith,
   code: string,
 ): Promise<Outcome<PairedNewcomer, PairingError>> {
   const { link } = talk
-  const typed = ask.check.typed(code, {
-    typedPin: ask.pin,
+  const typed = request.check.typed(code, {
+    typedPin: request.pin,
     shownPin: link.pin,
     exported: (label, length) => link.exported(label, length),
   })
@@ -90,9 +90,9 @@ async function prove(
       talk.say({ kind: 'linked', host })
       talk.close()
     },
-    askIn: async (asking) => {
-      talk.say({ kind: 'ask-in', ...asking })
-      const heard = await talk.next(askedMs)
+    requestJoin: async (request) => {
+      talk.say({ kind: 'ask-in', ...request })
+      const heard = await talk.next(joinRequestTimeoutMs)
       if (heard.ok && (heard.value.kind === 'invitation' || heard.value.kind === 'linked')) {
         return ok(heard.value)
       }

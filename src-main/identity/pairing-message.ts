@@ -3,9 +3,9 @@ import { parseJson, writeJson } from '../../src-shared/base/json.ts'
 import { cleanName } from './name.ts'
 import type { PairingErrorKind } from './pairing.ts'
 import {
-  type Asking,
   type Host,
   type Invitation,
+  type JoinRequest,
   messageBytesMax,
   type NewcomerFacts,
 } from './pairing.ts'
@@ -32,7 +32,7 @@ export type PairingMessage =
   | { readonly kind: 'abandon' }
   | { readonly kind: 'confirm'; readonly host: Host }
   | { readonly kind: 'linked'; readonly host: Host }
-  | ({ readonly kind: 'ask-in' } & Asking)
+  | ({ readonly kind: 'ask-in' } & JoinRequest)
   | { readonly kind: 'confirmed' }
   | { readonly kind: 'invitation'; readonly invitation: Invitation }
   | { readonly kind: 'joined' }

@@ -9,11 +9,11 @@ import { Turns } from './fair-turns.ts'
 import { invited } from './pair-with.ts'
 import {
   type Answering,
-  type Asking,
   type CodeCheck,
   codeDigits,
   type Host,
   type Invitation,
+  type JoinRequest,
   joiningMs,
   longCodeDigits,
   longTryMs,
@@ -43,7 +43,7 @@ export interface OpenPairing {
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
-  readonly admit?: (asked: Answering) => Promise<void>
+  readonly admit?: (request: Answering) => Promise<void>
 }
 
 /**
@@ -158,7 +158,7 @@ export class PairingWindow {
     }
     const { admit } = this.#options
     if (answer.value.kind === 'ask-in' && admit !== undefined) {
-      return this.#asked(talk, answer.value, admit)
+      return this.#onJoinRequest(talk, answer.value, admit)
     }
     if (admit !== undefined) return
     if (answer.value.kind === 'linked') {
@@ -175,9 +175,9 @@ export class PairingWindow {
     await this.#join(talk, { host, newcomer, invitation: invited.value.invitation })
   }
 
-  async #asked(
+  async #onJoinRequest(
     talk: Conversation,
-    { newcomer, bring }: Asking,
+    { newcomer, bring }: JoinRequest,
     admit: NonNullable<OpenPairing['admit']>,
   ): Promise<void> {
     // The newcomer must join with the key that it proved on this connection.

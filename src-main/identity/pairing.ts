@@ -42,7 +42,7 @@ export const stepMs = 5_000
 /** From a right code to the confirmation: the member asks the leader whether a change can commit. */
 export const provenMs = 20_000
 /** Timeout from a join request to the invitation: a user must agree, and the leader must commit. */
-export const askedMs = windowMs + 60_000
+export const joinRequestTimeoutMs = windowMs + 60_000
 /** Timeout from the confirmation to the invitation, while the leader commits; then the idle timeout of the join. */
 export const joiningMs = 60_000
 export const messageBytesMax = 64 * 1024
@@ -177,25 +177,25 @@ export interface PairedNewcomer {
   /** Tells the device that it is already in our group. The code is spent, and the device keeps its old identity. */
   linked(host: Host): void
   /** Asks a device with `isHost` to admit us. After an invitation, call `joined`. */
-  askIn(asking: Asking): Promise<Outcome<AskedIn, PairingError>>
+  requestJoin(request: JoinRequest): Promise<Outcome<JoinResult, PairingError>>
   /** Null reports success; a string is the reason for failure, shown to the other device's user. */
   joined(error: string | null): void
 }
 
 /** A request to join, using a code that a member shows. */
-export interface Asking {
+export interface JoinRequest {
   readonly newcomer: NewcomerFacts
   /** Its own notes come along. */
   readonly bring: boolean
 }
 
-export type AskedIn =
+export type JoinResult =
   | { readonly kind: 'invitation'; readonly invitation: Invitation }
   /** We are in its group already. */
   | { readonly kind: 'linked'; readonly host: Host }
 
 /** A join request with the member's possible responses. */
-export interface Answering extends Asking {
+export interface Answering extends JoinRequest {
   complete: PairedNewcomer['complete']
   linked: PairedNewcomer['linked']
   reject(message: string): void

@@ -20,7 +20,7 @@ export const nestingMax = 4
  * An archive that exceeds both this unpacked size and this compression ratio needs the user's confirmation. Ordinary text
  * compresses to about a quarter, rarely to a tenth.
  */
-export const unaskedBytesMax = 64 * 1024 * 1024
-export const unaskedGrowthMax = 20
+export const unconfirmedBytesMax = 64 * 1024 * 1024
+export const unconfirmedGrowthMax = 20
 /** Limit for a file that has to be parsed in one piece: JSON, HTML, CSV, a manifest, the text of one Evernote note. */
 export const documentBytesMax = 128 * 1024 * 1024

@@ -137,14 +137,14 @@ export class FrameReader {
   async #readOn(): Promise<void> {
     const coming = this.#coming
     const isNext = coming !== null && coming.from <= this.#at && this.#at < coming.to
-    const piece = isNext ? coming : this.#ask(this.#at)
-    this.#coming = piece.to < this.#size ? this.#ask(piece.to) : null
+    const piece = isNext ? coming : this.#readChunk(this.#at)
+    this.#coming = piece.to < this.#size ? this.#readChunk(piece.to) : null
     this.#ahead = bufferOf(await piece.bytes)
     this.#aheadFrom = piece.from
   }
 
   /** A read error surfaces only if and when the piece is awaited. */
-  #ask(from: number): Piece {
+  #readChunk(from: number): Piece {
     const to = Math.min(this.#size, from + readAheadBytes)
     const bytes = this.#disk.read(this.#file, from, to)
     bytes.catch(() => undefined)

@@ -33,7 +33,7 @@ export interface LinksApiParts {
   writes(): Writes
 }
 
-type Request<N extends keyof Calls> = Calls[N]['ask']
+type Request<N extends keyof Calls> = Calls[N]['params']
 type Response<N extends keyof Calls> = Promise<Calls[N]['answer']>
 type Renaming = Promise<Outcome<Renamed, ApiError>>
 

@@ -150,18 +150,18 @@ function session(bonjour: Bonjour): MulticastSession {
     browse: (handlers) => {
       browser?.stop()
       browser?.removeAllListeners()
-      const asked = bonjour.find({ type: serviceType })
-      browser = asked
+      const query = bonjour.find({ type: serviceType })
+      browser = query
       let heard = 0
       const seen = (answer: Service) => {
         heard += 1
-        if (heard > seenPerQuestionMax) asked.stop()
+        if (heard > seenPerQuestionMax) query.stop()
         else handlers.seen(readService(answer))
       }
-      asked.on('up', seen)
-      asked.on('srv-update', seen)
-      asked.on('txt-update', seen)
-      asked.on('down', (answer: Service) => handlers.gone(answer.name))
+      query.on('up', seen)
+      query.on('srv-update', seen)
+      query.on('txt-update', seen)
+      query.on('down', (answer: Service) => handlers.gone(answer.name))
     },
     close: (goodbye) => {
       browser?.stop()

@@ -24,7 +24,7 @@ export const goodbyeMs = 3_000
 /** Sockets are reopened at this interval, to join the multicast group on new interfaces and announce new addresses. */
 export const sessionMs = 60_000
 /** Seconds after which a new session asks again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
-const askAgainAfter: readonly number[] = [1, 3]
+const requeryAfterSeconds: readonly number[] = [1, 3]
 
 type Standing = 'waiting' | 'host' | 'other'
 
@@ -90,7 +90,7 @@ export class Discovery {
   #announcement: Announcement | null = null
   #session: MulticastSession | null = null
   #nextRef = 1
-  #secondsAsked = 0
+  #secondsQueried = 0
   /** Keyed by interface and error code: IPv4 and IPv6 may fail for different reasons. */
   readonly #failures = new Map<string, MulticastFailure>()
   /** A goodbye has arrived. One query follows within a second, however many goodbyes arrive. */
@@ -105,7 +105,7 @@ export class Discovery {
     const { clock } = this.#options
     this.#renew()
     this.#stops.push(
-      clock.every(questionMs, () => this.#ask()),
+      clock.every(questionMs, () => this.#query()),
       clock.every(sessionMs, () => this.#renew()),
       clock.every(1_000, () => this.#lookAgain()),
     )
@@ -155,11 +155,11 @@ export class Discovery {
     const { multicast, log } = this.#options
     const before = this.#session
     this.#failures.clear()
-    this.#secondsAsked = 0
+    this.#secondsQueried = 0
     this.#session = multicast.open((failure) => this.#failed(failure))
     before?.close(false).catch((error: unknown) => log.info(`net: multicast: ${String(error)}`))
     this.#advertise()
-    this.#ask()
+    this.#query()
   }
 
   #failed(failure: MulticastFailure): void {
@@ -181,7 +181,7 @@ export class Discovery {
     })
   }
 
-  #ask(): void {
+  #query(): void {
     this.#isDoubtful = false
     this.#session?.browse({
       seen: (seen) => this.#seen(seen),
@@ -247,8 +247,8 @@ export class Discovery {
 
   #lookAgain(): void {
     this.#forget()
-    this.#secondsAsked += 1
-    if (this.#isDoubtful || askAgainAfter.includes(this.#secondsAsked)) this.#ask()
+    this.#secondsQueried += 1
+    if (this.#isDoubtful || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()
   }
 
   #forget(): void {

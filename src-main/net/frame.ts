@@ -33,14 +33,14 @@ import {
 } from './limits.ts'
 import type { PeerError, StatusTable } from './member-messages.ts'
 
-export type AskAnswer = Outcome<unknown, PeerError>
+export type PeerResponse = Outcome<unknown, PeerError>
 
 export type PeerFrame =
   | { readonly kind: 'hello'; readonly hello: Hello }
   | { readonly kind: 'raft'; readonly message: Uint8Array }
   | { readonly kind: 'status'; readonly table: StatusTable }
   | { readonly kind: 'ask'; readonly id: number; readonly name: string; readonly body: unknown }
-  | { readonly kind: 'answer'; readonly id: number; readonly answer: AskAnswer }
+  | { readonly kind: 'answer'; readonly id: number; readonly answer: PeerResponse }
   | SnapshotFrame
   | { readonly kind: 'bye'; readonly bye: Bye }
   | FramePart
@@ -180,7 +180,7 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
       return table && { kind: 'status', table }
     }
     case kinds.ask:
-      return decodeAsk(body)
+      return decodeRequest(body)
     case kinds.answer:
       return decodeAnswer(body)
     case kinds.bytes:
@@ -271,9 +271,9 @@ function decodeStatus(body: Uint8Array): StatusTable | null {
   return body.length > statusBytesMax ? null : parseJson(body, statusSchema)
 }
 
-function decodeAsk(body: Uint8Array): PeerFrame | null {
-  const ask = parseJson(body.subarray(4), askSchema)
-  return ask && { kind: 'ask', id: view(body).getUint32(0), ...ask }
+function decodeRequest(body: Uint8Array): PeerFrame | null {
+  const request = parseJson(body.subarray(4), askSchema)
+  return request && { kind: 'ask', id: view(body).getUint32(0), ...request }
 }
 
 function decodeAnswer(body: Uint8Array): PeerFrame | null {

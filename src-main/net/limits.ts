@@ -59,9 +59,9 @@ export const partBytesMax = 272 * kib
 export const framesAtOnceMax = 8_192
 export const framesPerMs = 16
 
-export const asksInFlightMax = 64
+export const requestsInFlightMax = 64
 export const requestNameLengthMax = 64
-export const askMsMax = 120_000
+export const requestTimeoutMsMax = 120_000
 
 export const snapshotChunkBytes = 256 * kib
 /** Bounds of the send window for snapshots, in bytes. The window starts at one chunk. */

@@ -40,15 +40,17 @@ export function packetBudget(clock: Pick<Clock, 'now'>): (bytes: number) => bool
 /** What the library gets of a packet: each question once, and the records that can describe `service`, within the limits. */
 export function trimmed(packet: DnsPacket, service: string): Required<DnsPacket> {
   const { questions = [], answers = [], additionals = [] } = packet
-  const asked = new Map(questions.map(folded).map((each) => [`${each.type} ${each.name}`, each]))
+  const uniqueQuestions = new Map(
+    questions.map(folded).map((each) => [`${each.type} ${each.name}`, each]),
+  )
   const isOurs = ({ name }: DnsRecord) => name.endsWith(service)
-  const others = [...asked.values()].filter((each) => !isOurs(each))
+  const others = [...uniqueQuestions.values()].filter((each) => !isOurs(each))
   const records = [...answers, ...additionals].map(folded)
   const pointers = records.filter(({ type, name }) => type === 'PTR' && name === service)
   const details = records.filter((each) => ['SRV', 'TXT'].includes(each.type) && isOurs(each))
   const addresses = records.filter(({ type }) => type === 'A' || type === 'AAAA')
   return {
-    questions: [...[...asked.values()].filter(isOurs), ...others].slice(0, questionsMax),
+    questions: [...[...uniqueQuestions.values()].filter(isOurs), ...others].slice(0, questionsMax),
     answers: [...pointers.slice(0, pointersMax), ...details, ...addresses].slice(0, recordsMax),
     additionals: [],
   }

@@ -53,7 +53,7 @@ export interface NetworkEvents {
   onUnreachable(id: DeviceId): void
   onStatus(from: DeviceId, table: StatusTable): void
   /** A rejected promise is a bug and goes to `onBroken`. */
-  onAsk(from: DeviceId, name: string, body: unknown): Promise<Outcome<unknown, PeerError>>
+  onRequest(from: DeviceId, name: string, body: unknown): Promise<Outcome<unknown, PeerError>>
   /** A member introduced itself; merge its table by index (then call `membersChanged`). */
   onHello(from: DeviceId, hello: Hello): void
   onPresence(id: DeviceId, online: boolean): void
@@ -76,7 +76,7 @@ export interface ClocksRead {
 }
 
 /** `refused`: the peer returned an error. `lost`, `timed-out`: the peer may have run the request. Others: it was not sent. */
-export type AskFailed =
+export type RequestFailure =
   | { readonly kind: 'refused'; readonly refusal: PeerError }
   | { readonly kind: 'unreachable' }
   | { readonly kind: 'too-many' }

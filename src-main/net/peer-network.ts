@@ -13,20 +13,20 @@ import { decodeMessage, encodeMessage } from '../raft/wire/message.ts'
 import type { SnapshotReader, Transport } from '../replica/ports.ts'
 import { onOurLinks, parseAddress } from './address.ts'
 import { Dialler } from './dialler.ts'
-import { type AskAnswer, encodeFrame, type SnapshotFrame, type WholeFrame } from './frame.ts'
+import { encodeFrame, type PeerResponse, type SnapshotFrame, type WholeFrame } from './frame.ts'
 import type { Bye, ByeReason, Hello } from './hello.ts'
 import { judgeMessage, removedBye } from './hello-verdict.ts'
 import { Introductions } from './introductions.ts'
 import {
-  asksInFlightMax,
   farewellMs,
   frameBytesMax,
   housekeepingMs,
+  requestsInFlightMax,
   statusBytesMax,
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
 import type { StatusTable } from './member-messages.ts'
-import type { AskFailed, ClocksRead, PeerNetworkOptions } from './network.ts'
+import type { ClocksRead, PeerNetworkOptions, RequestFailure } from './network.ts'
 import { PeerMember } from './peer.ts'
 import { PeerAddresses, type Search } from './peer-addresses.ts'
 import { type PipeIn, type PipeOut, Pipes } from './pipes.ts'
@@ -155,19 +155,19 @@ export class PeerNetwork implements Transport {
   }
 
   /** Sends the request `name` to a member. Always resolves, at the latest with a timeout. */
-  ask(
+  request(
     id: DeviceId,
     name: string,
     body: unknown,
     timeoutMs: number,
-  ): Promise<Outcome<unknown, AskFailed>> {
+  ): Promise<Outcome<unknown, RequestFailure>> {
     const peer = this.#peers.get(id)
     if (peer === undefined || !peer.hasLink) return Promise.resolve(fail({ kind: 'unreachable' }))
-    if (peer.asks.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
-    const { id: number, answer } = peer.asks.open(timeoutMs)
+    if (peer.requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
+    const { id: number, answer } = peer.requests.open(timeoutMs)
     const frame = encodeFrame({ kind: 'ask', id: number, name, body: body ?? null })
-    if (frame.length > frameBytesMax) peer.asks.fail(number, { kind: 'too-large' })
-    else if (!peer.send('append', frame)) peer.asks.fail(number, { kind: 'too-many' })
+    if (frame.length > frameBytesMax) peer.requests.fail(number, { kind: 'too-large' })
+    else if (!peer.send('append', frame)) peer.requests.fail(number, { kind: 'too-many' })
     return answer
   }
 
@@ -296,7 +296,7 @@ export class PeerNetwork implements Transport {
     }
     const peer = this.#peer(id)
     if (isNewLife) {
-      peer.asks.failAll('lost')
+      peer.requests.failAll('lost')
       this.#snapshots.restarted(id)
     }
     peer.attach(link, this.#selfId, isNewLife)
@@ -362,10 +362,10 @@ export class PeerNetwork implements Transport {
         this.#options.events.onStatus(peer.id, frame.table)
         return null
       case 'ask':
-        this.#asked(peer, frame)
+        this.#onRequest(peer, frame)
         return null
       case 'answer':
-        peer.asks.answered(frame.id, frame.answer)
+        peer.requests.answered(frame.id, frame.answer)
         return null
       case 'bye':
         this.#onRejected({ ...frame.bye, from: peer.id }, link)
@@ -407,14 +407,14 @@ export class PeerNetwork implements Transport {
     return fault === null ? decoded : fail(fault)
   }
 
-  #asked(peer: PeerMember, ask: Extract<WholeFrame, { kind: 'ask' }>): void {
+  #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'ask' }>): void {
     const { events } = this.#options
     const open = this.#answering.get(peer.id) ?? 0
-    if (open >= asksInFlightMax) return answerTo(peer, ask.id, fail(busy))
+    if (open >= requestsInFlightMax) return answerTo(peer, request.id, fail(busy))
     this.#answering.set(peer.id, open + 1)
     events
-      .onAsk(peer.id, ask.name, ask.body)
-      .then((answer) => answerTo(peer, ask.id, answer))
+      .onRequest(peer.id, request.name, request.body)
+      .then((answer) => answerTo(peer, request.id, answer))
       .catch((error: unknown) => events.onBroken(error))
       .finally(() => this.#answering.set(peer.id, (this.#answering.get(peer.id) ?? 1) - 1))
   }
@@ -444,7 +444,7 @@ const rejectionReasons: ReadonlySet<ByeReason> = new Set([
 const busy = { kind: 'busy', message: 'This device has too much to do.' }
 const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 
-function answerTo(peer: PeerMember, id: number, answer: AskAnswer): void {
+function answerTo(peer: PeerMember, id: number, answer: PeerResponse): void {
   const frame = encodeFrame({ kind: 'answer', id, answer })
   // Binary responses are bulk data and get the lowest priority.
   const isPiece = answer.ok && answer.value instanceof Uint8Array

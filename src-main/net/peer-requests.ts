@@ -3,12 +3,17 @@ import { assert } from '../../src-shared/base/assert.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, type Outcome } from '../../src-shared/base/outcome.ts'
 import type { PeerError } from './member-messages.ts'
-import type { AskFailed } from './network.ts'
+import type { RequestFailure } from './network.ts'
 
 export interface PeersPorts {
   /** The other members that are connected. */
   online(): readonly DeviceId[]
-  ask(to: DeviceId, name: string, body: unknown, ms: number): Promise<Outcome<unknown, AskFailed>>
+  request(
+    to: DeviceId,
+    name: string,
+    body: unknown,
+    ms: number,
+  ): Promise<Outcome<unknown, RequestFailure>>
 }
 
 export type Answer = Outcome<unknown, PeerError>
@@ -16,12 +21,12 @@ export type Answer = Outcome<unknown, PeerError>
 /** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
 export class Peers {
   readonly online: PeersPorts['online']
-  readonly ask: PeersPorts['ask']
+  readonly request: PeersPorts['request']
   readonly #answers = new Map<string, (body: unknown, from: DeviceId) => Answer | Promise<Answer>>()
 
-  constructor({ online, ask }: PeersPorts) {
+  constructor({ online, request }: PeersPorts) {
     this.online = online
-    this.ask = ask
+    this.request = request
   }
 
   /** Registers a handler. A request that does not match `schema` is refused before the handler runs. */
@@ -32,8 +37,8 @@ export class Peers {
   ): void {
     assert(!this.#answers.has(name), 'a question is answered by one module')
     this.#answers.set(name, (body, from) => {
-      const asked = schema.safeParse(body)
-      return asked.success ? answer(asked.data, from) : fail(malformed)
+      const parsed = schema.safeParse(body)
+      return parsed.success ? answer(parsed.data, from) : fail(malformed)
     })
   }
 

@@ -12,7 +12,7 @@ import {
   unansweredMs,
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
-import { OpenAsks } from './open-asks.ts'
+import { PendingRequests } from './pending-requests.ts'
 import { RateLimit } from './rate-limit.ts'
 import { RoundTrip } from './round-trip.ts'
 import { type SendClass, SendQueue } from './send-queue.ts'
@@ -37,7 +37,7 @@ export interface PeerHandlers {
  */
 export class PeerMember {
   readonly id: DeviceId
-  readonly asks: OpenAsks
+  readonly requests: PendingRequests
   readonly #clock: Clock
   readonly #handlers: PeerHandlers
   readonly #isDecider: boolean
@@ -69,7 +69,7 @@ export class PeerMember {
     this.#clock = options.clock
     this.#handlers = options.handlers
     this.#isDecider = BigInt(options.self) < BigInt(options.id)
-    this.asks = new OpenAsks(options.clock, options.boot)
+    this.requests = new PendingRequests(options.clock, options.boot)
     this.#rateLimit = new RateLimit(options.clock)
     this.#trip = new RoundTrip(options.clock)
   }
@@ -221,7 +221,7 @@ export class PeerMember {
     this.#queue.clear()
     this.#unansweredSince = null
     this.#pingedAt = null
-    this.asks.failAll('lost')
+    this.requests.failAll('lost')
     this.#show(false)
     this.#handlers.lost(this, reason)
     this.#left()

@@ -107,7 +107,7 @@ export class Hosting {
       whyNot: () => null,
       describe: () => this.#card(),
       join: async () => fail('This device is adding a device and can’t join another group.'),
-      admit: (asked) => this.#asked(asked),
+      admit: (request) => this.#onJoinRequest(request),
       changed: (state) => {
         if (this.#window === window) this.#changed(state)
       },
@@ -149,18 +149,18 @@ export class Hosting {
     return { id: selfId, name: name(), addresses, pin, hasNotes: false, isHost: true }
   }
 
-  async #asked(asked: Answering): Promise<void> {
+  async #onJoinRequest(request: Answering): Promise<void> {
     const { name, member, inviting, asAdding } = this.#ports
-    const { newcomer, bring } = asked
+    const { newcomer, bring } = request
     const { present } = newcomer
     const host = { id: member().selfId, name: name(), bring: false }
     // A device of another group asks only if it has no leader there, as after a Recover that left it behind.
     if (present?.clusterId === member().identity.clusterId) {
       if (!isLost(member(), present)) {
-        asked.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
+        request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
         return this.#show(closed)
       }
-      asked.linked(host)
+      request.linked(host)
       void member().reaching.link(present.id, newcomer.addresses)
       return this.#show({
         ...closed,
@@ -173,11 +173,11 @@ export class Hosting {
     }
     const outdated = tooOld(member(), newcomer)
     if (outdated !== null) {
-      asked.reject(outdated.message)
+      request.reject(outdated.message)
       return this.#show({ ...closed, state: 'failed', ...textField('detail', causeOf(outdated)) })
     }
     if (!(await this.#isWelcome(newcomer))) {
-      asked.reject(`${name()} declined to add this device.`)
+      request.reject(`${name()} declined to add this device.`)
       return this.#show(closed)
     }
     this.#show({
@@ -189,9 +189,9 @@ export class Hosting {
     const admitted = await asAdding(async () => {
       const can = await member().group.canChange()
       isLeftToLetIn = can.ok
-      return can.ok ? letIn(inviting(), asked, bring) : can
+      return can.ok ? letIn(inviting(), request, bring) : can
     })
-    if (!admitted.ok && !isLeftToLetIn) asked.reject(admitted.error.message)
+    if (!admitted.ok && !isLeftToLetIn) request.reject(admitted.error.message)
     this.#show(
       admitted.ok
         ? {

@@ -61,19 +61,19 @@ export const movedInMs = 60_000
  */
 export async function invite(
   ports: InvitingPorts,
-  ask: Inviting,
+  request: Inviting,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { random, clock, member } = ports
   // This device may turn out to be the newcomer, and a new membership needs a new key.
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
-  const { addresses, code, bring } = ask
+  const { addresses, code, bring } = request
   const [address = ''] = addresses
   const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses, clock)
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
-    const isWalled = ask.heard !== null && paired.error.kind === 'unreachable'
-    return fail(isWalled ? walledOff(ask.heard) : toApiError(paired.error))
+    const isWalled = request.heard !== null && paired.error.kind === 'unreachable'
+    return fail(isWalled ? walledOff(request.heard) : toApiError(paired.error))
   }
   const { newcomer } = paired.value
   const { present } = newcomer

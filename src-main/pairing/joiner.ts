@@ -198,17 +198,17 @@ export class Newcomer {
         message('joining.waiting', 'Waiting for you to confirm on {host}.', { host }),
       ),
     })
-    const asked = await paired.askIn({ newcomer: card, bring })
-    if (!asked.ok) {
-      ended('failed', causeOf(asked.error))
-      return fail(toApiError(asked.error))
+    const response = await paired.requestJoin({ newcomer: card, bring })
+    if (!response.ok) {
+      ended('failed', causeOf(response.error))
+      return fail(toApiError(response.error))
     }
-    if (asked.value.kind === 'linked') {
+    if (response.value.kind === 'linked') {
       await this.#ports.member().reaching.link(hostId, addresses)
       ended('joined', linkedWith(host))
       return ok({ deviceId: this.#ports.member().selfId })
     }
-    const { invitation } = asked.value
+    const { invitation } = response.value
     const joined = await this.#join(invitation, host, credential)
     paired.joined(joined.ok ? null : englishOf(joined.error))
     if (joined.ok) {

@@ -94,32 +94,32 @@ export function erasing({ pending, removed }: GroupView, name: string): Drastic 
   return { ...consequences(true, lines), confirm: name }
 }
 
-interface Asked {
+interface RecoveryRequest {
   readonly would: Drastic
   readonly confirm: string
 }
 
 export async function recoverHere(
-  asked: Asked,
+  request: RecoveryRequest,
   recover: () => Promise<Outcome<{ readonly backup: string }, Text>>,
 ): Promise<Outcome<{ readonly backup: string }, ApiError>> {
-  const error = checkConfirmation(asked)
+  const error = checkConfirmation(request)
   if (error !== null) return fail(error)
   const recovered = await recover()
   return recovered.ok ? recovered : fail(notNow(recovered.error))
 }
 
 export async function eraseHere(
-  asked: Asked,
+  request: RecoveryRequest,
   erase: () => Promise<Outcome<null, Text>>,
 ): Promise<Outcome<null, ApiError>> {
-  const error = checkConfirmation(asked)
+  const error = checkConfirmation(request)
   if (error !== null) return fail(error)
   const erased = await erase()
   return erased.ok ? ok(null) : fail(notNow(erased.error))
 }
 
-function checkConfirmation({ would, confirm }: Asked): ApiError | null {
+function checkConfirmation({ would, confirm }: RecoveryRequest): ApiError | null {
   if (!would.allowed) return notNow(would.linesI18n?.[0] ?? would.lines.join(' '))
   if (isConfirmed(confirm, would.confirm)) return null
   return userError(

@@ -1,5 +1,5 @@
 import { becomeFollower, becomeLeader } from './become.ts'
-import { askForVotes } from './election.ts'
+import { requestVotes } from './election.ts'
 import { nobody } from './entry.ts'
 import { dropped, type Stepped, taken } from './errors.ts'
 import type { Message, MessageOf } from './message.ts'
@@ -66,7 +66,7 @@ function countVote(raft: Raft, role: Candidate, { type, from, reject }: Vote): v
 
 function win(raft: Raft, role: Candidate): void {
   if (role.isPre) {
-    askForVotes(raft, 'election')
+    requestVotes(raft, 'election')
     return
   }
   const leader = becomeLeader(raft)

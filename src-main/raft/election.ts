@@ -28,7 +28,7 @@ export function startElection(raft: Raft, campaign: Campaign): void {
   } else {
     logger.info(`${self} is starting a new election at term ${raft.term}`)
     raft.campaigns++
-    askForVotes(raft, campaign)
+    requestVotes(raft, campaign)
   }
 }
 
@@ -37,7 +37,7 @@ export function usualCampaign({ settings }: Raft): Campaign {
   return settings.preVote ? 'pre-election' : 'election'
 }
 
-export function askForVotes(raft: Raft, campaign: Campaign): void {
+export function requestVotes(raft: Raft, campaign: Campaign): void {
   const isPre = campaign === 'pre-election'
   if (isPre) becomePreCandidate(raft)
   else becomeCandidate(raft)

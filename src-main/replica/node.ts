@@ -31,7 +31,7 @@ export class Node {
   readonly #log: Log
   readonly #waiting = new Set<WaitingProposal>()
   #ticks = 0
-  #turnAsked = false
+  #isTurnScheduled = false
   #leader: NodeId = nobody
   /** False while this member is not in the active configuration. */
   #mayPropose = true
@@ -51,7 +51,7 @@ export class Node {
       return
     }
     this.#ticks++
-    this.#askTurn()
+    this.#scheduleTurn()
   }
 
   campaign(): Outcome<void, NodeError> {
@@ -97,14 +97,14 @@ export class Node {
   advance(): void {
     if (this.#stopped) return
     this.#raw.advance()
-    this.#askTurn()
+    this.#scheduleTurn()
   }
 
   /** `index` is the entry's index. A change that a snapshot includes is not applied twice. Returns the configuration at `index`. */
   applyConfChange(change: ConfChange | ConfChangeV2, index?: number): ConfState {
     const confState = this.#raw.applyConfChange(change, index)
     this.#noteConfiguration()
-    this.#askTurn()
+    this.#scheduleTurn()
     return confState
   }
 
@@ -161,7 +161,7 @@ export class Node {
   #do(call: () => Outcome<void, StepError>): Outcome<void, NodeError> {
     if (this.#stopped) return fail({ kind: 'stopped' })
     const outcome = call()
-    this.#askTurn()
+    this.#scheduleTurn()
     return outcome
   }
 
@@ -169,16 +169,16 @@ export class Node {
     return new Promise((resolve) => {
       if (this.#stopped) return resolve({ done: true, value: undefined })
       this.#reader = resolve
-      this.#askTurn()
+      this.#scheduleTurn()
     })
   }
 
   /** Everything that happens in this turn of the event loop ends up in one Ready. */
-  #askTurn(): void {
-    if (this.#turnAsked || this.#stopped) return
-    this.#turnAsked = true
+  #scheduleTurn(): void {
+    if (this.#isTurnScheduled || this.#stopped) return
+    this.#isTurnScheduled = true
     queueMicrotask(() => {
-      this.#turnAsked = false
+      this.#isTurnScheduled = false
       this.#turn()
     })
   }

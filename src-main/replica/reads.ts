@@ -22,20 +22,20 @@ export const readRetryTicks = 5
  * from before its start. A read completes once the state machine has applied up to the round's index.
  */
 export class Reads {
-  readonly #ask: (context: Uint8Array) => void
+  readonly #requestReadIndex: (context: Uint8Array) => void
   /** Keeps late responses to an earlier run of this member from matching our requests (etcd#20418). */
   readonly #nonce: Uint8Array
   readonly #open = new Set<Reader>()
-  #asked = 0
+  #requested = 0
   #round: Round | null = null
   #waiting: Reader[] = []
   #confirmed: { readonly index: number; readonly readers: readonly Reader[] }[] = []
   #applied: number
 
-  constructor(nonce: Uint8Array, applied: number, ask: (context: Uint8Array) => void) {
+  constructor(nonce: Uint8Array, applied: number, requestReadIndex: (context: Uint8Array) => void) {
     this.#nonce = nonce
     this.#applied = applied
-    this.#ask = ask
+    this.#requestReadIndex = requestReadIndex
   }
 
   /** Resolves with an applied index that includes every write acknowledged before the call. Fails after `ticksMax` ticks. */
@@ -91,9 +91,9 @@ export class Reads {
   #begin(): void {
     const context = new Uint8Array(this.#nonce.length + 8)
     context.set(this.#nonce)
-    new DataView(context.buffer).setBigUint64(this.#nonce.length, BigInt(++this.#asked), true)
+    new DataView(context.buffer).setBigUint64(this.#nonce.length, BigInt(++this.#requested), true)
     this.#round = { context: context.join(), readers: this.#waiting, age: 0 }
     this.#waiting = []
-    this.#ask(context)
+    this.#requestReadIndex(context)
   }
 }

@@ -71,7 +71,7 @@ export class Replica {
       isStopped: () => this.#stopped,
       install: (append) => this.#install(append),
       written: (responses) => {
-        this.#askForVotes()
+        this.#sendVoteRequests()
         this.#respond(responses)
       },
       idle: () => this.#kickApply(),
@@ -287,7 +287,7 @@ export class Replica {
       else if (message.type === 'MsgVote') this.#voteRequests.push(message)
       else this.#ports.transport.send(message)
     }
-    this.#askForVotes()
+    this.#sendVoteRequests()
     for (const read of ready.readStates) this.#reads.confirm(read.requestContext, read.index)
     this.#writer.kick()
     this.#kickApply()
@@ -296,7 +296,7 @@ export class Replica {
   }
 
   /** Appends are saved in order, so with the term the log that a request names is durable as well. */
-  #askForVotes(): void {
+  #sendVoteRequests(): void {
     const term = this.#voteRequests.at(-1)?.term
     if (term === undefined) return
     this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)

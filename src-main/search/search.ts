@@ -42,7 +42,7 @@ const notesPerLook = 16
 
 export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
-export interface SearchAsk {
+export interface SearchRequest {
   readonly query: string
   readonly limit: number
   /** Default: all notes outside the trash. */
@@ -57,7 +57,7 @@ export interface SearchAsk {
  */
 export async function search(
   candidates: Candidates,
-  { query, limit, within = { kind: 'all' }, isCounted = false }: SearchAsk,
+  { query, limit, within = { kind: 'all' }, isCounted = false }: SearchRequest,
   clock: Clock,
 ): Promise<SearchAnswer> {
   const conditions = readQuery(query)

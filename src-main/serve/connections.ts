@@ -29,7 +29,7 @@ export interface Connections {
   /** Registers a connection. Over the limit, answers 503 on the oldest unauthenticated one. */
   opened(socket: Duplex): void
   /** Registers a request. False: it is one too many, and its connection is closed. */
-  asked(socket: Duplex, response: ServerResponse): boolean
+  admitRequest(socket: Duplex, response: ServerResponse): boolean
   /** Marks a connection as authenticated, which protects it from eviction. */
   proven(socket: Duplex): void
 }
@@ -74,7 +74,7 @@ export function boundedConnections(): Connections {
       const [oldest] = unproven
       if (open.size > connectionsMax && oldest !== undefined) reject(oldest)
     },
-    asked(socket, response) {
+    admitRequest(socket, response) {
       if (socket.writableEnded) return false
       if (open.size > keptAliveMax) response.shouldKeepAlive = false
       if (unproven.has(socket)) {

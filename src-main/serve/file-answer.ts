@@ -33,7 +33,7 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
  */
 export function fileAnswer(
   { facts, stream }: OpenedFile,
-  asked: Headers,
+  requestHeaders: Headers,
   use: 'saved' | 'shown',
 ): Response {
   const { size, type, hash } = facts
@@ -43,12 +43,12 @@ export function fileAnswer(
     'accept-ranges': 'bytes',
     ...(use === 'saved' ? savedHeaders(type) : shownHeaders(type)),
   }
-  const known = (asked.get('if-none-match') ?? '').split(',').map((each) => each.trim())
+  const known = (requestHeaders.get('if-none-match') ?? '').split(',').map((each) => each.trim())
   if (known.includes(tag) || known.includes('*'))
     return new Response(null, { status: 304, headers })
-  const ifRange = asked.get('if-range')
+  const ifRange = requestHeaders.get('if-range')
   const isWhole = ifRange !== null && ifRange !== tag
-  const range = isWhole ? null : rangeOf(asked.get('range') ?? '', size)
+  const range = isWhole ? null : rangeOf(requestHeaders.get('range') ?? '', size)
   if (range === 'none') {
     return new Response(null, {
       status: 416,

@@ -114,7 +114,7 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
   const hostname = '127.0.0.1'
   const answer = getRequestListener(app.fetch, { hostname })
   const server = createServer(serverOptions, (request, response) => {
-    if (connections.asked(request.socket, response)) void answer(request, response)
+    if (connections.admitRequest(request.socket, response)) void answer(request, response)
   })
   return new Promise((resolve, reject) => {
     server.listen({ port, host: hostname, backlog: 4 * connectionsMax }, () => {

@@ -8,7 +8,7 @@ import { type EventName, eventNames } from '../../src-shared/ipc/contract.ts'
 import type { DeviceEvent } from '../app/api/device-events.ts'
 import type { Device } from '../app/device/open-device.ts'
 import type { Handlers } from '../app/device/window-handlers.ts'
-import { MalformedAsk } from '../app/device/window-handlers.ts'
+import { MalformedRequest } from '../app/device/window-handlers.ts'
 import type { Log } from '../replica/ports.ts'
 import { pathOf } from './answer.ts'
 import { jsonBytesMax } from './body.ts'
@@ -26,7 +26,7 @@ export const windowFrameBytesMax = jsonBytesMax + 16 * 1024 * 1024
 /** Send buffer limit. A page that exceeds it is disconnected; it then reconnects and asks for the state again. */
 export const windowBytesWaitingMax = 64 * 1024 * 1024
 /** Concurrent requests per page. */
-export const windowAsksMax = 256
+export const windowRequestsMax = 256
 export const windowsMax = 64
 const pingMs = 20_000
 
@@ -120,7 +120,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     options.beforeAnswer()
     const frame = isBinary ? null : parseFrame(data.toString())
     if (frame === null) return page.close(1003, 'invalid request')
-    if (underWay >= windowAsksMax) {
+    if (underWay >= windowRequestsMax) {
       return send({
         id: frame.id,
         problem: userError(
@@ -172,7 +172,7 @@ function parseFrame(text: string): Frame | null {
 }
 
 function problemOf(error: unknown, log: Log): UserError {
-  if (error instanceof MalformedAsk) return { kind: 'malformed', message: error.message }
+  if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
   log.error(`serve: a call broke: ${error instanceof Error ? error.stack : String(error)}`)
   return userError(
     'broken',

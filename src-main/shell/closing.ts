@@ -17,7 +17,7 @@ export interface ClosingFacts {
 }
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
-export function isKeepAsked({ keepsRunning, others, hasKeys }: ClosingFacts): boolean {
+export function shouldAskToKeepRunning({ keepsRunning, others, hasKeys }: ClosingFacts): boolean {
   return keepsRunning === 'ask' && (others > 0 || hasKeys)
 }
 
@@ -26,7 +26,7 @@ export function closingOf(standing: ClosingFacts): Closing | Question<Closing> {
   const { keepsRunning, hasTray, others, unsent } = standing
   const away = hasTray ? 'hide' : 'minimise'
   if (keepsRunning === 'yes') return away
-  if (!isKeepAsked(standing)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
+  if (!shouldAskToKeepRunning(standing)) return unsent === 0 ? 'quit' : quitQuestion(unsent)
   const why =
     others > 0
       ? t('Your devices sync only while Quire is running. You can change this in Settings.')

@@ -5,14 +5,14 @@ import type { Device } from '../app/device/open-device.ts'
 import { takeInbox } from '../serve/inbox.ts'
 import { publishChannel } from '../serve/private-channel.ts'
 import type { StartRequest } from './arguments.ts'
-import { closingOf, isKeepAsked, quitQuestion } from './closing.ts'
+import { closingOf, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { HandingOver, lossQuestion } from './handing-over.ts'
 import { serveIpc, servePreferences, tell, windowName } from './ipc.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import { forgetPages, prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
-import { ask } from './question.ts'
+import { showQuestion } from './question.ts'
 import { isTrayShown, TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
@@ -132,7 +132,8 @@ export class DesktopApp {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
     const unsent = isAgreed ? 0 : (await this.#standing()).unsent
-    const answer = unsent === 0 ? 'quit' : await ask(quitQuestion(unsent), this.#windows.front)
+    const answer =
+      unsent === 0 ? 'quit' : await showQuestion(quitQuestion(unsent), this.#windows.front)
     if (answer === 'quit' && (await this.#isHandedOver(this.#windows.all))) await this.#end()
     this.#isLeaving = false
   }
@@ -153,7 +154,7 @@ export class DesktopApp {
       if (left === null) return true
       const question = new AbortController()
       this.#handingOver.heardLate = () => question.abort()
-      const answer = await ask(lossQuestion(left), windows[0], question.signal)
+      const answer = await showQuestion(lossQuestion(left), windows[0], question.signal)
       if (answer !== 'wait' && !question.signal.aborted) return answer === 'lose'
     }
   }
@@ -191,9 +192,10 @@ export class DesktopApp {
     const hasTray = await isTrayShown(platform)
     const standing = { ...(await this.#standing()), keepsRunning, hasKeys, hasTray }
     const closing = closingOf(standing)
-    const answer = typeof closing === 'string' ? closing : await ask(closing, window)
+    const answer = typeof closing === 'string' ? closing : await showQuestion(closing, window)
     if (answer === 'stay') return false
-    if (isKeepAsked(standing)) await this.#preferences.turn('keepsRunning', answer !== 'quit')
+    if (shouldAskToKeepRunning(standing))
+      await this.#preferences.turn('keepsRunning', answer !== 'quit')
     if (answer === 'quit') void this.#leave({ isAgreed: true })
     if (answer === 'minimise') window.minimize()
     return answer === 'hide'

@@ -17,9 +17,9 @@ import { retryWhileBusy } from '../host/busy-retry.ts'
 
 export async function saveFile(
   files: FileApi,
-  asked: unknown,
+  request: unknown,
 ): Promise<Outcome<string | null, CallError>> {
-  const { hash, name } = outsideFileSchema.parse(asked)
+  const { hash, name } = outsideFileSchema.parse(request)
   const opened = await files.content(hash)
   if (opened === null) return notHere()
   const defaultPath = join(app.getPath('downloads'), portableFileName(name))
@@ -34,8 +34,11 @@ const openedFolders: string[] = []
  * Opens a copy in the system's default program. The copy is read-only, because changes to it would not reach the note.
  * Executables and web pages can only be saved, never opened.
  */
-export async function openFile(files: FileApi, asked: unknown): Promise<Outcome<null, CallError>> {
-  const { hash, name } = outsideFileSchema.parse(asked)
+export async function openFile(
+  files: FileApi,
+  request: unknown,
+): Promise<Outcome<null, CallError>> {
+  const { hash, name } = outsideFileSchema.parse(request)
   const plain = portableFileName(name)
   if (!mayBeOpened(plain)) {
     return fail({

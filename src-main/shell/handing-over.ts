@@ -16,7 +16,7 @@ export class HandingOver {
   heardLate: () => void = () => undefined
 
   async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
-    const answers = await Promise.all(windows.map(({ webContents }) => this.#ask(webContents)))
+    const answers = await Promise.all(windows.map(({ webContents }) => this.#request(webContents)))
     const left = answers.filter((answer) => answer !== null)
     const notes = left.reduce((sum, answer) => sum + answer.notes, 0)
     return left[0] === undefined ? null : { notes, why: left[0].why }
@@ -28,7 +28,7 @@ export class HandingOver {
     else waiting(unconfirmed)
   }
 
-  #ask(contents: WebContents): Promise<Unconfirmed> {
+  #request(contents: WebContents): Promise<Unconfirmed> {
     const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
     if (isEmpty) return Promise.resolve(null)
     return new Promise((resolve) => {

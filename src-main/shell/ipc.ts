@@ -39,7 +39,7 @@ import { readFile, saveHtml, savePdf } from './note-out.ts'
 import { openOutside } from './outside.ts'
 import type { Preferences } from './preferences.ts'
 
-type Answer = (event: IpcMainInvokeEvent, ...asked: unknown[]) => Promise<unknown>
+type Answer = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
 
 /** Shell actions that a window can trigger. */
 export interface ShellActs {
@@ -53,15 +53,15 @@ export interface ShellActs {
 /** Serves the window API over Electron's IPC. Every sender is checked here; the handlers validate the arguments. */
 export function serveIpc(device: Device, acts: ShellActs): void {
   const table = handlers(device)
-  const erase: (typeof table)['devices/erase'] = async (ask, window) => {
-    const erased = await table['devices/erase'](ask, window)
+  const erase: (typeof table)['devices/erase'] = async (request, window) => {
+    const erased = await table['devices/erase'](request, window)
     if (erased.ok) await acts.erased()
     return erased
   }
   const answers = { ...table, 'devices/erase': erase }
-  guarded(callChannel, async (event, name, ask) => {
+  guarded(callChannel, async (event, name, request) => {
     if (!isCallName(name)) throw new Error('no such call')
-    return answers[name](ask, windowOf(event.sender))
+    return answers[name](request, windowOf(event.sender))
   })
   guarded(exportChannel, (_event, ids) => exportTo(device, ids))
   guarded(saveFileChannel, (_event, file) => saveFile(device.files, file))
@@ -106,9 +106,9 @@ export function servePreferences(preferences: Preferences): void {
 }
 
 function guarded(channel: string, answer: Answer): void {
-  ipcMain.handle(channel, (event, ...asked: unknown[]) => {
+  ipcMain.handle(channel, (event, ...args: unknown[]) => {
     if (!isOwnFrame(event.senderFrame)) throw new Error('this frame may not ask')
-    return answer(event, ...asked)
+    return answer(event, ...args)
   })
 }
 

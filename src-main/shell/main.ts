@@ -17,7 +17,7 @@ import { ownProgram } from './own-program.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
-import { askWay, openWithWays } from './starting.ts'
+import { askChoice, openWithWays } from './starting.ts'
 
 const args = process.argv.slice(process.defaultApp ? 2 : 1)
 const text = textToAdd(args)
@@ -81,7 +81,7 @@ interface Stopped {
 async function stop(error: unknown, { notes, isStarting }: Stopped): Promise<void> {
   const details = error instanceof Error ? (error.stack ?? error.message) : String(error)
   await app.whenReady()
-  const way = await askWay(failureQuestion(error, isStarting), { notes, details })
+  const way = await askChoice(failureQuestion(error, isStarting), { notes, details })
   if (way === 'again') startAgain(process.argv.slice(1))
   app.exit(1)
 }

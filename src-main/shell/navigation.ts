@@ -16,14 +16,14 @@ export function noteAt(address: string): NoteId | null {
 }
 
 /** The sender of an IPC call: the subset of Electron's WebFrameMain used here. */
-export interface AskingFrame {
+export interface SenderFrame {
   readonly url: string
   /** Null for the main frame of its window. */
   readonly parent: unknown
 }
 
 /** Only the main frame of the app's own page may make IPC calls (Electron's security checklist, 17). */
-export function isOwnFrame(frame: AskingFrame | null): boolean {
+export function isOwnFrame(frame: SenderFrame | null): boolean {
   if (frame === null || frame.parent !== null) return false
   const url = parsed(frame.url)
   return url !== null && originOf(url) === windowOrigin

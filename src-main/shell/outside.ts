@@ -1,19 +1,21 @@
 import { shell } from 'electron'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { outsideAddress } from './navigation.ts'
-import { ask, notice, type Question } from './question.ts'
+import { notice, type Question, showQuestion } from './question.ts'
 
 /** Hands an address to the system's browser or mail program. */
 export async function openOutside(text: unknown): Promise<void> {
   const address = outsideAddress(text)
   if (address === null) return
-  await shell.openExternal(address).catch((error: Error) => ask(notOpened(address, error.message)))
+  await shell
+    .openExternal(address)
+    .catch((error: Error) => showQuestion(notOpened(address, error.message)))
 }
 
 /** Opens one of the app's files or folders in the system's default program. */
 export async function openPath(path: string): Promise<void> {
   const why = await shell.openPath(path)
-  if (why !== '') await ask(notOpened(path, why))
+  if (why !== '') await showQuestion(notOpened(path, why))
 }
 
 function notOpened(what: string, why: string): Question<'ok'> {

@@ -16,7 +16,7 @@ import { isLoginItemStale, openAtLogin, opensAtLogin } from './login-item.ts'
 import { menuTemplate } from './menu.ts'
 import { openOutside, openPath } from './outside.ts'
 import { checkSpelling } from './pages.ts'
-import { ask, notice, type Question } from './question.ts'
+import { notice, type Question, showQuestion } from './question.ts'
 import { quickNoteShortcut } from './quick-note-shortcut.ts'
 import type { Windows } from './windows.ts'
 
@@ -92,10 +92,12 @@ export class Preferences {
       case 'quickNoteKeys':
         globalShortcut.unregister(quickNote.accelerator)
         settings.change({ quickNoteKeys: on && this.#takeKeys() })
-        if (on && !settings.get().quickNoteKeys) await ask(shortcutUnavailable(), windows.front)
+        if (on && !settings.get().quickNoteKeys)
+          await showQuestion(shortcutUnavailable(), windows.front)
         break
       case 'spelling': {
-        const isAgreed = on && (await ask(dictionariesQuestion(), windows.front)) === 'download'
+        const isAgreed =
+          on && (await showQuestion(dictionariesQuestion(), windows.front)) === 'download'
         settings.change({ spelling: isAgreed })
         checkSpelling(platform, isAgreed)
       }
@@ -125,7 +127,10 @@ export class Preferences {
       openAtLogin(platform, on)
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
-      await ask(notice(t('Couldn’t change “Start at login”'), reason), this.#ports.windows.front)
+      await showQuestion(
+        notice(t('Couldn’t change “Start at login”'), reason),
+        this.#ports.windows.front,
+      )
     }
   }
 

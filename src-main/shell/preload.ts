@@ -43,7 +43,7 @@ const endEarly = listen(commandChannel, (id) => {
 
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
-  call: (name, ask) => ipcRenderer.invoke(callChannel, name, ask),
+  call: (name, request) => ipcRenderer.invoke(callChannel, name, request),
   hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
     if (!isEventName(name)) throw new Error('no such event')
     return listen(eventChannel(name), (event) => listener(event as Events[N]))

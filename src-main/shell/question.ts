@@ -25,7 +25,7 @@ export function notice(message: string, detail: string): Question<'ok'> {
   return { type: 'info', message, detail, ways: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
-export async function ask<Answer extends string>(
+export async function showQuestion<Answer extends string>(
   question: Question<Answer>,
   window?: BrowserWindow | null,
   /** Aborting closes the dialog with the `cancel` answer. */

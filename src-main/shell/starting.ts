@@ -7,7 +7,7 @@ import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
 import { openPath } from './outside.ts'
 import { openErrorQuestion, openKeyQuestion, type Way } from './problem.ts'
-import { ask, type Question } from './question.ts'
+import { type Question, showQuestion } from './question.ts'
 
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
@@ -23,7 +23,7 @@ export async function openWithWays(
     const { vault, caution } = await keyRing(safeStorage, process.platform)
     const liesOpen = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
     if (liesOpen && !settings.get().isOpenKeyAgreed) {
-      const way = await askWay(openKeyQuestion(process.platform), {
+      const way = await askChoice(openKeyQuestion(process.platform), {
         notes: dataDir,
         details: caution.text,
       })
@@ -50,7 +50,7 @@ export async function openWithWays(
     })
     if (opened.ok) return opened.value
     const { kind, message } = opened.error
-    const way = await askWay(openErrorQuestion(opened.error, process.platform), {
+    const way = await askChoice(openErrorQuestion(opened.error, process.platform), {
       notes: dataDir,
       details: `${kind}: ${message}`,
     })
@@ -61,12 +61,12 @@ export async function openWithWays(
 }
 
 /** Asks again after "Open the folder" and "Copy details", until the user continues or quits. */
-export async function askWay(
+export async function askChoice(
   question: Question<Way>,
   { notes, details }: { readonly notes: string; readonly details: string },
 ): Promise<Exclude<Way, 'folder' | 'copy'>> {
   for (;;) {
-    const way = await ask(question)
+    const way = await showQuestion(question)
     if (way === 'folder') await openPath(notes)
     else if (way === 'copy') clipboard.writeText(`${versions()}\n${details}`)
     else return way

@@ -57,7 +57,7 @@ export class TrayIcon {
 
 const watcher = 'org.kde.StatusNotifierWatcher'
 const property = 'IsStatusNotifierHostRegistered'
-const askMs = 1_000
+const requestTimeoutMs = 1_000
 
 /**
  * Whether tray icons are visible. Windows and macOS always show them; plain GNOME never does, and Electron does not report that.
@@ -83,7 +83,7 @@ export async function isTrayShown(platform: string): Promise<boolean> {
 /** Empty if the command is missing or fails. */
 function output(command: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve) => {
-    execFile(command, args, { timeout: askMs }, (error, stdout) => {
+    execFile(command, args, { timeout: requestTimeoutMs }, (error, stdout) => {
       resolve(error === null ? stdout : '')
     })
   })

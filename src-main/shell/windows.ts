@@ -37,7 +37,7 @@ interface Opening {
 export class Windows {
   readonly #ports: WindowsPorts
   readonly #all = new Set<BrowserWindow>()
-  readonly #asking = new Set<BrowserWindow>()
+  readonly #prompting = new Set<BrowserWindow>()
   /** Windows whose closing has been approved. */
   readonly #closing = new Set<BrowserWindow>()
   #quick: BrowserWindow | null = null
@@ -189,12 +189,12 @@ export class Windows {
 
   /** Asks while the window is still open, so that cancelling loses nothing. */
   async #close(window: BrowserWindow): Promise<void> {
-    if (this.#asking.has(window)) return
-    this.#asking.add(window)
+    if (this.#prompting.has(window)) return
+    this.#prompting.add(window)
     const { mayClose: isReady, mayCloseLast } = this.#ports
     const mayClose =
       (!this.#isLast(window) || (await mayCloseLast(window))) && (await isReady(window))
-    this.#asking.delete(window)
+    this.#prompting.delete(window)
     if (!mayClose || window.isDestroyed()) return
     this.#closing.add(window)
     window.close()

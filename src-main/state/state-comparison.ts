@@ -19,8 +19,8 @@ export const compareEveryTicks = 36_000
 /** Short, because a member answers from memory. */
 const answerMs = 2_000
 
-export const hashesAsk = 'state/hashes'
-export const differsAsk = 'state/differs'
+export const hashesRequest = 'state/hashes'
+export const differsRequest = 'state/differs'
 
 export interface StateComparisonPorts {
   readonly selfId: DeviceId
@@ -63,8 +63,10 @@ export class StateComparison {
   constructor(ports: StateComparisonPorts) {
     this.#ports = ports
     const { peers } = ports
-    peers.on(hashesAsk, emptySchema, () => ok({ version: ports.version, hashes: ports.hashes() }))
-    peers.on(differsAsk, emptySchema, () => {
+    peers.on(hashesRequest, emptySchema, () =>
+      ok({ version: ports.version, hashes: ports.hashes() }),
+    )
+    peers.on(differsRequest, emptySchema, () => {
       this.hurry()
       return ok(null)
     })
@@ -101,12 +103,12 @@ export class StateComparison {
     if (this.#isUnderWay) return
     const { selfId, hashes, peers, judged, wall } = this.#ports
     this.#isUnderWay = true
-    const asked = peers.online()
-    const answers = await Promise.all(asked.map((id) => this.#askOne(id)))
+    const peerIds = peers.online()
+    const answers = await Promise.all(peerIds.map((id) => this.#fetchHashes(id)))
     const heard = answers.filter((answer) => answer !== null)
     const verdict = judgeHashes({ id: selfId, hashes: hashes() }, heard)
     const isSettled = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
-    const isWhole = isSettled && heard.length === asked.length
+    const isWhole = isSettled && heard.length === peerIds.length
     this.#ticksLeft = isWhole ? compareEveryTicks : compareAgainTicks
     this.#isUnderWay = false
     this.#isFirstDone = true
@@ -126,13 +128,13 @@ export class StateComparison {
 
   /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */
   #tell(others: readonly DeviceId[]): void {
-    for (const id of others) void this.#ports.peers.ask(id, differsAsk, null, answerMs)
+    for (const id of others) void this.#ports.peers.request(id, differsRequest, null, answerMs)
   }
 
   /** Null: the member gave no valid answer, or runs another version. */
-  async #askOne(id: DeviceId): Promise<HashesOf | null> {
-    const asked = await this.#ports.peers.ask(id, hashesAsk, null, answerMs)
-    const answer = asked.ok ? responseSchema.safeParse(asked.value) : null
+  async #fetchHashes(id: DeviceId): Promise<HashesOf | null> {
+    const response = await this.#ports.peers.request(id, hashesRequest, null, answerMs)
+    const answer = response.ok ? responseSchema.safeParse(response.value) : null
     if (answer?.success !== true || answer.data.version !== this.#ports.version) return null
     return { id, hashes: answer.data.hashes }
   }

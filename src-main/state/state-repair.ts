@@ -6,7 +6,7 @@ import type { PeerError } from '../net/member-messages.ts'
 import type { Answer, Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
 
-export const sendAsk = 'state/send'
+export const sendRequest = 'state/send'
 /** Request timeout: the leader must first commit an entry and take a snapshot. */
 export const sendMs = 60_000
 /** The wait for a snapshot ends when none is on its way after this long. Nobody sends it again, and appends are held meanwhile. */
@@ -59,7 +59,7 @@ export class StateRepair {
 
   constructor(ports: StateRepairPorts) {
     this.#ports = ports
-    ports.peers.on(sendAsk, requestSchema, ({ above }, from) => this.#send(above, from))
+    ports.peers.on(sendRequest, requestSchema, ({ above }, from) => this.#send(above, from))
   }
 
   tick(): void {
@@ -110,8 +110,8 @@ export class StateRepair {
     hold(true)
     try {
       const above = lastIndex()
-      const asked = await peers.ask(leader, sendAsk, { above }, sendMs)
-      if (!asked.ok) return log.warn(`app: not mended: ${asked.error.kind}`)
+      const response = await peers.request(leader, sendRequest, { above }, sendMs)
+      if (!response.ok) return log.warn(`app: not mended: ${response.error.kind}`)
       // An append that was already in flight, or a change of leader, means that the snapshot will not be installed.
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
       const isOver = (): boolean => this.#restoredTo > above || isInVain()

@@ -4,7 +4,7 @@ import type { EditorView } from '@codemirror/view'
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, neededBy } from '../../src-shared/ipc/commands.ts'
-import { bulkAskMin } from '../../src-shared/ipc/contract.ts'
+import { bulkConfirmMin } from '../../src-shared/ipc/contract.ts'
 import { noteLink } from '../../src-shared/ipc/note-link.ts'
 import type { WindowBridge } from '../bridge.ts'
 import { inOneGo, redoAct, undoAct } from '../notes/editor/acts.ts'
@@ -61,11 +61,11 @@ export function createActs(parts: WindowParts): Acts {
     notes.browse.show({ kind })
     layout.reveal('list')
   }
-  const ask = (what: Exclude<NoteDialog, 'empty-trash' | 'trash-shown' | null>) =>
+  const openDialog = (what: Exclude<NoteDialog, 'empty-trash' | 'trash-shown' | null>) =>
     note(() => {
       layout.show('notes')
       layout.reveal('main')
-      notes.asked.set(what)
+      notes.openDialog.set(what)
     })
   const acts: Acts = {
     ...writingActs(bridge, notes),
@@ -80,11 +80,11 @@ export function createActs(parts: WindowParts): Acts {
     'files.import': () => over.set('import'),
     'files.import-files': () => filePickers.current?.files(),
     'files.import-folder': () => filePickers.current?.folder(),
-    'files.undo-import': () => notes.imports.askUndo(),
+    'files.undo-import': () => notes.imports.confirmUndo(),
     'files.export': () => void exportNotes(parts, null),
     'list.export': () => void exportList(parts),
     'note.export': () => void exportNotes(parts, notes.organise.chosen()),
-    'files.list': () => notes.asked.set('files'),
+    'files.list': () => notes.openDialog.set('files'),
     'edit.undo': () => (isInField() ? document.execCommand('undo') : editor(undoAct)()),
     'edit.redo': () => (isInField() ? document.execCommand('redo') : editor(redoAct)()),
     'find.here': editor(openSearchPanel),
@@ -95,23 +95,23 @@ export function createActs(parts: WindowParts): Acts {
       // The field may have been hidden until now.
       requestAnimationFrame(() => searchField.current?.select())
     },
-    'note.saved': ask('saved'),
-    'note.history': ask('history'),
-    'note.review': ask('review'),
-    'note.title': ask('title'),
-    'note.tags': ask('tags'),
-    'notebook.new': () => notes.asked.set('new-notebook'),
-    'notebook.rename': () => notes.asked.set('rename-notebook'),
+    'note.saved': openDialog('saved'),
+    'note.history': openDialog('history'),
+    'note.review': openDialog('review'),
+    'note.title': openDialog('title'),
+    'note.tags': openDialog('tags'),
+    'notebook.new': () => notes.openDialog.set('new-notebook'),
+    'notebook.rename': () => notes.openDialog.set('rename-notebook'),
     'notebook.remove': () => {
       const { filter } = notes.browse.get()
       if (filter.kind === 'notebook') void notes.organise.removeNotebook(filter.notebook)
     },
-    'tag.rename': () => notes.asked.set('rename-tag'),
+    'tag.rename': () => notes.openDialog.set('rename-tag'),
     'tag.remove': () => {
       const { filter } = notes.browse.get()
       if (filter.kind === 'tag') void notes.organise.removeTag(filter.tag)
     },
-    'note.notebook': ask('notebook'),
+    'note.notebook': openDialog('notebook'),
     'note.attach': () => filePickers.current?.attach(),
     'note.link': note((id) => void copyLink(id, notes)),
     'note.window': note((id) => {
@@ -125,11 +125,11 @@ export function createActs(parts: WindowParts): Acts {
       else if (id !== undefined) void notes.trash(id)
     },
     'note.restore': () => void notes.restore(notes.organise.chosen()),
-    'note.purge': ask('purge'),
+    'note.purge': openDialog('purge'),
     'list.trash': () => void trashList(notes),
     'trash.empty': () => {
       show('trash')()
-      notes.asked.set('empty-trash')
+      notes.openDialog.set('empty-trash')
     },
     'format.bold': editor(toggleMark('**')),
     'format.italic': editor(toggleMark('*')),
@@ -212,7 +212,7 @@ async function exportList(parts: WindowParts): Promise<void> {
 async function trashList(notes: Notes): Promise<void> {
   if (!(await isListedKnown(notes))) return
   const ids = notes.shown()
-  if (ids.length > bulkAskMin) notes.asked.set('trash-shown')
+  if (ids.length > bulkConfirmMin) notes.openDialog.set('trash-shown')
   else await notes.trashAll(ids)
 }
 

@@ -1,11 +1,11 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
-import type { MenuAsked, Notes } from '../notes/notes.ts'
+import type { MenuRequest, Notes } from '../notes/notes.ts'
 import { Menu } from '../ui/menu.tsx'
 import { useStore } from '../ui/store.ts'
 
 /** The commands offered for each kind of target. The palette has the same commands and labels. */
-const about: Readonly<Record<MenuAsked['about'], readonly CommandId[]>> = {
+const about: Readonly<Record<MenuRequest['about'], readonly CommandId[]>> = {
   note: [
     'note.pin',
     'note.notebook',
@@ -44,12 +44,12 @@ interface ContextMenuProps {
 }
 
 export function ContextMenu({ notes, keysOf, blockedOf, run }: ContextMenuProps) {
-  const asked = useStore(notes.menu)
+  const menu = useStore(notes.menu)
   const picked = useStore(notes.organise.picked)
-  if (asked === null) return null
-  const isSeveral = asked.about === 'note' && picked.size > 1
+  if (menu === null) return null
+  const isSeveral = menu.about === 'note' && picked.size > 1
   const items = commands
-    .filter(({ id }) => about[asked.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
+    .filter(({ id }) => about[menu.about].includes(id) && !(isSeveral && ofOneNote.has(id)))
     .filter(({ id }) => blockedOf(id) === null)
     .map(({ id, label }) => ({ key: id, label: t(label), keys: keysOf(id) }))
   return (
@@ -59,7 +59,7 @@ export function ContextMenu({ notes, keysOf, blockedOf, run }: ContextMenuProps)
           ? t('{count, plural, one {# note} other {# notes}}', { count: picked.size })
           : null
       }
-      at={asked}
+      at={menu}
       items={items}
       onChoose={(key) => run(key as CommandId)}
       onClose={() => notes.menu.set(null)}

@@ -53,10 +53,10 @@ export function navigationActs(
       if (panel === null) workspace.focus()
       else panel.focus()
     },
-    'template.insert': () => notes.asked.set('template'),
+    'template.insert': () => notes.openDialog.set('template'),
     'template.new': () => {
       showMain()
-      notes.asked.set('from-template')
+      notes.openDialog.set('from-template')
     },
     'tab.new': inMain(() => notes.newNote('', 'tab')),
     'tab.close': inMain(({ key }) => workspace.close(key)),
@@ -76,8 +76,8 @@ export function navigationActs(
     'sort.edited': () => notes.browse.sortBy('edited'),
     'sort.created': () => notes.browse.sortBy('created'),
     'sort.title': () => notes.browse.sortBy('title'),
-    'search.save': () => notes.asked.set('save-search'),
-    'search.rename': () => notes.asked.set('save-search'),
+    'search.save': () => notes.openDialog.set('save-search'),
+    'search.rename': () => notes.openDialog.set('save-search'),
     'search.remove': notes.searches.remove,
   }
 }

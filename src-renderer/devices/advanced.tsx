@@ -53,7 +53,7 @@ export function RecoverDialog({ onClose }: { readonly onClose: () => void }) {
       title={t('Recover with this copy?')}
       act={t('Recover')}
       busy={t('Recovering…')}
-      ask={devices.recovering}
+      loadConsequences={devices.recovering}
       run={devices.recover}
       onClose={onClose}
     />

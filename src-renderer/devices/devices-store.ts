@@ -197,17 +197,17 @@ function translated<T extends Consequences>(answer: T): T {
   return { ...answer, lines: (answer.linesI18n ?? answer.lines).map(translateText) }
 }
 
-async function would(asking: Promise<Drastic>): Promise<Drastic> {
+async function would(pending: Promise<Drastic>): Promise<Drastic> {
   try {
-    return translated(await asking)
+    return translated(await pending)
   } catch (error) {
     return { allowed: false, lines: [inWords(error)], confirm: '' }
   }
 }
 
 /** Ignores a lost connection: the next connection or poll fetches the state again. */
-function quietly(asking: Promise<void>): void {
-  asking.catch((error: unknown) => {
+function quietly(pending: Promise<void>): void {
+  pending.catch((error: unknown) => {
     if (!(error instanceof LostConnection)) throw error
   })
 }

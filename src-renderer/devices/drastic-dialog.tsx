@@ -17,13 +17,20 @@ interface DrasticDialogProps {
   readonly act: string
   /** Its label while the action runs. */
   readonly busy: string
-  readonly ask: () => Promise<Drastic>
+  readonly loadConsequences: () => Promise<Drastic>
   readonly run: (confirm: string) => Promise<Done>
   readonly onClose: () => void
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
-export function DrasticDialog({ title, act, busy, ask, run, onClose }: DrasticDialogProps) {
+export function DrasticDialog({
+  title,
+  act,
+  busy,
+  loadConsequences,
+  run,
+  onClose,
+}: DrasticDialogProps) {
   const [would, setWould] = useState<Drastic | null>(null)
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
@@ -31,7 +38,7 @@ export function DrasticDialog({ title, act, busy, ask, run, onClose }: DrasticDi
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked once, when it opens.
   useEffect(() => {
     let isCurrent = true
-    void ask().then((answer) => {
+    void loadConsequences().then((answer) => {
       if (isCurrent) setWould(answer)
     })
     return () => {

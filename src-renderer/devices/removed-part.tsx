@@ -55,7 +55,7 @@ export function RemovedPart({ sentence }: { readonly sentence: string }) {
           title={t('Erase this device?')}
           act={t('Erase')}
           busy={t('Erasing…')}
-          ask={devices.erasing}
+          loadConsequences={devices.erasing}
           run={devices.erase}
           onClose={() => setErasing(false)}
         />

@@ -21,7 +21,7 @@ interface LiveOptions {
 /** The response to a call, renewed when the links or texts of notes change. `request` null: nothing is requested. */
 export function useLiveQuery<N extends CallName>(
   name: N,
-  request: Calls[N]['ask'] | null,
+  request: Calls[N]['params'] | null,
   { ignoring, gapMs = 300 }: LiveOptions = {},
 ): LiveQuery<Calls[N]['answer']> {
   const { device } = useNotes()

@@ -20,19 +20,19 @@ import './note-dialogs.css'
 
 export function NoteDialogs() {
   const notes = useNotes()
-  const asked = useStore(notes.asked)
+  const openDialog = useStore(notes.openDialog)
   const link = useStore(notes.link)
   const picked = useStore(notes.organise.picked)
   return (
     <>
-      {asked === 'purge' ? <PurgeDialog notes={notes} /> : null}
-      {asked === 'trash-shown' ? <TrashShownDialog notes={notes} /> : null}
-      {asked === 'notebook' ? <NotebookPicker /> : null}
-      {asked === 'tags' && picked.size > 1 ? <TagPicker /> : null}
+      {openDialog === 'purge' ? <PurgeDialog notes={notes} /> : null}
+      {openDialog === 'trash-shown' ? <TrashShownDialog notes={notes} /> : null}
+      {openDialog === 'notebook' ? <NotebookPicker /> : null}
+      {openDialog === 'tags' && picked.size > 1 ? <TagPicker /> : null}
       <NameDialog />
       <TemplateDialogs />
-      {asked === 'files' ? <FilesDialog onClose={() => notes.asked.set(null)} /> : null}
-      {asked === 'empty-trash' ? <EmptyTrashDialog notes={notes} /> : null}
+      {openDialog === 'files' ? <FilesDialog onClose={() => notes.openDialog.set(null)} /> : null}
+      {openDialog === 'empty-trash' ? <EmptyTrashDialog notes={notes} /> : null}
       {link === null ? null : <LinkDialog notes={notes} address={link} />}
       <ImportDialog />
       <PictureDialog />
@@ -46,7 +46,7 @@ function PurgeDialog({ notes }: { readonly notes: Notes }) {
   const left = useLeftFiles(notes, ids)
   const note = byId.get(ids[0] ?? '')
   if (note === undefined) return null
-  const close = () => notes.asked.set(null)
+  const close = () => notes.openDialog.set(null)
   const count = ids.length
   const title = note.title === '' ? t('Empty note') : plainly(note.title)
   return (
@@ -114,7 +114,7 @@ function TrashShownDialog({ notes }: { readonly notes: Notes }) {
   const { filter } = useStore(notes.browse)
   const picked = useStore(notes.organise.picked)
   const ids = notes.shown()
-  const close = () => notes.asked.set(null)
+  const close = () => notes.openDialog.set(null)
   return (
     <Confirm
       title={t('Move {count, plural, one {# note} other {# notes}} to Trash?', {
@@ -146,7 +146,7 @@ function EmptyTrashDialog({ notes }: { readonly notes: Notes }) {
   const { byId } = useStore(notes.store)
   const ids = [...byId.values()].filter((note) => note.trashed).map((note) => note.id)
   const left = useLeftFiles(notes, ids)
-  const close = () => notes.asked.set(null)
+  const close = () => notes.openDialog.set(null)
   return (
     <Confirm
       title={t('Empty Trash?')}

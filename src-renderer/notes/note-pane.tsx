@@ -76,7 +76,7 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
                     title={t('In {notebook}. Click to move to another notebook.', {
                       notebook: plainly(note.notebook),
                     })}
-                    onClick={() => notes.asked.set('notebook')}
+                    onClick={() => notes.openDialog.set('notebook')}
                   >
                     <Book size={13} aria-hidden /> <span>{plainly(note.notebook)}</span>
                   </button>
@@ -172,7 +172,7 @@ function NoteActions({ note, closed, keysOf }: NoteActionsProps) {
       <IconButton
         label={t('Version history')}
         keys={keysOf('note.history')}
-        onClick={() => notes.asked.set('history')}
+        onClick={() => notes.openDialog.set('history')}
       >
         <History size={17} aria-hidden />
       </IconButton>
@@ -206,9 +206,9 @@ function HistoryOf(props: {
   readonly closed: string | null
   readonly nameOf: (device: string) => string | null
 }) {
-  const { asked } = useNotes()
-  if (useStore(asked) !== 'history') return null
-  return <HistoryDialog key={props.note.id} {...props} onClose={() => asked.set(null)} />
+  const { openDialog } = useNotes()
+  if (useStore(openDialog) !== 'history') return null
+  return <HistoryDialog key={props.note.id} {...props} onClose={() => openDialog.set(null)} />
 }
 
 /** A banner above the text if the note is in the trash, was deleted, or an edit was refused. */
@@ -248,7 +248,7 @@ function NoteStrip({
       <Button onClick={() => void notes.restore([note.id])}>
         <RotateCcw size={14} aria-hidden /> {t('Restore')}
       </Button>
-      <Button look="quiet" onClick={() => notes.asked.set('purge')}>
+      <Button look="quiet" onClick={() => notes.openDialog.set('purge')}>
         {t('Delete permanently…')}
       </Button>
     </div>

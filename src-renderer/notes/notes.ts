@@ -51,7 +51,7 @@ export type NoteDialog =
   | 'files'
   | null
 
-export interface MenuAsked {
+export interface MenuRequest {
   readonly about: 'note' | 'notebook' | 'tag' | 'search'
   readonly x: number
   readonly y: number
@@ -85,11 +85,11 @@ export interface Notes {
   readonly editor: Store<EditorView | null>
   /** A clicked address that waits for the user's confirmation. */
   readonly link: Store<string | null>
-  readonly asked: Store<NoteDialog>
+  readonly openDialog: Store<NoteDialog>
   readonly organise: Organise
   readonly searches: SavedSearches
   /** Position and target of the open context menu. */
-  readonly menu: Store<MenuAsked | null>
+  readonly menu: Store<MenuRequest | null>
   openLink(url: URL): void
   open(id: NoteId, focus?: 'text' | undefined): void
   /** Opens a note at a heading, block or offset: here, in a new tab or beside. */
@@ -208,10 +208,10 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     nonce,
     usesVimKeys,
     showsOutline: createStoredFlag('quire.outline'),
-    asked: createStore<NoteDialog>(null),
+    openDialog: createStore<NoteDialog>(null),
     organise,
     searches: createSavedSearches(browse, notices),
-    menu: createStore<MenuAsked | null>(null),
+    menu: createStore<MenuRequest | null>(null),
     openLink: (url) => bridge.openLink(url),
     open: (id, focus) => {
       const { current, query } = browse.get()

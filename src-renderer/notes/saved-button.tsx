@@ -16,8 +16,8 @@ export function SavedButton({
   readonly note: NoteSummary
   readonly keys: string | null
 }) {
-  const { asked, editor } = useNotes()
-  const isAsked = useStore(asked) === 'saved'
+  const { openDialog, editor } = useNotes()
+  const isAsked = useStore(openDialog) === 'saved'
   const now = useNow()
   const notSaved = useNotSaved(note.id)
   const card = useRef<HTMLDivElement>(null)
@@ -45,7 +45,7 @@ export function SavedButton({
         className="saved-card"
         onToggle={(event) => {
           if (event.newState === 'open') return
-          asked.set(null)
+          openDialog.set(null)
           if (document.activeElement === document.body) editor.get()?.focus()
         }}
       >

@@ -28,7 +28,7 @@ export function TagsField({
   readonly isWritable: boolean
 }) {
   const notes = useNotes()
-  const asked = useStore(notes.asked)
+  const openDialog = useStore(notes.openDialog)
   const [isAdding, setAdding] = useState(false)
   const [isAll, setAll] = useState(false)
   const list = useRef<HTMLUListElement>(null)
@@ -38,10 +38,10 @@ export function TagsField({
     if (error !== null) notes.notices.say(error)
   }
   useEffect(() => {
-    if (asked !== 'tags' || notes.organise.picked.get().size > 1) return
+    if (openDialog !== 'tags' || notes.organise.picked.get().size > 1) return
     setAdding(true)
-    notes.asked.set(null)
-  }, [asked, notes])
+    notes.openDialog.set(null)
+  }, [openDialog, notes])
   return (
     <div
       className={classes('tags', isAll && 'is-all')}

@@ -27,7 +27,7 @@ function untitled(session: NoteSession, note: NoteSummary | undefined): string {
  */
 export function TitleField({ session, note, isWritable }: TitleFieldProps) {
   const notes = useNotes()
-  const asked = useStore(notes.asked)
+  const openDialog = useStore(notes.openDialog)
   const field = useRef<HTMLInputElement>(null)
   /** Escape moves the focus before the field is drawn again. */
   const isCancelled = useRef(false)
@@ -48,11 +48,11 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
     if (isFocused && isDerived) field.current?.select()
   }, [isFocused, isDerived])
   useEffect(() => {
-    if (asked !== 'title') return
+    if (openDialog !== 'title') return
     field.current?.focus()
     field.current?.select()
-    notes.asked.set(null)
-  }, [asked, notes])
+    notes.openDialog.set(null)
+  }, [openDialog, notes])
 
   const keep = async (): Promise<void> => {
     setFocused(false)

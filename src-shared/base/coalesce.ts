@@ -5,7 +5,7 @@ export class Coalesced {
   readonly #clock: Clock
   readonly #gapMs: number
   readonly #job: () => void
-  #asked = false
+  #isRequested = false
   #lastAt = Number.NEGATIVE_INFINITY
   #cancel: (() => void) | null = null
   #closed = false
@@ -16,12 +16,12 @@ export class Coalesced {
     this.#job = job
   }
 
-  ask(): void {
-    if (this.#asked || this.#closed) return
-    this.#asked = true
+  request(): void {
+    if (this.#isRequested || this.#closed) return
+    this.#isRequested = true
     const wait = Math.max(0, this.#lastAt + this.#gapMs - this.#clock.now())
     this.#cancel = this.#clock.after(wait, () => {
-      this.#asked = false
+      this.#isRequested = false
       this.#lastAt = this.#clock.now()
       this.#job()
     })

@@ -11,19 +11,19 @@ export interface CallError extends Translatable<'message' | 'warning'> {
   readonly warning?: string
 }
 
-export interface Call<Ask, Answer> {
-  readonly ask: z.ZodType<Ask>
+export interface Call<Params, Answer> {
+  readonly params: z.ZodType<Params>
   /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
   readonly mayFail: boolean
   /** Carries the type only; never set. */
   readonly answer?: Answer
 }
 
-export function call<Ask>(ask: z.ZodType<Ask>) {
+export function call<Params>(params: z.ZodType<Params>) {
   return {
-    answers: <Answer>(): Call<Ask, Answer> => ({ ask, mayFail: false }),
-    tries: <Value, Failure = CallError>(): Call<Ask, Outcome<Value, Failure>> => ({
-      ask,
+    answers: <Answer>(): Call<Params, Answer> => ({ params, mayFail: false }),
+    tries: <Value, Failure = CallError>(): Call<Params, Outcome<Value, Failure>> => ({
+      params,
       mayFail: true,
     }),
   }

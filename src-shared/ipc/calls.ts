@@ -59,9 +59,9 @@ import {
   conflictChoicesSchema,
   cursorsPerTellMax,
   deviceNameSchema,
-  importFilesPerAskMax,
-  linksPerAskMax,
-  notesPerAskMax,
+  importFilesPerRequestMax,
+  linksPerRequestMax,
+  notesPerRequestMax,
   reviewSchema,
   someFields,
   sourceSchema,
@@ -102,7 +102,7 @@ const noteEdit = z.strictObject({
   tags: z.strictObject({ add: tagsSchema, remove: tagsSchema }).optional(),
   ...someFields,
 })
-const noteIds = z.strictObject({ ids: z.array(noteId).max(notesPerAskMax) })
+const noteIds = z.strictObject({ ids: z.array(noteId).max(notesPerRequestMax) })
 const version = z.int().min(0)
 const cursors = z
   .array(
@@ -174,9 +174,9 @@ export const calls = {
   'notes/edit': call(noteEdit).tries<null>(),
   /** Every edit is attempted, even if one fails. */
   'notes/edit-all': call(
-    z.strictObject({ edits: z.array(noteEdit).max(notesPerAskMax) }),
+    z.strictObject({ edits: z.array(noteEdit).max(notesPerRequestMax) }),
   ).tries<null>(),
-  /** More than `bulkAskMin` notes need `confirmed`: the window has asked the user. */
+  /** More than `bulkConfirmMin` notes need `confirmed`: the window has asked the user. */
   'notes/trash': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
   'notes/restore': call(noteIds).tries<null>(),
   'notes/purge': call(noteIds.extend({ confirmed: z.boolean().optional() })).tries<null>(),
@@ -228,7 +228,7 @@ export const calls = {
             ...piece,
           }),
         )
-        .max(importFilesPerAskMax),
+        .max(importFilesPerRequestMax),
     }),
   ).tries<null>(),
   /** Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page. */
@@ -255,7 +255,7 @@ export const calls = {
             modifiedAt: timeSchema.optional(),
           }),
         )
-        .max(importFilesPerAskMax),
+        .max(importFilesPerRequestMax),
     }),
   ).tries<ImportReport>(),
   /**
@@ -282,7 +282,7 @@ export const calls = {
   'files/look': call(
     z.strictObject({
       note: noteId,
-      links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerAskMax),
+      links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerRequestMax),
     }),
   ).answers<readonly (FileFacts | null)[]>(),
   /** Allows this web picture to be loaded through the device. */
@@ -367,8 +367,8 @@ export function isCallName(name: unknown): name is CallName {
 }
 
 export type Calls = {
-  readonly [N in CallName]: Table[N] extends Call<infer Ask, infer Answer>
-    ? { readonly ask: Frozen<Ask>; readonly answer: Answer }
+  readonly [N in CallName]: Table[N] extends Call<infer Params, infer Answer>
+    ? { readonly params: Frozen<Params>; readonly answer: Answer }
     : never
 }
 
@@ -378,6 +378,6 @@ type Frozen<T> = T extends string | number | boolean | null | undefined
   : { readonly [K in keyof T]: Frozen<T[K]> }
 
 export interface Bridge {
-  call<N extends CallName>(name: N, ask: Calls[N]['ask']): Promise<Calls[N]['answer']>
+  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['answer']>
   hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void
 }

@@ -445,7 +445,7 @@ export interface Presence {
 }
 
 /** Up to this many notes are deleted without confirmation. More need confirmation, and are restored together. */
-export const bulkAskMin = 20
+export const bulkConfirmMin = 20
 
 export interface Consequences {
   readonly allowed: boolean

@@ -4,7 +4,7 @@ import { isNoteId, type NoteId } from '../base/ids.ts'
 import { pathLengthMax, titleLengthMax } from '../notes/replicated/limits.ts'
 import { call } from './call.ts'
 import type { LinkedNote, LinkGraph, LinkingNotes, NameMatch, Renamed, TagCount } from './links.ts'
-import { linksPerAskMax, queryLengthMax } from './schemas.ts'
+import { linksPerRequestMax, queryLengthMax } from './schemas.ts'
 
 export const graphDepthMax = 3
 export const paragraphLengthMax = 20_000
@@ -23,7 +23,7 @@ const link = z.strictObject({
 export const linkCalls = {
   /** The note that each link leads to, in order. `from` null: a note that does not exist yet. */
   'links/resolve': call(
-    z.strictObject({ from: id.nullable(), links: z.array(link).max(linksPerAskMax) }),
+    z.strictObject({ from: id.nullable(), links: z.array(link).max(linksPerRequestMax) }),
   ).answers<readonly (LinkedNote | null)[]>(),
   'links/backlinks': call(someNotes).answers<LinkingNotes>(),
   /** Where the note's title, name or aliases stand without a link. Reads every text. */

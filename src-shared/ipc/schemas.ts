@@ -26,11 +26,11 @@ export { queryLengthMax } from '../notes/query.ts'
  * a note exists, that changes fit).
  */
 
-export const notesPerAskMax = 10_000
+export const notesPerRequestMax = 10_000
 export const stepsPerPushMax = 1_000
 export const authorLengthMax = 64
-export const importFilesPerAskMax = 50_000
-export const linksPerAskMax = 1_000
+export const importFilesPerRequestMax = 50_000
+export const linksPerRequestMax = 1_000
 export const codeLengthMax = 32
 export const cursorsPerTellMax = 100
 export const confirmLengthMax = 256
@@ -67,7 +67,7 @@ export const chosenNotesSchema = z.strictObject({
   ids: z
     .array(z.string().refine(isNoteId))
     .min(1)
-    .max(notesPerAskMax)
+    .max(notesPerRequestMax)
     .transform((ids) => [...new Set(ids)]),
 })
 

@@ -115,7 +115,7 @@ function propertyConditions(property: string, values: string): Condition[] {
 }
 
 /** False for an empty or incomplete query, such as `tag:` or a lone quotation mark. */
-export function isAsked(query: string): boolean {
+export function hasQuery(query: string): boolean {
   return readQuery(query).length > 0
 }
 

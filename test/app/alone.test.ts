@@ -155,8 +155,8 @@ test('paging through a list neither repeats nor skips notes', async () => {
   const seen: string[] = []
   let cursor: string | null = null
   do {
-    const ask: ListNotes = { query: 'NOTE', tag: 't', trashed: null, limit: 3, cursor }
-    const page: NotePage = value(await device.notes.list(ask))
+    const request: ListNotes = { query: 'NOTE', tag: 't', trashed: null, limit: 3, cursor }
+    const page: NotePage = value(await device.notes.list(request))
     seen.push(...page.notes.map(({ id }) => id))
     cursor = page.cursor
   } while (cursor !== null)

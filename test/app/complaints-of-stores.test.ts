@@ -118,10 +118,10 @@ test('joining with existing notes needs a decision about them, and neither side 
   const { id: mine } = applied(await member.notes.create({ body: 'mine' }, wait))
   const { id: theirs } = applied(await newcomer.notes.create({ body: 'theirs' }, wait))
   const { code, address } = value(await newcomer.pairing.open())
-  const ask = { ref: null, address, code: code ?? '', bring: false }
-  expect(errorOf(await member.pairing.add(ask)).kind).toBe('newcomer-has-notes')
+  const request = { ref: null, address, code: code ?? '', bring: false }
+  expect(errorOf(await member.pairing.add(request)).kind).toBe('newcomer-has-notes')
   expect((await newcomer.notes.all()).map((note) => note.id)).toEqual([theirs])
-  value(await member.pairing.add({ ...ask, bring: true }))
+  value(await member.pairing.add({ ...request, bring: true }))
   await until('both have both', async () => {
     const [one, other] = [await member.notes.all(), await newcomer.notes.all()]
     const all = [mine, theirs].sort().join()

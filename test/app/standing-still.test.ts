@@ -5,7 +5,7 @@ import type {
   NetworkWiring,
 } from '../../src-main/app/membership/membership-options.ts'
 import { Contents } from '../../src-main/attachments/storage/contents.ts'
-import { outdatedAsk } from '../../src-main/cluster/outdated-members.ts'
+import { outdatedRequest } from '../../src-main/cluster/outdated-members.ts'
 import { soloIdentity } from '../../src-main/identity/identity.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import { noOffload } from '../../src-shared/base/offload.ts'
@@ -40,7 +40,7 @@ async function started(disk: LyingDisk) {
       network: (wiring) => {
         wirings.push(wiring)
         return idle<MemberNetwork>({
-          ask: (to: string, name: string) => asked.push(`${to} ${name}`),
+          request: (to: string, name: string) => asked.push(`${to} ${name}`),
         })
       },
       isPresenceOn: () => false,
@@ -60,7 +60,7 @@ test('a member that lacks an entry it acknowledged reports it and halts, also af
   expect(member.self.isDisowned).toBe(false)
   hear(newMessage('MsgHeartbeat', { from: 2n, term: 9, commit: 99 }))
   expect(member.self.isDisowned).toBe(true)
-  expect(asked).toEqual([`2 ${outdatedAsk}`])
+  expect(asked).toEqual([`2 ${outdatedRequest}`])
   await member.lifecycle.close()
   expect((await started(disk)).member.self.isDisowned).toBe(true)
 })

@@ -30,17 +30,23 @@ class SickDisk implements HostDisk {
     this.#disk = new NodeDisk(root)
   }
 
-  read: HostDisk['read'] = (...ask) => this.#disk.read(...ask)
-  names: HostDisk['names'] = (...ask) => this.#disk.names(...ask)
-  list: HostDisk['list'] = (...ask) => this.#disk.list(...ask)
+  read: HostDisk['read'] = (...request) => this.#disk.read(...request)
+  names: HostDisk['names'] = (...request) => this.#disk.names(...request)
+  list: HostDisk['list'] = (...request) => this.#disk.list(...request)
   close: HostDisk['close'] = () => this.#disk.close()
-  write: HostDisk['write'] = (...ask) => this.#well(ask[0], () => this.#disk.write(...ask))
-  sync: HostDisk['sync'] = (...ask) => this.#synced(ask[0], () => this.#disk.sync(...ask))
-  rename: HostDisk['rename'] = (...ask) => this.#well(ask[0], () => this.#disk.rename(...ask))
-  truncate: HostDisk['truncate'] = (...ask) => this.#well(ask[0], () => this.#disk.truncate(...ask))
-  remove: HostDisk['remove'] = (...ask) => this.#disk.remove(...ask)
-  makeDir: HostDisk['makeDir'] = (...ask) => this.#well(ask[0], () => this.#disk.makeDir(...ask))
-  syncDir: HostDisk['syncDir'] = (...ask) => this.#synced(ask[0], () => this.#disk.syncDir(...ask))
+  write: HostDisk['write'] = (...request) =>
+    this.#well(request[0], () => this.#disk.write(...request))
+  sync: HostDisk['sync'] = (...request) =>
+    this.#synced(request[0], () => this.#disk.sync(...request))
+  rename: HostDisk['rename'] = (...request) =>
+    this.#well(request[0], () => this.#disk.rename(...request))
+  truncate: HostDisk['truncate'] = (...request) =>
+    this.#well(request[0], () => this.#disk.truncate(...request))
+  remove: HostDisk['remove'] = (...request) => this.#disk.remove(...request)
+  makeDir: HostDisk['makeDir'] = (...request) =>
+    this.#well(request[0], () => this.#disk.makeDir(...request))
+  syncDir: HostDisk['syncDir'] = (...request) =>
+    this.#synced(request[0], () => this.#disk.syncDir(...request))
 
   async #well<T>(name: string, work: () => Promise<T>): Promise<T> {
     if (this.sickness !== null) throw new DiskFailed(this.sickness, name, 'the test says so')
@@ -161,13 +167,13 @@ test('text typed while the pairing code is shown is carried into the group', asy
   const b = await house.start('B')
   const { id } = applied(await b.notes.create({}, wait))
   const { code, address } = value(await b.pairing.open())
-  const ask = { ref: null, address, code: code ?? '', bring: false }
+  const request = { ref: null, address, code: code ?? '', bring: false }
   let typed: Promise<unknown> = Promise.resolve()
   b.hear((event) => {
     if (event.name !== 'pairing' || event.event.state !== 'joining') return
     typed = b.notes.putText(id, { body: 'quick', baseRev: null }, now).then(value)
   })
-  const { deviceId } = value(await a.pairing.add(ask))
+  const { deviceId } = value(await a.pairing.add(request))
   await typed
   await until('joined', () => b.id === deviceId)
   await until('A has it', async () => (await textOf(a, id)) === 'quick')

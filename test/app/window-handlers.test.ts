@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Handlers } from '../../src-main/app/device/window-handlers.ts'
-import { handlers, MalformedAsk } from '../../src-main/app/device/window-handlers.ts'
+import { handlers, MalformedRequest } from '../../src-main/app/device/window-handlers.ts'
 import { type CallName, calls as table } from '../../src-shared/ipc/calls.ts'
 import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   bodyBytesMax,
   codeLengthMax,
-  notesPerAskMax,
+  notesPerRequestMax,
   queryLengthMax,
   stepsPerPushMax,
   titleInputLengthMax,
@@ -72,7 +72,7 @@ test('invalid parameters return an error value from calls that have an error res
     ['notes/create', { body: 'x'.repeat(bodyBytesMax + 1) }],
     ['notes/edit', { id: noteId, tags: ['x'.repeat(1_000)] }],
     ['notes/edit', { id: noteId, notebook: 'a//b' }],
-    ['notes/trash', { ids: Array.from({ length: notesPerAskMax + 1 }, () => noteId) }],
+    ['notes/trash', { ids: Array.from({ length: notesPerRequestMax + 1 }, () => noteId) }],
     ['notes/push', { id: noteId, version: -1, steps: [] }],
     ['notes/push', { id: noteId, version: 0, steps: [{ author: '', changes: [] }] }],
     ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: ['x'] }] }],
@@ -83,8 +83,8 @@ test('invalid parameters return an error value from calls that have an error res
     ['devices/rename', { id: '12', name: '  ' }],
     ['devices/remove', {}],
   ]
-  for (const [name, ask] of bad) {
-    expect([name, await calls[name](ask, 'w')]).toMatchObject([
+  for (const [name, request] of bad) {
+    expect([name, await calls[name](request, 'w')]).toMatchObject([
       name,
       { ok: false, error: { kind: 'malformed' } },
     ])
@@ -102,7 +102,8 @@ test('invalid parameters reject calls that have no error result', async () => {
     ['notes/search', { query: 'x', limit: searchLimitMax + 1 }],
     ['devices/consequences', { id: '0' }],
   ]
-  for (const [name, ask] of bad) await expect(calls[name](ask, 'w')).rejects.toThrow(MalformedAsk)
+  for (const [name, request] of bad)
+    await expect(calls[name](request, 'w')).rejects.toThrow(MalformedRequest)
 })
 
 test('values exactly at a limit are accepted', async () => {

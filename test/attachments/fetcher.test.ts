@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import {
+  chunkRequest,
   Fetcher,
   givingWayMs,
   lookSoonMs,
-  pieceAsk,
   piecesAhead,
-  rangeAsk,
   rangeBytesMax,
+  rangeRequest,
   restMs,
 } from '../../src-main/attachments/fetcher.ts'
 import { pieceBytes } from '../../src-main/attachments/storage/content-file.ts'
@@ -32,8 +32,8 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   const open: (() => void)[] = []
   const peers = new Peers({
     online: () => ['1'],
-    ask: async (_to, name, body) => {
-      expect(name).toBe(pieceAsk)
+    request: async (_to, name, body) => {
+      expect(name).toBe(chunkRequest)
       const { from } = body as { from: number }
       await new Promise<void>((answer) => open.push(answer))
       return ok(await there.read(hash, from, from + pieceBytes))
@@ -111,16 +111,16 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     return true
   }
   const seen = { ranges: [] as number[], pieces: 0, arrived: 0 }
-  const nobody = new Peers({ online: () => [], ask: async () => fail({ kind: 'lost' }) })
+  const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   new Fetcher({
     ...{ contents: there, clock, log, peers: nobody, records: () => [record] },
     ...{ arrived: () => undefined, pipes: { pipeFrom: async () => null, pipeTo } },
   })
   const peers = new Peers({
     online: () => ['1'],
-    ask: async (_to, name, body) => {
+    request: async (_to, name, body) => {
       const { from, to } = body as { from: number; to: number }
-      if (name === rangeAsk) seen.ranges.push(to - from)
+      if (name === rangeRequest) seen.ranges.push(to - from)
       else seen.pieces += 1
       const answer = await nobody.answer('2', name, body)
       return answer.ok ? answer : fail({ kind: 'refused', refusal: answer.error })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { askAgainMs, Holders } from '../../src-main/attachments/holders.ts'
+import { Holders, repollMs } from '../../src-main/attachments/holders.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
 import type { FileRecord } from '../../src-shared/files/file.ts'
@@ -12,8 +12,8 @@ const picture: FileRecord = { ...named, state: 'kept', client: '1', at: '', chan
 /** Device 1 has the picture, and has heard what device 2 lacks. */
 async function told(lacks: readonly string[]) {
   const [members, records] = [['1', '2'], [picture]]
-  const ask = async () => ok({ index: 5, lacks, isAll: true })
-  const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], ask })]
+  const request = async () => ok({ index: 5, lacks, isAll: true })
+  const [clock, peers] = [new HandClock(), new Peers({ online: () => ['2'], request })]
   const holders = new Holders({
     selfId: '1',
     clock,
@@ -26,7 +26,7 @@ async function told(lacks: readonly string[]) {
   })
   holders.named(5)
   const poll = async (): Promise<void> => {
-    clock.advance(askAgainMs)
+    clock.advance(repollMs)
     holders.tick()
     await new Promise(setImmediate)
   }

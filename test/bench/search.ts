@@ -81,9 +81,9 @@ async function typed(device: HeadlessDevice) {
   const socket = new WebSocket(api + windowPath, [windowProtocol, tokenProtocolPrefix + token])
   await once(socket, 'open')
   let asked = 0
-  const timed = async (ask: object, times: number[]): Promise<SearchAnswer> => {
+  const timed = async (request: object, times: number[]): Promise<SearchAnswer> => {
     const begun = performance.now()
-    socket.send(JSON.stringify({ id: ++asked, call: 'notes/search', ask }))
+    socket.send(JSON.stringify({ id: ++asked, call: 'notes/search', ask: request }))
     for await (const [data] of on(socket, 'message')) {
       const { id, problem, answer } = JSON.parse(String(data))
       if (problem !== undefined) throw new Error(problem.message)
@@ -96,9 +96,9 @@ async function typed(device: HeadlessDevice) {
   const [pages, counts]: [number[], number[]] = [[], []]
   for (const query of queries) {
     for (let letters = 1; letters <= query.length; letters++) {
-      const ask = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }
-      const { isComplete } = await timed(ask, pages)
-      if (!isComplete) await timed({ ...ask, isCounted: true }, counts)
+      const request = { query: query.slice(0, letters), within: { kind: 'all' }, limit: searchHits }
+      const { isComplete } = await timed(request, pages)
+      if (!isComplete) await timed({ ...request, isCounted: true }, counts)
     }
   }
   socket.close()

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
   agreedAgainTicks,
-  agreedAsk,
   CommitExchange,
+  commitRequest,
 } from '../../src-main/cluster/commit-exchange.ts'
 import { termLeapMax } from '../../src-main/net/limits.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
@@ -12,7 +12,7 @@ function agreement() {
   const learned: unknown[] = []
   const peers = new Peers({
     online: () => [],
-    ask: async (to) => {
+    request: async (to) => {
       told.push(to)
       return { ok: true, value: null }
     },
@@ -42,16 +42,16 @@ test('[R2] without a leader the commit position is resent to all, and the timer 
 
 test('[R2] a reported commit position is adopted, and an invalid one is rejected', async () => {
   const { peers, learned } = agreement()
-  expect((await peers.answer('2', agreedAsk, { index: 7, term: 2 })).ok).toBe(true)
-  expect((await peers.answer('2', agreedAsk, { index: 0, term: 2 })).ok).toBe(false)
-  expect((await peers.answer('2', agreedAsk, { index: 7.5, term: 2 })).ok).toBe(false)
+  expect((await peers.answer('2', commitRequest, { index: 7, term: 2 })).ok).toBe(true)
+  expect((await peers.answer('2', commitRequest, { index: 0, term: 2 })).ok).toBe(false)
+  expect((await peers.answer('2', commitRequest, { index: 7.5, term: 2 })).ok).toBe(false)
   expect(learned).toEqual([{ index: 7, term: 2 }])
 })
 
 test('[R2] a report with an implausible term is ignored', async () => {
   const { peers, learned } = agreement()
   const atLimit = { index: 7, term: 2, reporterTerm: 2 + termLeapMax }
-  await peers.answer('2', agreedAsk, atLimit)
-  await peers.answer('2', agreedAsk, { ...atLimit, reporterTerm: 3 + termLeapMax })
+  await peers.answer('2', commitRequest, atLimit)
+  await peers.answer('2', commitRequest, { ...atLimit, reporterTerm: 3 + termLeapMax })
   expect(learned).toEqual([atLimit])
 })

@@ -52,7 +52,7 @@ class Leader {
   roles: GroupRoles | null = null
   readonly clock = new HandClock()
   readonly conditions = new ConditionWaiter(this.clock)
-  readonly peers = new Peers({ online: () => [], ask: async () => fail({ kind: 'lost' }) })
+  readonly peers = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   readonly changes = new GroupChanges({
     peers: this.peers,
     selfId: '1',

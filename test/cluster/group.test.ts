@@ -91,15 +91,16 @@ test('a wrong code is rejected, three wrong tries invalidate it, and a right one
   const b = await house.start('B')
   const { code, address } = value(await b.pairing.open())
   const wrong = code === '000000' ? '000001' : '000000'
-  const ask = (digits: string) => a.pairing.add({ ref: null, address, code: digits, bring: false })
+  const request = (digits: string) =>
+    a.pairing.add({ ref: null, address, code: digits, bring: false })
   for (const left of ['Wrong code. 2 attempts left.', '1 attempt left', 'No attempts left']) {
-    const refused = errorOf(await ask(wrong))
+    const refused = errorOf(await request(wrong))
     expect(refused).toMatchObject({ kind: 'wrong-code', message: expect.stringContaining(left) })
   }
-  expect(errorOf(await ask(code ?? ''))).toMatchObject({ kind: 'code-burnt' })
+  expect(errorOf(await request(code ?? ''))).toMatchObject({ kind: 'code-burnt' })
   expect((await b.pairing.state()).state).toBe('burnt')
   await house.pair(a, b)
-  expect(errorOf(await ask(code ?? ''))).toMatchObject({ kind: 'code-expired' })
+  expect(errorOf(await request(code ?? ''))).toMatchObject({ kind: 'code-expired' })
 })
 
 test('a joiner with notes brings them along, or declines and keeps its code', async () => {
@@ -110,11 +111,11 @@ test('a joiner with notes brings them along, or declines and keeps its code', as
   const { id: trashed } = applied(await b.notes.create({ body: 'thrown away' }, wait))
   applied(await b.notes.trash(trashed, wait))
   const { code, address } = value(await b.pairing.open())
-  const ask = { ref: null, address, code: code ?? '' }
-  expect(errorOf(await a.pairing.add({ ...ask, bring: false }))).toMatchObject({
+  const request = { ref: null, address, code: code ?? '' }
+  expect(errorOf(await a.pairing.add({ ...request, bring: false }))).toMatchObject({
     kind: 'newcomer-has-notes',
   })
-  const { deviceId } = value(await a.pairing.add({ ...ask, bring: true }))
+  const { deviceId } = value(await a.pairing.add({ ...request, bring: true }))
   await until('joined', () => b.id === deviceId)
   for (const device of [a, b]) {
     await until('both notes are on both', async () => {

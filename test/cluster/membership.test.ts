@@ -125,8 +125,8 @@ test('23 (etcd FAQ, #21669): a device can be added with one of three offline, bu
   await until('nobody leads', async () => (await x.status()).cluster.leaderId === null)
   const z = await house.start('Z')
   const { code, address } = value(await z.pairing.open())
-  const ask = { ref: null, address, code: code ?? '', bring: false }
-  expect(errorOf(await x.pairing.add(ask))).toMatchObject({ kind: 'not-now' })
+  const request = { ref: null, address, code: code ?? '', bring: false }
+  expect(errorOf(await x.pairing.add(request))).toMatchObject({ kind: 'not-now' })
   expect((await z.pairing.state()).state).toBe('waiting')
 })
 

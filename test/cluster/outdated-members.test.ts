@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { OutdatedMembers, outdatedAsk } from '../../src-main/cluster/outdated-members.ts'
+import { OutdatedMembers, outdatedRequest } from '../../src-main/cluster/outdated-members.ts'
 import { Peers } from '../../src-main/net/peer-requests.ts'
 import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
@@ -19,7 +19,7 @@ async function removedAfterACopy({
   const conditions = new ConditionWaiter(new HandClock())
   const peers: Peers = new Peers({
     online: () => ['2'],
-    ask: async (_to, name, body) =>
+    request: async (_to, name, body) =>
       answers && (await peers.answer('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
   })
   const outdated = new OutdatedMembers({
@@ -33,7 +33,7 @@ async function removedAfterACopy({
     lost: () => undefined,
     found: () => undefined,
   })
-  void (confesses ? peers.answer('2', outdatedAsk, null) : outdated.add('2'))
+  void (confesses ? peers.answer('2', outdatedRequest, null) : outdated.add('2'))
   await turns()
   isOnline = false
   conditions.check()
@@ -61,7 +61,7 @@ test.each([
   let isOnline = false
   const conditions = new ConditionWaiter(new HandClock())
   const outdated = new OutdatedMembers({
-    peers: new Peers({ online: () => [], ask: async () => fail({ kind: 'timed-out' }) }),
+    peers: new Peers({ online: () => [], request: async () => fail({ kind: 'timed-out' }) }),
     conditions,
     isOnline: () => isOnline,
     isMember: () => !happened.includes('removed'),

@@ -20,12 +20,12 @@ test('adding a device by code reports a wrong code and asks about its existing n
   main.notes.add({ body: 'hello' })
   main.state.nearby = [{ ref: 'a', name: 'Pi', address: '127.0.0.1:47111', state: 'waiting' }]
   const asked: unknown[] = []
-  main.answers['devices/add'] = async (ask) => {
-    asked.push(ask)
-    if (ask.code !== '1234567890') {
+  main.answers['devices/add'] = async (request) => {
+    asked.push(request)
+    if (request.code !== '1234567890') {
       return { ok: false, error: { kind: 'wrong-code', message: 'Not that code.' } }
     }
-    if (!ask.bring)
+    if (!request.bring)
       return { ok: false, error: { kind: 'newcomer-has-notes', message: 'It has notes.' } }
     main.setStatus(groups.catchingUp)
     return { ok: true, value: { id: '44' } }
@@ -157,8 +157,8 @@ test('a removed device behind a firewall types the code of a member, and brings 
   await page.getByRole('button', { name: 'Join…' }).click()
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
-  const ask = { address: '127.0.0.1:47111', code: '123456', bring: true }
-  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/add', ask })
+  const request = { address: '127.0.0.1:47111', code: '123456', bring: true }
+  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/add', ask: request })
 })
 
 test('without a majority the actions that need one are greyed and say why', async ({ page }) => {

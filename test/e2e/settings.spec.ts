@@ -221,7 +221,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     spelling: true,
     quickNoteKeysLabel: 'Super+Alt+N',
   }
-  await page.exposeFunction('ask', (name: never, ask: unknown) => answerOf(main, name, ask))
+  await page.exposeFunction('ask', (name: never, request: unknown) => answerOf(main, name, request))
   await page.exposeFunction('tell', (...call: unknown[]) => {
     heard.push(call)
     // The quick note's keys are taken by another app.

@@ -54,7 +54,7 @@ const notes = Array.from({ length: 60 }, (_, n) => {
   return { title, widths }
 })
 
-async function ask(method: string, path: string, body: Uint8Array | string): Promise<unknown> {
+async function request(method: string, path: string, body: Uint8Array | string): Promise<unknown> {
   const { origin, hash } = new URL(device.open)
   const headers = {
     authorization: `Bearer ${hash.replace('#token=', '')}`,
@@ -73,7 +73,7 @@ test.beforeAll(async () => {
   device = await devices.start('Laptop')
   const zip = rawZip([...vault].map(([name, data]) => ({ name, data })))
   expect(vault.size).toBe(60 + 150)
-  expect(await ask('POST', '/v1/import?source=Vault', zip)).toMatchObject({
+  expect(await request('POST', '/v1/import?source=Vault', zip)).toMatchObject({
     imported: 60,
     refused: [],
   })
@@ -106,13 +106,13 @@ test('a linked picture and a sound open in a tab of their own', async ({ page, c
   // One second at 8 kHz, 8 bits, mono.
   const head =
     '52494646641f000057415645666d74201000000001000100401f0000401f00000100080064617461401f0000'
-  await ask(
+  await request(
     'PUT',
     '/v1/files/hush.wav',
     Buffer.concat([Buffer.from(head, 'hex'), Buffer.alloc(8000, 128)]),
   )
-  await ask('PUT', '/v1/files/bar.png', png(300))
-  await ask(
+  await request('PUT', '/v1/files/bar.png', png(300))
+  await request(
     'POST',
     '/v1/notes',
     JSON.stringify({ body: 'Media\n\n[a](hush.wav)\n\n[b](bar.png)\n' }),
@@ -131,16 +131,16 @@ test('a link to an attachment opens it from a property, the text and an embed, a
   page,
   context,
 }) => {
-  await ask('PUT', '/v1/files/cover.png', png(310))
-  await ask('PUT', '/v1/files/paper.pdf', Buffer.from('%PDF-1.4\n'))
-  await ask('PUT', '/v1/files/data.xyz', Buffer.from('1 2 3'))
+  await request('PUT', '/v1/files/cover.png', png(310))
+  await request('PUT', '/v1/files/paper.pdf', Buffer.from('%PDF-1.4\n'))
+  await request('PUT', '/v1/files/data.xyz', Buffer.from('1 2 3'))
   const properties =
     'cover: "[[cover.png]]"\nmore: ["[[data.xyz]]", "[[lost.pdf]]", "[[Unwritten]]"]'
   for (const note of [
     { title: 'Sources', body: 'See [[cover.png|the cover]] and [[paper.pdf]].' },
     { title: 'Book', body: `---\n${properties}\n---\n[[cover.png|front]]\n\n![[Sources]]\n\nEnd` },
   ]) {
-    await ask('POST', '/v1/notes', JSON.stringify(note))
+    await request('POST', '/v1/notes', JSON.stringify(note))
   }
   await openNote(page, 'Book')
   const property = (name: string) => page.locator('.property-link', { hasText: name })
@@ -176,9 +176,9 @@ test('a link to an attachment opens it from a property, the text and an embed, a
 })
 
 test('a tall image keeps its proportions, and its frame is no wider than it', async ({ page }) => {
-  await ask('PUT', '/v1/files/tall.png', png(600, 1800))
+  await request('PUT', '/v1/files/tall.png', png(600, 1800))
   const body = 'Tall\n\n![[tall.png]]\n\n![[tall.png|500]]\n'
-  await ask('POST', '/v1/notes', JSON.stringify({ body }))
+  await request('POST', '/v1/notes', JSON.stringify({ body }))
   await openNote(page, 'Tall')
   const ratios = () =>
     page
@@ -193,7 +193,7 @@ test('a tall image keeps its proportions, and its frame is no wider than it', as
 })
 
 test('the notice of an export names a file that this device lacks', async ({ page }) => {
-  await ask('PUT', '/v1/files/gone.png', png(400))
+  await request('PUT', '/v1/files/gone.png', png(400))
   const hash = createHash('sha256').update(png(400)).digest('hex')
   await device.kill()
   for (const path of readdirSync(device.dir, { recursive: true, encoding: 'utf8' })) {

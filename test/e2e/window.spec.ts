@@ -439,7 +439,7 @@ test('in the desktop app the page uses the preload bridge and receives native me
   page,
 }) => {
   main.notes.add({ body: 'over the bridge' })
-  await page.exposeFunction('ask', (name: never, ask: unknown) => answerOf(main, name, ask))
+  await page.exposeFunction('ask', (name: never, request: unknown) => answerOf(main, name, request))
   await page.addInitScript(() => {
     const shell = window as unknown as Record<string, unknown>
     shell.quire = {

@@ -30,7 +30,7 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
   for (const [id, { history, clock }] of Object.entries(histories)) {
     const peers = new Peers({
       online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
-      ask: async (to, name, body) => {
+      request: async (to, name, body) => {
         asked.push(to)
         const answer = await all.get(to)?.peers.answer(id, name, body)
         if (answer === undefined) return fail({ kind: 'unreachable' })

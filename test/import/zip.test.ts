@@ -4,8 +4,8 @@ import type { ImportItem } from '../../src-main/import/importer.ts'
 import {
   archiveEntriesMax,
   archiveTextBytesMax,
-  unaskedBytesMax,
-  unaskedGrowthMax,
+  unconfirmedBytesMax,
+  unconfirmedGrowthMax,
   uploadBytesMax,
 } from '../../src-main/import/limits.ts'
 import { mergedBodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
@@ -196,15 +196,15 @@ test('a highly compressed zip is imported only after confirmation', async () => 
     ])
   const asked = (zip: Uint8Array, isConfirmed = false) =>
     refusal(inPieces(zip, 1 << 20), new WatchedDisk(), isConfirmed)
-  expect(await asked(zipOf(unaskedBytesMax))).toBeNull()
-  const larger = unaskedBytesMax + 2
+  expect(await asked(zipOf(unconfirmedBytesMax))).toBeNull()
+  const larger = unconfirmedBytesMax + 2
   expect(await asked(zipOf(larger))).toMatchObject({
     kind: 'to-confirm',
     message: 'This 1 KiB zip expands to 64 MiB, which will be stored on every device.',
   })
   expect(await asked(zipOf(larger), true)).toBeNull()
   // Not more than may be expected of a zip of this size.
-  expect(await asked(zipOf(larger, Math.ceil(larger / (unaskedGrowthMax - 1))))).toBeNull()
+  expect(await asked(zipOf(larger, Math.ceil(larger / (unconfirmedGrowthMax - 1))))).toBeNull()
 })
 
 test('the entries imported from a zip in a folder match those counted', async () => {
@@ -219,7 +219,7 @@ test('the entries imported from a zip in a folder match those counted', async ()
   expect(await taken('notes', [{ name: 'notes/a.md' }, { name: '.git/config.md' }])).toEqual([
     'a.md',
   ])
-  const large = { name: '.trash/a.png', isPacked: true, claims: { size: unaskedBytesMax + 1 } }
+  const large = { name: '.trash/a.png', isPacked: true, claims: { size: unconfirmedBytesMax + 1 } }
   expect(await taken('.trash', [large])).toBe('to-confirm')
 })
 

@@ -3,14 +3,14 @@ import { decodeFrame, encodeFrame, type PeerFrame } from '../../src-main/net/fra
 import { FrameParts } from '../../src-main/net/frame-parts.ts'
 import { frameBytesMax } from '../../src-main/net/limits.ts'
 
-const ask: PeerFrame = { kind: 'ask', id: 7, name: 'read', body: 'x'.repeat(100) }
+const request: PeerFrame = { kind: 'ask', id: 7, name: 'read', body: 'x'.repeat(100) }
 
 function added(parts: FrameParts, bytes: Uint8Array, isLast: boolean) {
   return parts.add({ kind: 'part', bytes, isLast })
 }
 
 test('a frame cut anywhere comes out whole, and the next one after it', () => {
-  const bytes = encodeFrame(ask)
+  const bytes = encodeFrame(request)
   const parts = new FrameParts()
   for (let cut = 1; cut < bytes.length; cut++) {
     expect(added(parts, bytes.subarray(0, cut), false)).toEqual({ ok: true, value: null })
@@ -35,7 +35,7 @@ test('parts of a frame of 1 MiB are put together, one byte more ends the link, h
 })
 
 test('nested or malformed frame parts close the link', () => {
-  const part = encodeFrame({ kind: 'part', bytes: encodeFrame(ask), isLast: true })
+  const part = encodeFrame({ kind: 'part', bytes: encodeFrame(request), isLast: true })
   expect(added(new FrameParts(), part, true).ok).toBe(false)
   expect(added(new FrameParts(), Uint8Array.of(99, 1), true).ok).toBe(false)
 })

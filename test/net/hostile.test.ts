@@ -253,15 +253,15 @@ test('garbage from a member ends its link: frames of no kind, torn frames, text,
 test('a frame of 1 MiB is read, one byte more closes with 1009', async () => {
   const { a } = await scene()
   const peer = await greeted(a)
-  const ask = (bytes: number) => {
+  const request = (bytes: number) => {
     const frame = new Uint8Array(bytes).fill(0x20)
     frame.set([4, 0, 0, 0, 1])
     frame.set(new TextEncoder().encode('{"name":"n","body":1}'), 5)
     return frame
   }
-  peer.socket.send(ask(frameBytesMax))
+  peer.socket.send(request(frameBytesMax))
   await until(() => peer.heard.some(({ kind }) => kind === 'answer'))
-  peer.socket.send(ask(frameBytesMax + 1))
+  peer.socket.send(request(frameBytesMax + 1))
   await until(() => peer.closed !== null)
   expect(peer.closed).toBe(1009)
 })
@@ -369,7 +369,7 @@ test('a response to an unknown request is dropped', async () => {
 test('a flood of requests gets busy responses while the first ones are still handled', async () => {
   const { a } = await scene()
   let asked = 0
-  a.onAsk = () => {
+  a.onRequest = () => {
     asked += 1
     return new Promise(() => undefined)
   }

@@ -35,7 +35,7 @@ export interface Device {
     readonly snapshots: { message: Message; staged: StagedSnapshot }[]
     readonly receivers: ByteReceiver[]
   }
-  onAsk: (from: string, name: string, body: unknown) => Promise<Outcome<unknown, PeerError>>
+  onRequest: (from: string, name: string, body: unknown) => Promise<Outcome<unknown, PeerError>>
 }
 
 export interface DeviceOptions {
@@ -79,7 +79,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     onMessage: (message) => heard.messages.push(message),
     onUnreachable: (lost) => heard.unreachable.push(lost),
     onStatus: (from, table) => heard.statuses.push({ from, table }),
-    onAsk: (from, name, body) => made.onAsk(from, name, body),
+    onRequest: (from, name, body) => made.onRequest(from, name, body),
     onHello: (from, hello) => heard.hellos.push({ from, hello }),
     onPresence: (of, online) => heard.presence.push({ id: of, online }),
     onRejected: (bye, known) => heard.refused.push({ bye, known }),
@@ -99,7 +99,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     table: [member(id)],
     log,
     heard,
-    onAsk: async () => fail({ kind: 'unknown-ask', message: 'No such question.' }),
+    onRequest: async () => fail({ kind: 'unknown-ask', message: 'No such question.' }),
     network: new PeerNetwork({
       self: {
         clusterId: options.cluster ?? clusterA,

@@ -1,5 +1,9 @@
 import { afterEach, expect, test } from 'vitest'
-import { appendQueueMax, asksInFlightMax, snapshotChunkBytes } from '../../src-main/net/limits.ts'
+import {
+  appendQueueMax,
+  requestsInFlightMax,
+  snapshotChunkBytes,
+} from '../../src-main/net/limits.ts'
 import { newMessage } from '../../src-main/raft/message.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { byteReader, pattern, snapshotMessage } from './byte-snapshot.ts'
@@ -231,40 +235,40 @@ test('a device of another cluster learns only that it is in another cluster', as
 
 test('requests are answered, rejected, timed out, and failed when the peer is lost', async () => {
   const { clock, a, b } = await pair()
-  b.onAsk = async (from, name, body) => {
+  b.onRequest = async (from, name, body) => {
     if (name === 'echo') return ok({ from, body })
     if (name === 'never') return new Promise(() => undefined)
     return fail({ kind: 'unknown-ask', message: 'No such question.' })
   }
-  expect(await a.network.ask('2', 'echo', { x: [1] }, 1_000)).toEqual(
+  expect(await a.network.request('2', 'echo', { x: [1] }, 1_000)).toEqual(
     ok({ from: '1', body: { x: [1] } }),
   )
-  expect(await a.network.ask('2', 'what', null, 1_000)).toEqual(
+  expect(await a.network.request('2', 'what', null, 1_000)).toEqual(
     fail({ kind: 'refused', refusal: { kind: 'unknown-ask', message: 'No such question.' } }),
   )
-  const slow = a.network.ask('2', 'never', null, 1_000)
+  const slow = a.network.request('2', 'never', null, 1_000)
   await quiet()
   clock.advance(1_000)
   expect(await slow).toEqual(fail({ kind: 'timed-out' }))
-  const orphan = a.network.ask('2', 'never', null, 60_000)
+  const orphan = a.network.request('2', 'never', null, 60_000)
   await kill(b)
   expect(await orphan).toEqual(fail({ kind: 'lost' }))
-  expect(await a.network.ask('2', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
-  expect(await a.network.ask('9', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
+  expect(await a.network.request('2', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
+  expect(await a.network.request('9', 'echo', null, 1_000)).toEqual(fail({ kind: 'unreachable' }))
 })
 
 test('seed 805402091: a response for an earlier incarnation resolves no request of the restarted device', async () => {
   const { clock, a, b } = await pair()
   const waiting: (() => void)[] = []
-  b.onAsk = (_from, name) => new Promise((resolve) => waiting.push(() => resolve(ok(name))))
-  void a.network.ask('2', 'add', null, 1_000)
+  b.onRequest = (_from, name) => new Promise((resolve) => waiting.push(() => resolve(ok(name))))
+  void a.network.request('2', 'add', null, 1_000)
   await until(() => waiting.length === 1)
   await kill(a)
   const again = await device('1', { clock, boot: 2 })
   acquaint(again, b)
   again.network.start()
   await until(() => again.network.isOnline('2'))
-  const answer = again.network.ask('2', 'remove', null, 1_000)
+  const answer = again.network.request('2', 'remove', null, 1_000)
   await until(() => waiting.length === 2)
   for (const respond of waiting) respond()
   expect(await answer).toEqual(ok('remove'))
@@ -272,20 +276,20 @@ test('seed 805402091: a response for an earlier incarnation resolves no request 
 
 test('requests are limited to 64 at a time and 1 MiB each', async () => {
   const { a, b } = await pair()
-  b.onAsk = () => new Promise(() => undefined)
+  b.onRequest = () => new Promise(() => undefined)
   const text = (bytes: number) => 'x'.repeat(bytes - '{"name":"n","body":""}'.length - 5)
-  expect(await a.network.ask('2', 'n', text(1024 * 1024 + 1), 1_000)).toEqual(
+  expect(await a.network.request('2', 'n', text(1024 * 1024 + 1), 1_000)).toEqual(
     fail({ kind: 'too-large' }),
   )
-  void a.network.ask('2', 'n', text(1024 * 1024), 1_000)
-  for (let at = 1; at < asksInFlightMax; at++) void a.network.ask('2', 'n', null, 1_000)
-  expect(await a.network.ask('2', 'n', null, 1_000)).toEqual(fail({ kind: 'too-many' }))
+  void a.network.request('2', 'n', text(1024 * 1024), 1_000)
+  for (let at = 1; at < requestsInFlightMax; at++) void a.network.request('2', 'n', null, 1_000)
+  expect(await a.network.request('2', 'n', null, 1_000)).toEqual(fail({ kind: 'too-many' }))
 })
 
 test('an answer that is too large is refused, not dropped', async () => {
   const { a, b } = await pair()
-  b.onAsk = async () => ok('x'.repeat(2 * 1024 * 1024))
-  expect(await a.network.ask('2', 'n', null, 1_000)).toMatchObject({
+  b.onRequest = async () => ok('x'.repeat(2 * 1024 * 1024))
+  expect(await a.network.request('2', 'n', null, 1_000)).toMatchObject({
     ok: false,
     error: { kind: 'refused', refusal: { kind: 'too-large' } },
   })
@@ -293,10 +297,10 @@ test('an answer that is too large is refused, not dropped', async () => {
 
 test('an exception in a handler is reported as a bug, not sent as a response', async () => {
   const { a, b } = await pair()
-  b.onAsk = async () => {
+  b.onRequest = async () => {
     throw new Error('a bug')
   }
-  void a.network.ask('2', 'n', null, 1_000)
+  void a.network.request('2', 'n', null, 1_000)
   await until(() => b.heard.broken.length === 1)
 })
 

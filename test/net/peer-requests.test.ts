@@ -7,7 +7,7 @@ import { message } from '../../src-shared/i18n/message.ts'
 
 test('an error keeps its code on this device, and goes to a peer in English only', async () => {
   const error = userError('not-now', message('test.busy', 'Busy.'))
-  const peers = new Peers({ online: () => [], ask: () => Promise.reject(new Error('unused')) })
+  const peers = new Peers({ online: () => [], request: () => Promise.reject(new Error('unused')) })
   peers.on('test', z.null(), () => fail(error))
   expect(await peers.answer('1', 'test', null)).toEqual(fail(error))
   expect(await peers.answerPeer('2', 'test', null)).toEqual(

@@ -94,7 +94,7 @@ test('a caller with a certificate is answered, and known by its key', async () =
 
 test('a caller without a certificate receives no application data', async () => {
   const { port, accepted, upgrades } = await serving()
-  const asks = [
+  const requests = [
     get,
     upgrade,
     'GET / HTTP/1.1\r\n\r\n',
@@ -102,7 +102,7 @@ test('a caller without a certificate receives no application data', async () => 
     'nonsense\r\n\r\n',
     `GET / HTTP/1.1\r\nX: ${'x'.repeat(100_000)}\r\n\r\n`,
   ]
-  for (const ask of asks) expect(await told(port, {}, ask)).toBe('')
+  for (const request of requests) expect(await told(port, {}, request)).toBe('')
   // The trap: a socket that was destroyed right after its handshake may still come as far as its request.
   expect(accepted.every((pin) => pin === null)).toBe(true)
   expect(upgrades.every((isAccepted) => !isAccepted)).toBe(true)

@@ -83,8 +83,8 @@ test('a device that is being added adds none', async () => {
   const third = value(await (await house.start('Desktop')).pairing.open())
   const adding = add()
   await until('it is joining', async () => (await newcomer.pairing.state()).state === 'joining')
-  const ask = { ref: null, address: third.address, code: third.code ?? '', bring: true }
-  expect(errorOf(await newcomer.pairing.add(ask)).message).toContain('is joining another group')
+  const request = { ref: null, address: third.address, code: third.code ?? '', bring: true }
+  expect(errorOf(await newcomer.pairing.add(request)).message).toContain('is joining another group')
   disk.letGo()
   value(await adding)
 })

@@ -19,7 +19,7 @@ import {
 let group: Group
 afterAll(() => group?.close())
 
-async function ask(
+async function request(
   device: HeadlessDevice,
   method: string,
   path: string,
@@ -48,13 +48,13 @@ test('a large file arrives on all, though the leader is killed on the way, and o
   const others = group.devices.filter((each) => each !== leader)
   const [from] = others as [HeadlessDevice]
   const bytes = film(200)
-  const put = await ask(from, 'PUT', '/v1/files/films/sea%20side.bin', { body: bytes as never })
+  const put = await request(from, 'PUT', '/v1/files/films/sea%20side.bin', { body: bytes as never })
   expect(put.status).toBe(201)
   expect(await put.json()).toMatchObject({ path: 'films/sea side.bin', size: bytes.length })
   await leader.end('SIGKILL')
   const arrived = (device: HeadlessDevice) =>
     until(`${device.name} to have it`, async () => {
-      const answer = await ask(device, 'GET', '/v1/files/films/sea%20side.bin')
+      const answer = await request(device, 'GET', '/v1/files/films/sea%20side.bin')
       if (!answer.ok) return false
       return hashOf(new Uint8Array(await answer.arrayBuffer())) === hashOf(bytes)
     })
@@ -66,7 +66,7 @@ test('a large file arrives on all, though the leader is killed on the way, and o
   try {
     const id = await pair(from, await late.start())
     await arrived(late)
-    expect((await ask(from, 'DELETE', `/v1/devices/${id}`)).ok).toBe(true)
+    expect((await request(from, 'DELETE', `/v1/devices/${id}`)).ok).toBe(true)
   } finally {
     await late.end('SIGKILL')
     rmSync(folder, { recursive: true, force: true })
@@ -76,17 +76,19 @@ test('a large file arrives on all, though the leader is killed on the way, and o
 test('files are served with ranges and an ETag, and never as a page', async () => {
   const [device] = group.devices as [HeadlessDevice]
   const page = '<!doctype html><script>alert(1)</script>'
-  expect((await ask(device, 'PUT', '/v1/files/p.html', { body: page })).status).toBe(201)
-  expect((await ask(device, 'PUT', '/v1/files/p.html', { body: page })).status).toBe(200)
-  const whole = await ask(device, 'GET', '/v1/files/p.html')
+  expect((await request(device, 'PUT', '/v1/files/p.html', { body: page })).status).toBe(201)
+  expect((await request(device, 'PUT', '/v1/files/p.html', { body: page })).status).toBe(200)
+  const whole = await request(device, 'GET', '/v1/files/p.html')
   expect(whole.headers.get('content-type')).toBe('application/octet-stream')
   expect(whole.headers.get('content-disposition')).toBe('attachment')
   expect(whole.headers.get('content-security-policy')).toContain('sandbox')
   const etag = whole.headers.get('etag') ?? ''
   expect(etag).toBe(`"${hashOf(Buffer.from(page))}"`)
-  expect((await ask(device, 'GET', '/v1/files/p.html', { 'if-none-match': etag })).status).toBe(304)
+  expect((await request(device, 'GET', '/v1/files/p.html', { 'if-none-match': etag })).status).toBe(
+    304,
+  )
   const part = async (range: string) => {
-    const answer = await ask(device, 'GET', '/v1/files/p.html', { range })
+    const answer = await request(device, 'GET', '/v1/files/p.html', { range })
     return [answer.status, answer.headers.get('content-range'), await answer.text()]
   }
   expect(await part('bytes=2-8')).toEqual([206, `bytes 2-8/${page.length}`, 'doctype'])
@@ -97,7 +99,7 @@ test('files are served with ranges and an ETag, and never as a page', async () =
 
 test('different content gets the next free name, and a file is trashed, restored and purged', async () => {
   const [device] = group.devices as [HeadlessDevice]
-  const other = await ask(device, 'PUT', '/v1/files/p.html', { body: 'other' })
+  const other = await request(device, 'PUT', '/v1/files/p.html', { body: 'other' })
   expect(await other.json()).toMatchObject({ path: 'p-2.html', size: 5 })
   const note = await device.call<{ id: string }>('POST', '/v1/notes', { body: '![](p-2.html)' })
   const read = await device.call('GET', `/v1/notes/${note.body.id}`)
@@ -115,7 +117,7 @@ test('different content gets the next free name, and a file is trashed, restored
     trashed: false,
   })
   expect((await device.call('DELETE', '/v1/files/p.html?purge=true')).status).toBe(200)
-  expect((await ask(device, 'GET', '/v1/files/p.html')).status).toBe(404)
+  expect((await request(device, 'GET', '/v1/files/p.html')).status).toBe(404)
   for (const path of [
     '/v1/files/a%5Cb',
     '/v1/files/%E0%A4%A',
@@ -126,7 +128,7 @@ test('different content gets the next free name, and a file is trashed, restored
   ]) {
     expect(
       (
-        await ask(
+        await request(
           device,
           path.includes('?') ? 'GET' : 'PUT',
           path,
@@ -141,7 +143,9 @@ test('different content gets the next free name, and a file is trashed, restored
 test('a page reads files with its own key, which is valid while it is open', async () => {
   const [device] = group.devices as [HeadlessDevice]
   const drawing = '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
-  expect((await ask(device, 'PUT', '/v1/files/drawing.svg', { body: drawing })).status).toBe(201)
+  expect((await request(device, 'PUT', '/v1/files/drawing.svg', { body: drawing })).status).toBe(
+    201,
+  )
   const { api, token } = device.apiFile()
   const key = 'a1'.repeat(16)
   const at = `${api}/files/${key}/${hashOf(Buffer.from(drawing))}`

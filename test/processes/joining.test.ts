@@ -122,10 +122,10 @@ test('two devices that type each other’s code end in one group, or are both re
   await write(one, 'of the laptop')
   await write(other, 'of the NAS')
   const codes = await Promise.all([one, other].map((device) => device.call('POST', '/v1/pairing')))
-  const ask = (at: number) => ({ ...codes[at]?.body, notes: 'bring' })
+  const request = (at: number) => ({ ...codes[at]?.body, notes: 'bring' })
   const answers = await Promise.all([
-    one.call<{ detail?: string }>('POST', '/v1/devices', ask(1)),
-    other.call<{ detail?: string }>('POST', '/v1/devices', ask(0)),
+    one.call<{ detail?: string }>('POST', '/v1/devices', request(1)),
+    other.call<{ detail?: string }>('POST', '/v1/devices', request(0)),
   ])
   const added = answers.filter(({ status }) => status === 201)
   expect(added.length).toBeLessThan(2)
@@ -133,7 +133,7 @@ test('two devices that type each other’s code end in one group, or are both re
     if (status !== 201) expect([status, body.detail]).toEqual([409, expect.any(String)])
   }
   if (added.length === 0) {
-    expect((await one.call('POST', '/v1/devices', ask(1))).status).toBe(201)
+    expect((await one.call('POST', '/v1/devices', request(1))).status).toBe(201)
   }
   await areOne([one, other], 2)
   await haveAll([one, other], ['of the NAS', 'of the laptop'])

@@ -80,8 +80,8 @@ test('selected notes are exported, also from the trash, and a missing one is nam
   await device.call('DELETE', `/v1/notes/${trashed.id}`)
   const ids = [wanted.id, trashed.id, wanted.id]
   const headers = authorized(json)
-  const ask = { method: 'POST', headers, body: JSON.stringify({ ids }) }
-  const answer = await fetch(`${device.apiFile().api}/v1/export`, ask)
+  const request = { method: 'POST', headers, body: JSON.stringify({ ids }) }
+  const answer = await fetch(`${device.apiFile().api}/v1/export`, request)
   // Names stand in a zip as they are.
   const names = Buffer.from(await answer.arrayBuffer()).toString('latin1')
   expect(names).toContain('Only this.md')

@@ -26,7 +26,7 @@ function committedLeader(options: MemberOptions = {}): Member {
 }
 
 /** Asks, and answers the heartbeats that go out for it. */
-function ask(leader: Member, text: string): readonly Message[] {
+function params(leader: Member, text: string): readonly Message[] {
   leader.node.readIndex(bytes(text))
   return leader.work().filter(({ type }) => type === 'MsgHeartbeat')
 }
@@ -47,7 +47,7 @@ function readsOf(member: Member): readonly (readonly [number, string])[] {
 describe('[B83] a read at a leader', () => {
   test('is confirmed by a round of heartbeats, and answered with the commit index of its beginning', () => {
     const leader = committedLeader()
-    const beats = ask(leader, 'a')
+    const beats = params(leader, 'a')
     expect(beats.map(({ to }) => to)).toEqual([2n, 3n])
     expect(readsOf(leader)).toEqual([])
     leader.propose('later')
@@ -59,7 +59,7 @@ describe('[B83] a read at a leader', () => {
 
   test('of a single voter needs no round', () => {
     const leader = committedLeader({ confState: { ...votersAlone(1n), learners: [2n] } })
-    expect(ask(leader, 'a')).toEqual([])
+    expect(params(leader, 'a')).toEqual([])
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
@@ -115,7 +115,7 @@ describe('[B83] a read at a leader', () => {
 describe('[B84] before the first commit of its term', () => {
   test('a leader postpones reads, and serves them with the commit index of then', () => {
     const leader = leaderOf()
-    expect(ask(leader, 'a')).toEqual([])
+    expect(params(leader, 'a')).toEqual([])
     leader.node.step(message('MsgReadIndex', 3n, { to: 1n, entries: [entryOf(0, 0, 'b')] }))
     leader.work()
     leader.propose('x')
@@ -132,7 +132,7 @@ describe('[B84] before the first commit of its term', () => {
 
   test('a leader with leases and a single voter postpone reads too', () => {
     const leased = leaderOf(lease)
-    ask(leased, 'a')
+    params(leased, 'a')
     expect(readsOf(leased)).toEqual([])
     leased.hear(acknowledge(2n, 1))
     expect(readsOf(leased)).toEqual([[1, 'a']])
@@ -148,7 +148,7 @@ describe('[B84] before the first commit of its term', () => {
 
   test('a change that shrinks the quorum may be what commits', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n) })
-    ask(leader, 'a')
+    params(leader, 'a')
     change(leader, 'ConfChangeRemoveNode', 2n)
     leader.work()
     expect(readsOf(leader)).toEqual([[1, 'a']])
@@ -156,7 +156,7 @@ describe('[B84] before the first commit of its term', () => {
 
   test('a candidate ignores reads, and a follower forwards or drops them', () => {
     const follower = new Member()
-    expect(ask(follower, 'a')).toEqual([])
+    expect(params(follower, 'a')).toEqual([])
     expect(follower.logger.said('1 no leader at term 0; dropping index reading msg')).toBe(true)
     follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.readIndex(bytes('a'))
@@ -165,7 +165,7 @@ describe('[B84] before the first commit of its term', () => {
     const passedOn = follower.hear(message('MsgReadIndex', 3n, { to: 1n, ...request }))
     expect(passedOn).toMatchObject([{ type: 'MsgReadIndex', to: 2n, from: 3n, ...request }])
     follower.campaign()
-    expect([ask(follower, 'a'), readsOf(follower)]).toEqual([[], []])
+    expect([params(follower, 'a'), readsOf(follower)]).toEqual([[], []])
   })
 })
 
@@ -176,7 +176,7 @@ function change(member: Member, type: ConfChangeType, nodeId: NodeId): void {
 describe('[B85] confirmations', () => {
   test('cover all earlier reads, in order', () => {
     const leader = committedLeader()
-    const rounds = ['a', 'b', 'c'].map((text) => ask(leader, text))
+    const rounds = ['a', 'b', 'c'].map((text) => params(leader, text))
     leader.hear(answerTo(rounds[1]?.[0]))
     expect(readsOf(leader)).toEqual([
       [1, 'a'],
@@ -190,7 +190,7 @@ describe('[B85] confirmations', () => {
 
   test('need a quorum: one other of three, two of five', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
-    const [first, second] = ask(leader, 'a')
+    const [first, second] = params(leader, 'a')
     leader.hear(answerTo(first))
     leader.hear(answerTo(first))
     expect(readsOf(leader)).toEqual([])
@@ -200,14 +200,14 @@ describe('[B85] confirmations', () => {
 
   test('are not taken back by an older one that comes late', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
-    const [older, newer] = [ask(leader, 'a'), ask(leader, 'b')]
+    const [older, newer] = [params(leader, 'a'), params(leader, 'b')]
     for (const beat of [newer[0], older[0], newer[1]]) leader.hear(answerTo(beat))
     expect(readsOf(leader)).toHaveLength(2)
   })
 
   test('of learners count for nothing', () => {
     const leader = committedLeader({ confState: { ...votersAlone(1n, 2n), learners: [3n] } })
-    const [fromVoter, fromLearner] = ask(leader, 'a')
+    const [fromVoter, fromLearner] = params(leader, 'a')
     leader.hear(answerTo(fromLearner))
     expect(readsOf(leader)).toEqual([])
     leader.hear(answerTo(fromVoter))
@@ -219,7 +219,7 @@ describe('[B85] confirmations', () => {
     const leader = leaderOf({ confState })
     for (const from of [2n, 4n]) leader.hear(acknowledge(from, 1))
     leader.work()
-    const beats = ask(leader, 'a')
+    const beats = params(leader, 'a')
     const beatTo = (id: NodeId) => beats.find(({ to }) => to === id)
     leader.hear(answerTo(beatTo(2n)))
     leader.hear(answerTo(beatTo(3n)))
@@ -230,29 +230,29 @@ describe('[B85] confirmations', () => {
 
   test('of an older round prove nothing for the same request asked again', () => {
     const leader = committedLeader()
-    const [first] = ask(leader, 'same')
+    const [first] = params(leader, 'same')
     leader.hear(answerTo(first))
     expect(readsOf(leader)).toHaveLength(1)
-    ask(leader, 'same')
+    params(leader, 'same')
     leader.hear(answerTo(first))
     expect(readsOf(leader)).toHaveLength(1)
   })
 
   test('of an earlier leadership prove nothing for this one', () => {
     const leader = committedLeader()
-    const [old] = ask(leader, 'same')
+    const [old] = params(leader, 'same')
     leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
     leader.campaign()
     leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
     leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 2 }))
-    ask(leader, 'same')
+    params(leader, 'same')
     leader.hear(answerTo(old))
     expect([leader.role, readsOf(leader)]).toEqual(['leader', []])
   })
 
   test('carry the request’s position as eight little-endian bytes', () => {
     const leader = committedLeader()
-    const contexts = ['a', 'b'].map((text) => ask(leader, text)[0]?.context)
+    const contexts = ['a', 'b'].map((text) => params(leader, text)[0]?.context)
     const [one, two] = contexts.map((context) =>
       new DataView((context ?? new Uint8Array(8)).slice().buffer).getBigUint64(0, true),
     )
@@ -264,7 +264,7 @@ describe('[B85] confirmations', () => {
     'with an unknown position are ignored: %s',
     (context) => {
       const leader = committedLeader()
-      ask(leader, 'a')
+      params(leader, 'a')
       leader.hear(message('MsgHeartbeatResp', 2n, { to: 1n, term: 1, context }))
       expect(readsOf(leader)).toEqual([])
     },
@@ -272,7 +272,7 @@ describe('[B85] confirmations', () => {
 
   test('that are lost are asked for again with the next heartbeat', () => {
     const leader = committedLeader()
-    const [beat] = ask(leader, 'a')
+    const [beat] = params(leader, 'a')
     const again = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(again.map(({ context }) => context)).toEqual([beat?.context, beat?.context])
     leader.hear(answerTo(again[0]))
@@ -283,7 +283,7 @@ describe('[B85] confirmations', () => {
 
   test('may be complete because the quorum became smaller', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n) })
-    const [beat] = ask(leader, 'a')
+    const [beat] = params(leader, 'a')
     leader.hear(answerTo(beat))
     expect(readsOf(leader)).toEqual([])
     change(leader, 'ConfChangeRemoveNode', 4n)
@@ -301,11 +301,11 @@ test('[B86] a follower gives the context of a heartbeat back as it is', () => {
 
 test('[B86] reads that wait for confirmation end with the leadership, postponed ones are kept', () => {
   const leader = committedLeader()
-  ask(leader, 'waiting')
+  params(leader, 'waiting')
   leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
   leader.campaign()
   leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
-  ask(leader, 'postponed')
+  params(leader, 'postponed')
   leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 4 }))
   leader.campaign()
   leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
@@ -318,7 +318,7 @@ test('[B86] reads that wait for confirmation end with the leadership, postponed 
 describe('[B87] with leases', () => {
   test('a read is answered at once, without a round', () => {
     const leader = committedLeader(lease)
-    expect(ask(leader, 'a')).toEqual([])
+    expect(params(leader, 'a')).toEqual([])
     expect(readsOf(leader)).toEqual([[1, 'a']])
     const entries = [entryOf(0, 0, 'b')]
     const sent = leader.hear(message('MsgReadIndex', 2n, { to: 1n, entries }))
@@ -355,6 +355,6 @@ test('waiting reads are limited, and further ones are dropped with a warning', (
 test('a removed leader does not treat itself as the only voter', () => {
   const leader = committedLeader({ confState: votersAlone(1n, 2n) })
   change(leader, 'ConfChangeRemoveNode', 1n)
-  ask(leader, 'a')
+  params(leader, 'a')
   expect(readsOf(leader)).toEqual([])
 })

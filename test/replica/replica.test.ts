@@ -5,7 +5,7 @@ import { commitFlushTicks, fullDiskRetryTicks } from '../../src-main/replica/log
 import { diskBroken, diskFull, diskReadOnly, ReplicaWorld } from '../support/replica-world.ts'
 
 /** Asks member 2 for its vote, lease or no lease. */
-function ask(from: bigint, term: number, logTerm = 9): Message {
+function request(from: bigint, term: number, logTerm = 9): Message {
   return newMessage('MsgVote', { from, to: 2n, term, logTerm, index: 9, context: transferContext })
 }
 
@@ -57,10 +57,10 @@ test('a vote blocked by a full disk is sent only once it is written', async () =
 test('a vote in a term that is known already is written like any other', async () => {
   const world = new ReplicaWorld(3)
   const { journal, replica } = world.member(2)
-  replica.receive(ask(3n, 5, 0)) // refused, for its log is shorter: only the term moves
+  replica.receive(request(3n, 5, 0)) // refused, for its log is shorter: only the term moves
   await world.settle()
   expect(journal.hardState).toMatchObject({ term: 5, vote: 0n })
-  replica.receive(ask(1n, 5))
+  replica.receive(request(1n, 5))
   await world.settle()
   expect(journal.hardState).toMatchObject({ term: 5, vote: 1n })
 })
@@ -73,7 +73,7 @@ test('a vote is written although a commit index still waits to be', async () => 
   const { journal, replica } = world.member(2)
   const { commit = 0 } = replica.basicStatus()?.hardState ?? {}
   expect(journal.hardState.commit).toBeLessThan(commit)
-  replica.receive(ask(3n, 9))
+  replica.receive(request(3n, 9))
   await world.settle()
   expect(journal.hardState).toEqual({ term: 9, vote: 3n, commit })
 })
@@ -87,7 +87,7 @@ test('a pending commit index is still written when an acknowledgement follows it
   const { term = 0, commit = 0 } = replica.basicStatus()?.hardState ?? {}
   expect(journal.hardState.commit).toBeLessThan(commit)
   world.isolate(2)
-  replica.receive(ask(3n, term))
+  replica.receive(request(3n, term))
   await world.run(commitFlushTicks)
   expect(journal.hardState).toEqual({ term, vote: 1n, commit })
 })
@@ -124,7 +124,7 @@ test('a vote that waits for the disk is written, whatever was promised after it'
   const { journal, replica } = world.member(2)
   journal.hold()
   // The first is under way when the others come; the last repeats a promise and has nothing to write.
-  for (const question of [ask(3n, 2), ask(1n, 3), ask(1n, 3)]) {
+  for (const question of [request(3n, 2), request(1n, 3), request(1n, 3)]) {
     replica.receive(question)
     await world.settle()
   }

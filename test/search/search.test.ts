@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
   Candidates,
-  type SearchAsk,
   type SearchCandidate,
+  type SearchRequest,
   search as searchAmong,
   searchBudgetMs,
   searchSliceMs,
@@ -51,9 +51,9 @@ const note = (
   }
   return { id, title, text, ...facts, ...part }
 }
-const searchIn = (notes: readonly SearchCandidate[], ask: SearchAsk, clock: Clock) =>
-  searchAmong(new Candidates(notes), ask, clock)
-const search = async (...ask: Parameters<typeof searchIn>) => (await searchIn(...ask)).hits
+const searchIn = (notes: readonly SearchCandidate[], request: SearchRequest, clock: Clock) =>
+  searchAmong(new Candidates(notes), request, clock)
+const search = async (...request: Parameters<typeof searchIn>) => (await searchIn(...request)).hits
 const ids = (hits: readonly { id: string }[]): readonly string[] => hits.map((hit) => hit.id)
 
 test('finds whatever the case, in titles and texts, titles first', async () => {
@@ -243,8 +243,8 @@ test('matches outside the scope and beyond the limit are counted', async () => {
   const notes = Array.from({ length: 30 }, (_, n) =>
     note(String(n), '', 'same', { pinned: n < 20 }),
   )
-  const ask = { query: 'same', limit: 7, within: { kind: 'pinned' }, isCounted: true } as const
-  const found = await searchIn(notes, ask, free)
+  const request = { query: 'same', limit: 7, within: { kind: 'pinned' }, isCounted: true } as const
+  const found = await searchIn(notes, request, free)
   expect(found).toMatchObject({ total: 20, elsewhere: 10, isComplete: true })
   expect(found.hits).toHaveLength(7)
 })

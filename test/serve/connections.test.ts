@@ -11,12 +11,12 @@ function connection() {
   const [connections, socket] = [boundedConnections(), new PassThrough()]
   connections.opened(socket)
   const responses: PassThrough[] = []
-  const ask = (): boolean => {
+  const request = (): boolean => {
     responses.push(new PassThrough())
-    return connections.asked(socket, responses.at(-1) as unknown as ServerResponse)
+    return connections.admitRequest(socket, responses.at(-1) as unknown as ServerResponse)
   }
-  const askOften = (length: number) => Array.from({ length }, ask)
-  return { connections, socket, responses, ask, askOften }
+  const askOften = (length: number) => Array.from({ length }, request)
+  return { connections, socket, responses, ask: request, askOften }
 }
 
 test('an unauthenticated client may pipeline `pipelinedMax` requests and is disconnected at the next', () => {

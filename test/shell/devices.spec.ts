@@ -18,7 +18,7 @@ test.afterEach(async () => {
 })
 
 /** A call of the contract, as the page makes it. */
-function call(shell: Shell, name: string, ask: unknown = null): Promise<unknown> {
+function call(shell: Shell, name: string, request: unknown = null): Promise<unknown> {
   return shell.run(
     async ({ stand }, [called, asked]) =>
       stand.pages[0]?.evaluate(
@@ -29,7 +29,7 @@ function call(shell: Shell, name: string, ask: unknown = null): Promise<unknown>
           ),
         [called, asked],
       ),
-    [name, ask] as const,
+    [name, request] as const,
   )
 }
 

@@ -18,7 +18,7 @@ import {
   openErrorQuestion,
   openKeyQuestion,
 } from '../../src-main/shell/problem.ts'
-import { ask, notice } from '../../src-main/shell/question.ts'
+import { notice, showQuestion } from '../../src-main/shell/question.ts'
 import { afterPack } from '../../src-main/shell/resources/after-pack.mjs'
 import { currentLocale, setLanguage } from '../../src-shared/i18n/translate.ts'
 import { app, BrowserWindow, safeStorage, stand } from './stand-in/electron.ts'
@@ -43,7 +43,7 @@ test('on macOS a dialog never blocks the device, with a minimised window or with
   minimised.minimize()
   for (const window of [null, minimised]) {
     const withdraw = new AbortController()
-    const answer = ask(notice('Title', 'Detail'), window, withdraw.signal)
+    const answer = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
     expect([stand.dialogs.length, stand.isBlocked]).toEqual([1, false])
     withdraw.abort()
     expect(await answer).toBe('ok')

@@ -8,7 +8,7 @@ import type { World } from './world.ts'
 const devicesMax = 9
 
 /** Somebody lets a device in, removes one, or wants others to lead or to vote. Whether and how that is done the app decides. */
-export function askForChange(world: World): void {
+export function requestChange(world: World): void {
   const { dice } = world
   const host = dice.pick(world.all)
   const { process } = host

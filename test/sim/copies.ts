@@ -47,13 +47,13 @@ export function lose(world: World, member: Member): void {
   member.standing = 'gone'
   world.lost = member
   const id = String(member.id)
-  const ask = (): void => {
+  const request = (): void => {
     const host = world.running.find(({ process }) => {
       return process?.isOpen === true && process.roster.memberIds().includes(id)
     })
     if (host === undefined || host.process === null) {
       const isOver = world.running.some(({ process }) => (process?.leader ?? 0n) !== 0n)
-      if (!isOver) return world.schedule.after(1_000 * askMs, 'asks', null, ask)
+      if (!isOver) return world.schedule.after(1_000 * askMs, 'asks', null, request)
       world.lost = null
       const [first] = world.running
       if (world.isTroubled && first !== undefined) invite(world, first)
@@ -63,9 +63,9 @@ export function lose(world: World, member: Member): void {
       .remove(id, null)
       .then((outcome) => world.tell(`${id} is ${outcome.ok ? 'removed' : 'not removed yet'}`))
       .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
-    world.schedule.after(1_000 * askMs, 'asks', null, ask)
+    world.schedule.after(1_000 * askMs, 'asks', null, request)
   }
-  world.schedule.after(1_000 * askMs, 'asks', null, ask)
+  world.schedule.after(1_000 * askMs, 'asks', null, request)
 }
 
 function bootIn(files: ReadonlyMap<string, Buffer>): number | null {

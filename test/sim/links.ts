@@ -1,16 +1,16 @@
 import type { MemberNetwork } from '../../src-main/app/membership/membership-options.ts'
 import {
-  type AskAnswer,
   decodeFrame,
   encodeFrame,
   type PeerFrame,
+  type PeerResponse,
 } from '../../src-main/net/frame.ts'
 import type { Bye, Hello } from '../../src-main/net/hello.ts'
 import { judgeHello, judgeMessage, removedBye } from '../../src-main/net/hello-verdict.ts'
 import { redialMsMin, suspectMs } from '../../src-main/net/limits.ts'
 import type { StatusTable } from '../../src-main/net/member-messages.ts'
-import type { AskFailed, PeerNetworkOptions } from '../../src-main/net/network.ts'
-import { OpenAsks } from '../../src-main/net/open-asks.ts'
+import type { PeerNetworkOptions, RequestFailure } from '../../src-main/net/network.ts'
+import { PendingRequests } from '../../src-main/net/pending-requests.ts'
 import type { Probed } from '../../src-main/net/probe.ts'
 import { SnapshotTraffic } from '../../src-main/net/snapshot-traffic.ts'
 import type { Message } from '../../src-main/raft/message.ts'
@@ -64,7 +64,7 @@ export class Links implements MemberNetwork {
   /** Who was refused is not judged again before this moment. */
   readonly #refusedUntil = new Map<string, number>()
   readonly #heardAt = new Map<DeviceId, number>()
-  readonly #asks = new Map<DeviceId, OpenAsks>()
+  readonly #requests = new Map<DeviceId, PendingRequests>()
   readonly #snapshots: SnapshotTraffic
   #isStarted = false
 
@@ -107,7 +107,7 @@ export class Links implements MemberNetwork {
 
   lost(id: DeviceId): void {
     if (!this.#heardAt.delete(id)) return
-    this.#asks.get(id)?.failAll('lost')
+    this.#requests.get(id)?.failAll('lost')
     this.#snapshots.lost(id)
   }
 
@@ -191,11 +191,16 @@ export class Links implements MemberNetwork {
       .finally(() => settled(false))
   }
 
-  ask(id: DeviceId, name: string, body: unknown, ms: number): Promise<Outcome<unknown, AskFailed>> {
+  request(
+    id: DeviceId,
+    name: string,
+    body: unknown,
+    ms: number,
+  ): Promise<Outcome<unknown, RequestFailure>> {
     if (!this.isOnline(id)) return Promise.resolve(fail({ kind: 'unreachable' }))
-    const asks = this.#asksOf(id)
-    if (asks.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
-    const { id: number, answer } = asks.open(ms)
+    const requests = this.#requestsOf(id)
+    if (requests.isFull) return Promise.resolve(fail({ kind: 'too-many' }))
+    const { id: number, answer } = requests.open(ms)
     this.#put(id, { kind: 'ask', id: number, name, body })
     return answer
   }
@@ -241,11 +246,12 @@ export class Links implements MemberNetwork {
     this.#options.ways.put(this, Number(to), frame)
   }
 
-  #asksOf(id: DeviceId): OpenAsks {
-    const asks =
-      this.#asks.get(id) ?? new OpenAsks(this.#options.clock, this.#options.self.bootCounter)
-    this.#asks.set(id, asks)
-    return asks
+  #requestsOf(id: DeviceId): PendingRequests {
+    const requests =
+      this.#requests.get(id) ??
+      new PendingRequests(this.#options.clock, this.#options.self.bootCounter)
+    this.#requests.set(id, requests)
+    return requests
   }
 
   // ---- in ----------------------------------------------------------------------------------------------------------
@@ -315,12 +321,12 @@ export class Links implements MemberNetwork {
         return null
       case 'ask':
         events
-          .onAsk(id, frame.name, frame.body)
+          .onRequest(id, frame.name, frame.body)
           .then((answer) => this.#answer(id, frame.id, answer))
           .catch((error: unknown) => events.onBroken(error))
         return null
       case 'answer':
-        this.#asks.get(id)?.answered(frame.id, frame.answer)
+        this.#requests.get(id)?.answered(frame.id, frame.answer)
         return null
       case 'bye':
         this.onRejected({ ...frame.bye, from: id }, from)
@@ -342,7 +348,7 @@ export class Links implements MemberNetwork {
     }
   }
 
-  #answer(to: DeviceId, id: number, answer: AskAnswer): void {
+  #answer(to: DeviceId, id: number, answer: PeerResponse): void {
     this.#put(to, { kind: 'answer', id, answer })
   }
 

@@ -132,15 +132,15 @@ export function tidyAt(world: World, member: Member): void {
   const tag = `t${dice.below(4)}`
   const fields = [{ pinned: dice.chance(50) }, { notebook: tag }]
   const unknown = { kind: 'set', field: 'colour', value: tag } as const
-  const ask = dice.pick([...fields, unknown, { title: `title ${tag}` }, { tags: [tag] }])
-  const wanted = dice.chance(20) ? ({ kind: note.trashed ? 'restore' : 'trash' } as const) : ask
+  const request = dice.pick([...fields, unknown, { title: `title ${tag}` }, { tags: [tag] }])
+  const wanted = dice.chance(20) ? ({ kind: note.trashed ? 'restore' : 'trash' } as const) : request
   const done =
     'kind' in wanted
       ? process.writes.wish(note.id, wanted, wait)
       : process.writes.edit(note.id, wanted, wait)
   done.catch((error: unknown) => world.accuse('an edit does not throw', String(error)))
   if (wait.ms >= renameBelowMs) return
-  const what = 'tags' in ask ? 'tag' : 'notebook'
+  const what = 'tags' in request ? 'tag' : 'notebook'
   process.renames
     .rename({ what, from: tag, to: `t${wait.ms % 4}` }, wait)
     .catch((error: unknown) => world.accuse('a rename does not throw', String(error)))

@@ -1,7 +1,7 @@
 /** What befalls a world of itself: each trouble comes at its own pace, as the profile has it. */
 import { dayHours } from '../../src-main/cluster/roles.ts'
 import { addFileAt, markFileAt } from './added-files.ts'
-import { askForChange, changeBare } from './churn.ts'
+import { changeBare, requestChange } from './churn.ts'
 import { copySomebody } from './copies.ts'
 import type { Member } from './member.ts'
 import { pasteAt, purgeAt, readAt, tidyAt, writeAt } from './people.ts'
@@ -40,7 +40,7 @@ export function beginTroubles(world: World): void {
     const to = world.dice.pick(world.all).id
     world.leader()?.process?.replica.transferLeadership(BigInt(to))
   })
-  const change = profile.churn === 'asked' ? askForChange : changeBare
+  const change = profile.churn === 'asked' ? requestChange : changeBare
   nowAndThen(world, profile.churnEveryMs, () => change(world))
   nowAndThen(world, profile.copyEveryMs, () => copySomebody(world))
 }

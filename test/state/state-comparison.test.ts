@@ -70,13 +70,13 @@ test.each<[string, string[], HashesVerdict['kind']]>([
 function devices(...letters: string[]) {
   const judged = letters.map((): string[] => [])
   const versions = letters.map(() => '1')
-  const asked: string[] = []
+  const peerIds: string[] = []
   const peers: Peers[] = letters.map((_, self) => {
     const online = () => letters.map((_, n) => String(n)).filter((id) => id !== String(self))
     return new Peers({
       online,
-      ask: async (to, name, body) => {
-        asked.push(`${self} ${name} ${to}`)
+      request: async (to, name, body) => {
+        peerIds.push(`${self} ${name} ${to}`)
         const answered = await peers[Number(to)]?.answer(String(self), name, body)
         if (answered === undefined) return fail({ kind: 'unreachable' })
         return answered.ok ? answered : fail({ kind: 'refused', refusal: answered.error })
@@ -100,7 +100,7 @@ function devices(...letters: string[]) {
     for (let n = 0; n < times; n++) all[self]?.tick()
     await turns()
   }
-  return { all, peers, judged, asked, letters, versions, tick }
+  return { all, peers, judged, asked: peerIds, letters, versions, tick }
 }
 
 test('a comparison is made soon after the start and every hour', async () => {

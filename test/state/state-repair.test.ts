@@ -5,7 +5,7 @@ import {
   arrivalMs,
   mendAgainTicks,
   StateRepair,
-  sendAsk,
+  sendRequest,
 } from '../../src-main/state/state-repair.ts'
 import { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
@@ -26,7 +26,7 @@ function scene() {
   }
   const peers = new Peers({
     online: () => [],
-    ask: async (to, name, body) => {
+    request: async (to, name, body) => {
       did.push(`${name} ${JSON.stringify(body)} to ${to}`)
       return ok(null)
     },
@@ -62,7 +62,7 @@ function scene() {
   return { clock, conditions, now, peers, mending, tick, took }
 }
 
-const asks = ['set aside', 'hold', `${sendAsk} {"above":9} to 2`]
+const asks = ['set aside', 'hold', `${sendRequest} {"above":9} to 2`]
 
 test('a diverged device that is elected transfers leadership, then takes the new leader’s state', async () => {
   const { now, mending, tick, took } = scene()
@@ -107,7 +107,7 @@ test.each<[string, (now: { leader: string | null; last: number }) => void]>([
     await tick(mendAgainTicks - 1)
     expect(took()).toEqual([])
     await tick()
-    expect(took()).toEqual(['hold', `${sendAsk} {"above":${now.last}} to 3`])
+    expect(took()).toEqual(['hold', `${sendRequest} {"above":${now.last}} to 3`])
   },
 )
 
@@ -142,7 +142,7 @@ test('a snapshot is waited for while it is on its way, and once more after that'
 
 test('a leader whose own doubt ends in time sends its state, and refuses when it does not', async () => {
   const { clock, conditions, now, peers, took } = scene()
-  const sent = peers.answer('2', sendAsk, { above: 9 })
+  const sent = peers.answer('2', sendRequest, { above: 9 })
   await turns()
   expect(took()).toEqual([])
   now.canSend = true
@@ -150,7 +150,7 @@ test('a leader whose own doubt ends in time sends its state, and refuses when it
   expect(await sent).toEqual(ok(null))
   expect(took()).toEqual(['send to 2'])
   now.canSend = false
-  const refused = peers.answer('2', sendAsk, { above: 9 })
+  const refused = peers.answer('2', sendRequest, { above: 9 })
   clock.advance(aheadMs)
   expect(await refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   expect(took()).toEqual([])

@@ -76,7 +76,7 @@ export class DeviceEvents {
   }
 
   files(): void {
-    if (this.#isHeard('files')) this.#files.ask()
+    if (this.#isHeard('files')) this.#files.request()
   }
 
   /** `names` null: all events. Note lists and statuses are computed only while they have a listener. */
@@ -94,17 +94,17 @@ export class DeviceEvents {
   }
 
   status(): void {
-    if (this.#isHeard('status') || this.#isHeard('member')) this.#status.ask()
+    if (this.#isHeard('status') || this.#isHeard('member')) this.#status.request()
   }
 
   presence(): void {
-    if (this.#isHeard('presence')) this.#presence.ask()
+    if (this.#isHeard('presence')) this.#presence.request()
   }
 
   notes(ids: Iterable<NoteId>): void {
     if (!this.#isHeard('notes')) return
     for (const id of ids) this.#changed.add(id)
-    if (this.#changed.size > 0) this.#notes.ask()
+    if (this.#changed.size > 0) this.#notes.request()
   }
 
   close(): void {

@@ -37,7 +37,7 @@ export interface GroupApiPorts extends Access {
   port(): number | null
 }
 
-type Asked = Promise<Outcome<null, ApiError>>
+type ChangeResult = Promise<Outcome<null, ApiError>>
 
 /** The API for managing the group's members, and for leaving the group. */
 export class GroupApi {
@@ -52,7 +52,7 @@ export class GroupApi {
     return this.#allowed((member) => member.reaching.at(id, address))
   }
 
-  rename(id: DeviceId, name: string): Asked {
+  rename(id: DeviceId, name: string): ChangeResult {
     const clean = cleanName(name)
     return this.#allowed(async ({ group }) =>
       clean === ''
@@ -76,21 +76,21 @@ export class GroupApi {
   }
 
   /** Removes a member, or this device, for ever. A learner replaces a voter in the same change: `successor`, or the best one. */
-  remove(id: DeviceId, successor: DeviceId | null = null): Asked {
+  remove(id: DeviceId, successor: DeviceId | null = null): ChangeResult {
     return this.#allowed(({ group }) => group.remove(id, successor))
   }
 
-  lead(id: DeviceId): Asked {
+  lead(id: DeviceId): ChangeResult {
     return this.#allowed(({ group }) => group.lead(id))
   }
 
   /** Promotes a learner. At the limit of voters, it replaces the voter with the least uptime. */
-  letVote(id: DeviceId): Asked {
+  letVote(id: DeviceId): ChangeResult {
     return this.#allowed(({ group }) => group.letVote(id))
   }
 
   /** Sets the maximum number of voters. */
-  wishVoters(most: VotersMost): Asked {
+  wishVoters(most: VotersMost): ChangeResult {
     return this.#allowed(({ group }) => group.wishVoters(most))
   }
 
@@ -137,7 +137,7 @@ export class GroupApi {
     return erasing(this.#view(await this.#ports.member()), this.#ports.name())
   }
 
-  async erase(confirm: string): Asked {
+  async erase(confirm: string): ChangeResult {
     const would = await this.erasing()
     return eraseHere({ would, confirm }, () => eraseDevice(this.#ports.memberships))
   }

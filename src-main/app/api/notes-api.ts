@@ -77,25 +77,25 @@ export class NotesApi {
     return ids.map((id) => view.summary(id))
   }
 
-  async list(ask: ListNotes): Promise<Outcome<NotePage, ApiError>> {
+  async list(request: ListNotes): Promise<Outcome<NotePage, ApiError>> {
     const { texts, view, links } = await this.#ports.member()
-    if (ask.tag !== null || namesTag(ask.query ?? '')) await links.index.read()
-    if ((ask.query ?? '') !== '') await texts.wakeAll()
-    const page = view.page(ask)
+    if (request.tag !== null || namesTag(request.query ?? '')) await links.index.read()
+    if ((request.query ?? '') !== '') await texts.wakeAll()
+    const page = view.page(request)
     if (!page.ok) return page
     return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
   }
 
-  async search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
+  async search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
     const { texts, view, links } = await this.#ports.member()
-    if (ask.within.kind === 'tag' || namesTag(ask.query)) await links.index.read()
+    if (request.within.kind === 'tag' || namesTag(request.query)) await links.index.read()
     await texts.wakeAll()
-    return view.search(ask)
+    return view.search(request)
   }
 
-  async read(id: NoteId, ask: ReadNote): Promise<Outcome<NoteDetail, ApiError>> {
+  async read(id: NoteId, request: ReadNote): Promise<Outcome<NoteDetail, ApiError>> {
     const member = await this.#ports.member()
-    if (ask.linearizable) {
+    if (request.linearizable) {
       const read = await member.replica.read(readTicks)
       if (!read.ok) return fail(noMajority)
     }
@@ -144,8 +144,8 @@ export class NotesApi {
   }
 
   /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */
-  async putText(id: NoteId, ask: PutText, wait: Wait): Writing {
-    return this.#moving(id, ask, wait, (writes, ms) => writes.putText(id, ask, ms))
+  async putText(id: NoteId, request: PutText, wait: Wait): Writing {
+    return this.#moving(id, request, wait, (writes, ms) => writes.putText(id, request, ms))
   }
 
   async mergeText(id: NoteId, merge: TextMerge, wait: Wait): Writing {
@@ -158,12 +158,12 @@ export class NotesApi {
   }
 
   /** Takes a change set made at `baseRev`, mapped over what came since. */
-  async changeText(id: NoteId, ask: ChangeText, wait: Wait): Writing {
-    return (await this.#writes()).changeText(id, ask, wait)
+  async changeText(id: NoteId, request: ChangeText, wait: Wait): Writing {
+    return (await this.#writes()).changeText(id, request, wait)
   }
 
-  async edit(id: NoteId, ask: EditNote, wait: Wait): Writing {
-    return this.#moving(id, ask, wait, (writes, ms) => writes.edit(id, ask, ms))
+  async edit(id: NoteId, request: EditNote, wait: Wait): Writing {
+    return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms))
   }
 
   /** Tries every edit, and returns the first refusal. Resolves when all are saved here. */

@@ -229,7 +229,7 @@ export class PairingApi {
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
    * its code as a member (see `host`), this one joins it instead.
    */
-  async add(ask: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
+  async add(request: AddDevice): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
     const { neighbourhood } = this.#ports
     if (neighbourhood.isDiscovering) await neighbourhood.search()
     const member = await this.#ports.memberships.settled()
@@ -237,9 +237,9 @@ export class PairingApi {
     const isRejected = (member.self.isRemoved || member.self.isDisowned) && !member.self.isLeaving
     const error = isRejected ? null : member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const addresses = this.#ports.neighbourhood.addressesOf(ask)
+    const addresses = this.#ports.neighbourhood.addressesOf(request)
     if (!addresses.ok) return addresses
-    return this.#asAdding(() => this.#invite(member, ask, addresses.value))
+    return this.#asAdding(() => this.#invite(member, request, addresses.value))
   }
 
   /** While `work` runs, nobody else can add this device. */

@@ -54,24 +54,24 @@ export class WindowsApi {
   }
 
   async push(
-    ask: StepBatch,
+    request: StepBatch,
     window: WindowId,
   ): Promise<Outcome<{ readonly version: number }, ApiError | Behind>> {
     const member = await this.#ports.member()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
-    const waking = awakened(member, ask.id)
+    const waking = awakened(member, request.id)
     // The refusal needs a second check only after an `await`.
     const unread = waking === null ? null : ((await waking) ?? member.self.writeBlocker())
     if (unread !== null) return fail(unread)
-    const before = member.documents.get(ask.id)
-    const pushed = member.documents.push(ask, window)
+    const before = member.documents.get(request.id)
+    const pushed = member.documents.push(request, window)
     if (pushed.ok) {
-      const after = member.documents.get(ask.id)
+      const after = member.documents.get(request.id)
       if (before !== undefined && after !== undefined)
         member.links.titles.typed(before, after, window)
       // The window drops its steps when it gets the response, so they must be durable first.
-      const kept = await isKept(member, ask.id)
+      const kept = await isKept(member, request.id)
       return kept.ok ? pushed : kept
     }
     switch (pushed.error.kind) {
@@ -79,7 +79,7 @@ export class WindowsApi {
         const { missed } = pushed.error
         return fail({
           kind: 'behind',
-          missed: { id: ask.id, version: ask.version, steps: missed },
+          missed: { id: request.id, version: request.version, steps: missed },
         })
       }
       case 'no-note':

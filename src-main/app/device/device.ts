@@ -100,7 +100,7 @@ export class Device {
   /** Not stored: after another crash, the same words report a new loss. */
   #dismissedLoss: string | null = null
   /** Ends the delay in `show`. */
-  #asked: () => void = () => undefined
+  #endDelay: () => void = () => undefined
   #isClosed = false
 
   constructor(ports: DevicePorts) {
@@ -208,9 +208,9 @@ export class Device {
   /** Lets the window open before the log is read. Resolves at the first request for data, or after `aloneMsMax`. */
   async show(early: (device: Device) => void): Promise<void> {
     const asked = new Promise<void>((resolve) => {
-      this.#asked = resolve
+      this.#endDelay = resolve
     })
-    const stopClock = this.#ports.clock.after(aloneMsMax, this.#asked)
+    const stopClock = this.#ports.clock.after(aloneMsMax, this.#endDelay)
     early(this)
     await asked
     stopClock()
@@ -243,7 +243,7 @@ export class Device {
 
   /** Resolves when the log has been read; until then only the first rows are available. Null: already read. */
   whenOpen(): Promise<void> | null {
-    this.#asked()
+    this.#endDelay()
     return this.#opening
   }
 

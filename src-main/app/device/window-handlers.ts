@@ -2,7 +2,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/base/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type CallName, type Calls, calls } from '../../../src-shared/ipc/calls.ts'
-import { bulkAskMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
+import { bulkConfirmMin, type WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import { historyPageVersions } from '../../history/history-view.ts'
 import type { Written } from '../../notes/writes/write-requests.ts'
@@ -10,22 +10,25 @@ import type { ApiError } from '../../requests/errors.ts'
 import type { Device } from './open-device.ts'
 
 /** Thrown for a malformed request whose response type has no refusal. It means a bug in the window, or an attack. */
-export class MalformedAsk extends Error {
-  override readonly name = 'MalformedAsk'
+export class MalformedRequest extends Error {
+  override readonly name = 'MalformedRequest'
 }
 
 /** A window does not wait for the group: its answer comes once the command is saved here. */
 const saved = { ms: 0 } as const
 
 type Answers = {
-  readonly [N in CallName]: (ask: Calls[N]['ask'], window: WindowId) => Promise<Calls[N]['answer']>
+  readonly [N in CallName]: (
+    request: Calls[N]['params'],
+    window: WindowId,
+  ) => Promise<Calls[N]['answer']>
 }
 
 /** What the device does for each call. */
 function answersOf(device: Device): Answers {
   return {
     'status/get': () => device.status(),
-    'status/alive': async (_ask, window) => {
+    'status/alive': async (_request, window) => {
       return { install: device.install, window }
     },
     'status/dismiss': async (notice) => {
@@ -35,28 +38,28 @@ function answersOf(device: Device): Answers {
     'notes/first': () => device.notes.first(),
     'notes/first-text': ({ id }) => device.notes.firstText(id),
     'notes/list': () => device.notes.all(),
-    'notes/open': (ask, window) => device.windows.open(ask.id, window),
-    'notes/close': async (ask, window) => {
-      device.windows.close(ask.id, window)
+    'notes/open': (request, window) => device.windows.open(request.id, window),
+    'notes/close': async (request, window) => {
+      device.windows.close(request.id, window)
       return null
     },
-    'notes/push': (ask, window) => device.windows.push(ask, window),
+    'notes/push': (request, window) => device.windows.push(request, window),
     'notes/kept': ({ id }) => device.windows.kept(id),
-    'notes/pull': async (ask) => device.windows.pull(ask.id, ask.version),
-    'notes/create': async (ask) => {
-      const written = await device.notes.create(ask, saved)
+    'notes/pull': async (request) => device.windows.pull(request.id, request.version),
+    'notes/create': async (request) => {
+      const written = await device.notes.create(request, saved)
       return written.ok ? ok({ id: written.value.id }) : written
     },
     'notes/edit': ({ id, ...edit }) => quietly(device.notes.edit(id, edit, saved)),
     'notes/edit-all': ({ edits }) => device.notes.editAll(edits),
     'notes/trash': ({ ids, confirmed }) =>
-      isUnasked(ids, confirmed)
-        ? Promise.resolve(fail(askFirst(ids.length)))
+      needsConfirmation(ids, confirmed)
+        ? Promise.resolve(fail(confirmationRequired(ids.length)))
         : each(ids, (id) => device.notes.trash(id, saved)),
     'notes/restore': ({ ids }) => each(ids, (id) => device.notes.restore(id, saved)),
     'notes/purge': ({ ids, confirmed }) =>
-      isUnasked(ids, confirmed)
-        ? Promise.resolve(fail(askFirst(ids.length)))
+      needsConfirmation(ids, confirmed)
+        ? Promise.resolve(fail(confirmationRequired(ids.length)))
         : each(ids, (id) => device.notes.purge(id, saved)),
     'names/rename': async (change) => {
       const renamed = await device.notes.renameAll(change, saved)
@@ -67,9 +70,9 @@ function answersOf(device: Device): Answers {
     'notes/version': ({ id, rev }) => device.versions.read(id, rev),
     'notes/forget': ({ id, before }) => quietly(device.versions.forget(id, before, saved)),
     'notes/reviews': ({ id }) => device.versions.reviews(id),
-    'notes/resolve': ({ id, ...ask }, window) =>
-      quietly(device.versions.resolve(id, ask, saved, window)),
-    'notes/search': (ask) => device.notes.search(ask),
+    'notes/resolve': ({ id, ...request }, window) =>
+      quietly(device.versions.resolve(id, request, saved, window)),
+    'notes/search': (request) => device.notes.search(request),
     'mirror/choose': ({ folder }) => device.mirror.choose(folder),
     'backups/list': ({ folder }) => device.backup.list(folder),
     'backups/create': ({ folder }) => device.backup.create(folder),
@@ -111,9 +114,9 @@ function answersOf(device: Device): Answers {
       }),
     'imports/start': async ({ run }, window) =>
       (await device.transfer.importing()).staged.start(window, run),
-    'imports/progress': async (_ask, window) =>
+    'imports/progress': async (_request, window) =>
       (await device.transfer.importing()).staged.progress(window),
-    'imports/cancel': async (_ask, window) => {
+    'imports/cancel': async (_request, window) => {
       ;(await device.transfer.importing()).staged.cancel(window)
       return null
     },
@@ -147,8 +150,8 @@ function answersOf(device: Device): Answers {
       return marked.ok ? ok(null) : marked
     },
     'presence/get': async () => device.windows.presence(),
-    'presence/tell': async (ask, window) => {
-      device.windows.tellPresence(ask, window)
+    'presence/tell': async (request, window) => {
+      device.windows.tellPresence(request, window)
       return null
     },
     'presence/turn': async ({ on }) => device.windows.turnPresence(on),
@@ -186,35 +189,38 @@ const early: ReadonlySet<string> = new Set<CallName>([
 ])
 
 export type Handlers = {
-  readonly [N in CallName]: (ask: unknown, window: WindowId) => Promise<Calls[N]['answer']>
+  readonly [N in CallName]: (request: unknown, window: WindowId) => Promise<Calls[N]['answer']>
 }
 
 /** One handler per call: validates the request, then passes it to the device. */
 export function handlers(device: Device): Handlers {
   const answers = answersOf(device)
-  const gated = Object.entries(calls).map(([name, { ask: schema, mayFail }]) => {
-    const answer = answers[name as CallName] as (ask: unknown, window: WindowId) => Promise<unknown>
+  const gated = Object.entries(calls).map(([name, { params: schema, mayFail }]) => {
+    const answer = answers[name as CallName] as (
+      request: unknown,
+      window: WindowId,
+    ) => Promise<unknown>
     return [
       name,
-      async (ask: unknown, window: WindowId) => {
+      async (request: unknown, window: WindowId) => {
         const opening = early.has(name) ? null : device.whenOpen()
         if (opening !== null) await opening
-        const parsed = schema.safeParse(ask)
+        const parsed = schema.safeParse(request)
         if (parsed.success) return answer(parsed.data, window)
         const message = describeIssues(parsed.error)
         if (mayFail) return fail<ApiError>({ kind: 'malformed', message })
-        throw new MalformedAsk(`${name}: ${message}`)
+        throw new MalformedRequest(`${name}: ${message}`)
       },
     ]
   })
   return Object.fromEntries(gated) as Handlers
 }
 
-function isUnasked(ids: readonly string[], confirmed: boolean | undefined): boolean {
-  return ids.length > bulkAskMin && confirmed !== true
+function needsConfirmation(ids: readonly string[], confirmed: boolean | undefined): boolean {
+  return ids.length > bulkConfirmMin && confirmed !== true
 }
 
-function askFirst(notes: number): ApiError {
+function confirmationRequired(notes: number): ApiError {
   return userError(
     'not-now',
     message(

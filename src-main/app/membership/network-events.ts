@@ -2,13 +2,13 @@ import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/base/ids.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
 import {
-  forkedAsk,
   forkedMs,
+  forkedRequest,
   provesLeadersFork,
   provesOwnFork,
   provesOwnLoss,
 } from '../../cluster/forked-log.ts'
-import { outdatedAsk } from '../../cluster/outdated-members.ts'
+import { outdatedRequest } from '../../cluster/outdated-members.ts'
 import { isTransient } from '../../disk/durable.ts'
 import type { StatusTable } from '../../net/member-messages.ts'
 import type { NetworkEvents } from '../../net/network.ts'
@@ -22,7 +22,7 @@ type Parts = FeatureParts & GroupParts
 
 /** Passes what arrives from the other members on to the parts. */
 export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvents {
-  member.peers.on(forkedAsk, z.null(), (_, from) => {
+  member.peers.on(forkedRequest, z.null(), (_, from) => {
     standStill(member, lifecycle, from)
     return ok(null)
   })
@@ -44,7 +44,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.progress.hear(table)
       hearHours(member, table)
     },
-    onAsk: (from, name, body) => member.peers.answerPeer(from, name, body),
+    onRequest: (from, name, body) => member.peers.answerPeer(from, name, body),
     onHello: (from, { addresses, members, isJoining }) => {
       member.roster.heard(from, isJoining)
       member.conditions.check()
@@ -89,11 +89,11 @@ function stopsForkedLog(member: Parts, lifecycle: Lifecycle, message: Message): 
   }
   const from = String(message.from)
   if (provesOwnLoss(message, status)) {
-    void member.peers.ask(from, outdatedAsk, null, forkedMs)
+    void member.peers.request(from, outdatedRequest, null, forkedMs)
     standStill(member, lifecycle, from, { isProven: true })
   } else if (provesOwnFork(message, status)) standStill(member, lifecycle, from)
   else if (provesLeadersFork(message, status, termAt)) {
-    void member.peers.ask(from, forkedAsk, null, forkedMs)
+    void member.peers.request(from, forkedRequest, null, forkedMs)
   } else return false
   return true
 }

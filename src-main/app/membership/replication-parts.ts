@@ -95,7 +95,7 @@ export function createReplicationParts(
   })
   const peers = new Peers({
     online: () => roster.memberIds().filter((id) => id !== selfId && network.isOnline(id)),
-    ask: (to, name, body, ms) => network.ask(to, name, body, ms),
+    request: (to, name, body, ms) => network.request(to, name, body, ms),
   })
   const replica: Replica = new Replica({
     raw,
@@ -128,7 +128,7 @@ function forwardedTo(events: () => NetworkEvents): NetworkEvents {
     onMessage: (message) => events().onMessage(message),
     onUnreachable: (id) => events().onUnreachable(id),
     onStatus: (from, table) => events().onStatus(from, table),
-    onAsk: (from, name, body) => events().onAsk(from, name, body),
+    onRequest: (from, name, body) => events().onRequest(from, name, body),
     onHello: (from, hello) => events().onHello(from, hello),
     onPresence: (id, online) => events().onPresence(id, online),
     onRejected: (bye, known) => events().onRejected(bye, known),

@@ -14,7 +14,7 @@ import type { ApiError } from '../../requests/errors.ts'
 import type { AddressHints } from './address-hints.ts'
 
 /** Request by which a member tells a peer the addresses of a third member. */
-export const whereAsk = 'group/where'
+export const addressesRequest = 'group/where'
 const whereMs = 5_000
 /** How long to wait for a link after learning an address. */
 export const linkedMs = 5_000
@@ -42,7 +42,7 @@ export class Reaching {
 
   constructor(ports: ReachingPorts) {
     this.#ports = ports
-    ports.peers.on(whereAsk, addressesSchema, ({ id, addresses }) => {
+    ports.peers.on(addressesRequest, addressesSchema, ({ id, addresses }) => {
       const record = this.#other(id)
       if (record === null) return ok(null)
       const isNews = ports.hints.told([{ ...record, addresses }])
@@ -128,7 +128,7 @@ export class Reaching {
     const { peers } = this.#ports
     for (const other of peers.online()) {
       // A peer that misses this gets the addresses in the next hello.
-      if (other !== id) void peers.ask(other, whereAsk, { id, addresses }, whereMs)
+      if (other !== id) void peers.request(other, addressesRequest, { id, addresses }, whereMs)
     }
   }
 }

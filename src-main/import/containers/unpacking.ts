@@ -18,8 +18,8 @@ import {
   archiveFilesBytesMax,
   archiveTextBytesMax,
   nestingMax,
-  unaskedBytesMax,
-  unaskedGrowthMax,
+  unconfirmedBytesMax,
+  unconfirmedGrowthMax,
 } from '../limits.ts'
 import { type RejectedFile, rejectedFile } from '../rejected-file.ts'
 import { headOf } from '../text/reading.ts'
@@ -201,7 +201,7 @@ export class Unpacking {
 
   #checkGrowth(bytes: number, isPartial: boolean): void {
     if (this.#options.isConfirmed) return
-    if (bytes <= Math.max(unaskedBytesMax, unaskedGrowthMax * this.#packedBytes)) return
+    if (bytes <= Math.max(unconfirmedBytesMax, unconfirmedGrowthMax * this.#packedBytes)) return
     const packed = Math.ceil(this.#packedBytes / 1024)
     const unpacked = Math.round(bytes / 2 ** 20)
     throw new ImportRejectedError(

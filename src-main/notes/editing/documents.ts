@@ -139,12 +139,12 @@ export class Documents {
   }
 
   push(
-    ask: StepBatch,
+    request: StepBatch,
     window: WindowId,
   ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
-    const open = this.find(ask.id)
+    const open = this.find(request.id)
     if (open === null) return fail({ kind: 'no-note' })
-    const pushed = push(open.document, ask.version, ask.steps, this.#ports.clock.wall())
+    const pushed = push(open.document, request.version, request.steps, this.#ports.clock.wall())
     if (!pushed.ok) {
       this.#notes.letGo(open)
       return pushed

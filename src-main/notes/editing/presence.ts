@@ -14,7 +14,7 @@ import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Answer, Peers } from '../../net/peer-requests.ts'
 
-export const presenceAsk = 'presence'
+export const presenceRequest = 'presence'
 /** Limits per message: windows, and cursors per window. */
 export const presentNotesMax = 4
 export const cursorsMax = 8
@@ -85,7 +85,7 @@ export class PresenceExchange {
 
   constructor(ports: PresencePorts) {
     this.#ports = ports
-    ports.peers.on(presenceAsk, schema, (said, from) => this.#heardOf(from, said))
+    ports.peers.on(presenceRequest, schema, (said, from) => this.#heardOf(from, said))
     this.#stopClock = ports.clock.every(1_000, () => this.#look())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
@@ -133,7 +133,7 @@ export class PresenceExchange {
   /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
   moved(note: NoteId): void {
     const isIn = (place: Place): boolean => place.note === note && place.cursors.length > 0
-    if ([...this.#heard.values()].some(({ places }) => places.some(isIn))) this.#moved.ask()
+    if ([...this.#heard.values()].some(({ places }) => places.some(isIn))) this.#moved.request()
   }
 
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
@@ -192,7 +192,7 @@ export class PresenceExchange {
       this.#owed.delete(id)
       this.#speaking.add(id)
       // A failure needs no retry: the renewal repeats the message before it expires.
-      void this.#ports.peers.ask(id, presenceAsk, body, answerMs).then(() => {
+      void this.#ports.peers.request(id, presenceRequest, body, answerMs).then(() => {
         this.#speaking.delete(id)
         if (this.#owed.has(id)) this.#schedule()
       })

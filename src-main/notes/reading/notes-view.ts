@@ -137,18 +137,18 @@ export class NotesView {
     }
   }
 
-  page(ask: ListNotes): Outcome<NotePage, ApiError> {
-    const after = ask.cursor === null ? null : readCursor(ask.cursor)
-    if (ask.cursor !== null && after === null) {
+  page(request: ListNotes): Outcome<NotePage, ApiError> {
+    const after = request.cursor === null ? null : readCursor(request.cursor)
+    if (request.cursor !== null && after === null) {
       return fail({ kind: 'malformed', message: 'cursor: invalid' })
     }
-    if ((ask.query ?? '').length > queryLengthMax) {
+    if ((request.query ?? '').length > queryLengthMax) {
       return fail({ kind: 'malformed', message: `query: longer than ${queryLengthMax} characters` })
     }
-    const conditions = readQuery(ask.query ?? '')
-    const { tag, notebook = null } = ask
+    const conditions = readQuery(request.query ?? '')
+    const { tag, notebook = null } = request
     const isWanted = (place: Place) =>
-      place.trashed === (ask.trashed ?? false) &&
+      place.trashed === (request.trashed ?? false) &&
       (tag === null ||
         hasTag({ tags: place.tags, inlineTags: this.#ports.inlineTags(place.id) }, tag)) &&
       (notebook === null || isInNotebook(place.notebook, notebook))
@@ -162,7 +162,7 @@ export class NotesView {
     for (const { id } of places) {
       const note = this.summary(id, group)
       if (note === null) continue
-      if (notes.length === ask.limit) return ok({ notes, cursor: cursorAfter(notes) })
+      if (notes.length === request.limit) return ok({ notes, cursor: cursorAfter(notes) })
       notes.push(note)
     }
     return ok({ notes, cursor: null })
@@ -179,8 +179,8 @@ export class NotesView {
   }
 
   /** All texts must be in memory, as for `page` with a query. */
-  search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
-    return search(this.searchIndex.candidates(), ask, this.#ports.clock)
+  search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
+    return search(this.searchIndex.candidates(), request, this.#ports.clock)
   }
 
   *#ids(): Iterable<NoteId> {

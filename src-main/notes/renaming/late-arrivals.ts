@@ -61,7 +61,7 @@ export class LateArrivals {
   #arrivals: Arrival[] = []
   /** For each member and rename (`keyOf`): the wall time (ms) when it last lacked the rename, if it has been reachable since. */
   readonly #behindAt = new Map<string, number>()
-  readonly #asking = new Set<DeviceId>()
+  readonly #inFlight = new Set<DeviceId>()
   #isMoving = false
   #isMarking = false
 
@@ -104,7 +104,7 @@ export class LateArrivals {
     if (this.#isIdle) this.#arrivals = []
     if (this.#jobs.items.length === 0) return
     void this.#markVisible()
-    for (const { id } of currentMembers(this.#ports.state().members)) void this.#ask(id)
+    for (const { id } of currentMembers(this.#ports.state().members)) void this.#request(id)
     void this.#moveArrivals()
   }
 
@@ -143,16 +143,16 @@ export class LateArrivals {
     )
   }
 
-  async #ask(id: DeviceId): Promise<void> {
+  async #request(id: DeviceId): Promise<void> {
     const { selfId, progress, clock } = this.#ports
     const unseen = this.#unseenBy(id)
-    if (id === selfId || unseen.length === 0 || this.#asking.has(id)) return
-    this.#asking.add(id)
-    const asked = Date.parse(clock.wall())
+    if (id === selfId || unseen.length === 0 || this.#inFlight.has(id)) return
+    this.#inFlight.add(id)
+    const requestedAt = Date.parse(clock.wall())
     const isLinked = progress.isLinked(id)
     const index = isLinked ? await progress.applied(id) : progress.held(id)
     const answered = Date.parse(clock.wall())
-    const at = answered - asked <= promptAnswerMs ? asked : answered
+    const at = answered - requestedAt <= promptAnswerMs ? requestedAt : answered
     const known = new Map<string, string>()
     for (const job of unseen) {
       const key = keyOf(id, job.id)
@@ -167,7 +167,7 @@ export class LateArrivals {
       return since === undefined ? job : { ...job, knownSince: { ...job.knownSince, [id]: since } }
     }
     if (known.size > 0) await this.#jobs.update((jobs) => jobs.map(withKnown))
-    this.#asking.delete(id)
+    this.#inFlight.delete(id)
   }
 
   async #moveArrivals(): Promise<void> {

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Holdings } from '../../cluster/replication/replication-status.ts'
 import type { PeerNetwork } from '../../net/peer-network.ts'
 import type { Peers } from '../../net/peer-requests.ts'
-import { hashesAsk } from '../../state/state-comparison.ts'
+import { hashesRequest } from '../../state/state-comparison.ts'
 import type { MemberProgress } from './late-arrivals.ts'
 
 /** A member that takes longer counts as offline meanwhile. */
@@ -14,7 +14,7 @@ const hashesAnswer = z.object({ hashes: z.array(z.object({ index: z.number() }))
 
 interface Ports {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead'>
-  readonly peers: Pick<Peers, 'ask'>
+  readonly peers: Pick<Peers, 'request'>
   readonly holdings: Pick<Holdings, 'held'>
 }
 
@@ -25,7 +25,7 @@ export function memberProgress({ network, peers, holdings }: Ports): MemberProgr
     held: (id) => holdings.held(id),
     // Every release answers this request, and its last hash is that of its applied index.
     applied: async (id) => {
-      const answer = await peers.ask(id, hashesAsk, null, answerMs)
+      const answer = await peers.request(id, hashesRequest, null, answerMs)
       const read = answer.ok ? hashesAnswer.safeParse(answer.value) : null
       return read?.data?.hashes.at(-1)?.index ?? null
     },

@@ -62,17 +62,20 @@ type Planned = Outcome<PlannedEdit<Parameters<typeof rebased>, Rebased>, ApiErro
 /** Plans a change set that was made at `baseRev`. */
 export function planChanges(
   document: Document,
-  ask: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
+  request: { readonly baseRev: number; readonly changes: unknown; readonly isLive: IsLive },
 ): Planned {
-  const changes = readChanges(ask.changes)
+  const changes = readChanges(request.changes)
   if (changes === null) return reject('does-not-fit', 'The changes are not a valid change set.')
-  const base = textAt(document.note, ask.baseRev)
-  if (base === null) return baseUnknown(document, ask.baseRev)
+  const base = textAt(document.note, request.baseRev)
+  if (base === null) return baseUnknown(document, request.baseRev)
   const fault = misfit(changes, base)
   if (fault !== null) {
-    return reject('does-not-fit', `The changes do not fit the text at ${ask.baseRev}: ${fault}.`)
+    return reject(
+      'does-not-fit',
+      `The changes do not fit the text at ${request.baseRev}: ${fault}.`,
+    )
   }
-  const since = sinceBase(document, base, ask)
+  const since = sinceBase(document, base, request)
   // Mapping costs by the changes; only a merge reads the whole text.
   const mapped = since === null ? [] : [changes, ...since.changes]
   const weight = mapped.reduce((sum, each) => sum + weightOf(each), 0)
@@ -83,9 +86,9 @@ export function planChanges(
 /** Plans to replace the text by its diff against the text at `baseRev`, or against the screen if that is null. */
 export function planText(
   document: Document,
-  ask: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
+  request: { readonly baseRev: number | null; readonly body: string; readonly isLive: IsLive },
 ): Planned {
-  const { baseRev, body, isLive } = ask
+  const { baseRev, body, isLive } = request
   if (!fitsInBytes(body, mergedBodyBytesMax)) return fail(tooLarge)
   const fault = textFault(body)
   if (fault !== null) return reject('does-not-fit', validationMessage(fault))

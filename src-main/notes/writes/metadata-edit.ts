@@ -24,16 +24,16 @@ export function withWishes(document: Document, wishes: readonly Wish[], at: stri
   return ok(next)
 }
 
-export function wishesOf(document: Document, ask: EditNote): readonly Wish[] {
+export function wishesOf(document: Document, request: EditNote): readonly Wish[] {
   const wishes: Wish[] = []
-  if (ask.title !== undefined) wishes.push({ kind: 'title', title: ask.title })
-  for (const setting of settingsOf(ask)) wishes.push({ kind: 'set', ...setting })
-  if (ask.tags !== undefined) {
-    const edit = 'add' in ask.tags ? ask.tags : retagged(document, ask.tags)
+  if (request.title !== undefined) wishes.push({ kind: 'title', title: request.title })
+  for (const setting of settingsOf(request)) wishes.push({ kind: 'set', ...setting })
+  if (request.tags !== undefined) {
+    const edit = 'add' in request.tags ? request.tags : retagged(document, request.tags)
     wishes.push({ kind: 'tags', ...edit })
   }
   // Dates come last, because every other wish sets `updatedAt` to now.
-  const { createdAt, updatedAt } = ask
+  const { createdAt, updatedAt } = request
   if ((createdAt ?? updatedAt) !== undefined) {
     const dates = {
       ...(createdAt === undefined ? {} : { createdAt }),

@@ -79,13 +79,13 @@ export class Writes {
       : written
   }
 
-  putText(id: NoteId, ask: PutText, wait: Wait): Promise<Result> {
+  putText(id: NoteId, request: PutText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...ask, isLive }))
+    const text = offloaded(this.#ports.offload, (now) => planText(now, { ...request, isLive }))
     return this.#edit(id, wait, (document, at) => {
       const after = text(document, at)
       if (after instanceof Promise || !after.ok) return after
-      return withWishes(after.value, wishesOf(document, ask), at)
+      return withWishes(after.value, wishesOf(document, request), at)
     })
   }
 
@@ -98,9 +98,9 @@ export class Writes {
     return this.#edit(id, wait, (document, at) => appended(document, text, at))
   }
 
-  changeText(id: NoteId, ask: ChangeText, wait: Wait): Promise<Result> {
+  changeText(id: NoteId, request: ChangeText, wait: Wait): Promise<Result> {
     const isLive = this.#isLive(id)
-    const plan = (document: Document) => planChanges(document, { isLive, ...ask })
+    const plan = (document: Document) => planChanges(document, { isLive, ...request })
     return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
@@ -110,8 +110,10 @@ export class Writes {
     return this.#edit(id, wait, offloaded(this.#ports.offload, plan))
   }
 
-  edit(id: NoteId, ask: EditNote, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => withWishes(document, wishesOf(document, ask), at))
+  edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
+    return this.#edit(id, wait, (document, at) =>
+      withWishes(document, wishesOf(document, request), at),
+    )
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */

@@ -224,8 +224,8 @@ function bringSince(
   if (baseRev === mine.rev) return unsent()
   const open = to.documents.find(id)
   if (open === null) return null
-  const ask = { baseRev, body: text, isLive: () => false }
-  const planned = planText(open.document, ask)
+  const request = { baseRev, body: text, isLive: () => false }
+  const planned = planText(open.document, request)
   if (!planned.ok) return null
   // Not in a thread: the caller decides in this turn what becomes of the note.
   const { work, args, finish } = planned.value

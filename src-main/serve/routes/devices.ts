@@ -55,15 +55,15 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
   app.post('/v1/pairing/host', async () => outcome(await device.pairing.host(), 201))
   app.post('/v1/pairing/answer', async (c) => {
-    const ask = await readJson(c.env.incoming, welcomeSchema)
-    return ask.ok ? json(await device.pairing.answer(ask.value.welcome)) : ask.error
+    const request = await readJson(c.env.incoming, welcomeSchema)
+    return request.ok ? json(await device.pairing.answer(request.value.welcome)) : request.error
   })
   app.delete('/v1/pairing', async () => json(await device.pairing.close()))
 
   app.post('/v1/devices', async (c) => {
-    const ask = await readJson(c.env.incoming, addSchema)
-    if (!ask.ok) return ask.error
-    const { ref, address, code, notes } = ask.value
+    const request = await readJson(c.env.incoming, addSchema)
+    if (!request.ok) return request.error
+    const { ref, address, code, notes } = request.value
     const bring = notes === 'bring'
     const added = await device.pairing.add({
       ref: ref ?? null,
@@ -77,18 +77,18 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.post('/v1/devices/:id/address', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, reachSchema)
-    if (!ask.ok) return ask.error
-    return outcome(await device.group.reach(id, ask.value.address), 200)
+    const request = await readJson(c.env.incoming, reachSchema)
+    if (!request.ok) return request.error
+    return outcome(await device.group.reach(id, request.value.address), 200)
   })
 
   app.patch('/v1/devices/:id', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, renameSchema)
-    if (!ask.ok) return ask.error
-    const renamed = await device.group.rename(id, ask.value.name)
-    return renamed.ok ? json({ id, name: ask.value.name }) : errorResponse(renamed.error)
+    const request = await readJson(c.env.incoming, renameSchema)
+    if (!request.ok) return request.error
+    const renamed = await device.group.rename(id, request.value.name)
+    return renamed.ok ? json({ id, name: request.value.name }) : errorResponse(renamed.error)
   })
 
   app.delete('/v1/devices/:id', async (c) => {
@@ -101,28 +101,28 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.post('/v1/devices/:id/replace', async (c) => {
     const id = c.req.param('id')
     if (!isDeviceId(id)) return noDevice(id)
-    const ask = await readJson(c.env.incoming, replaceSchema)
-    if (!ask.ok) return ask.error
-    const replaced = await device.group.remove(id, ask.value.by)
-    return replaced.ok ? json({ id, by: ask.value.by }) : errorResponse(replaced.error)
+    const request = await readJson(c.env.incoming, replaceSchema)
+    if (!request.ok) return request.error
+    const replaced = await device.group.remove(id, request.value.by)
+    return replaced.ok ? json({ id, by: request.value.by }) : errorResponse(replaced.error)
   })
 
   app.get('/v1/outbox', async () => json({ notes: await device.group.unsent() }))
 
   app.get('/v1/recover', async () => json(await device.group.recovering()))
   app.post('/v1/recover', async (c) => {
-    const ask = await readJson(c.env.incoming, confirmSchema)
-    if (!ask.ok) return ask.error
-    const recovered = await device.group.recover(ask.value.confirm)
+    const request = await readJson(c.env.incoming, confirmSchema)
+    if (!request.ok) return request.error
+    const recovered = await device.group.recover(request.value.confirm)
     if (!recovered.ok) return errorResponse(recovered.error)
     const { device: self, cluster } = await device.status()
     return json({ deviceId: self.id, clusterId: cluster.id, backup: recovered.value.backup })
   })
   app.get('/v1/erase', async () => json(await device.group.erasing()))
   app.post('/v1/erase', async (c) => {
-    const ask = await readJson(c.env.incoming, confirmSchema)
-    if (!ask.ok) return ask.error
-    const erased = await device.group.erase(ask.value.confirm)
+    const request = await readJson(c.env.incoming, confirmSchema)
+    if (!request.ok) return request.error
+    const erased = await device.group.erase(request.value.confirm)
     if (!erased.ok) return errorResponse(erased.error)
     return json({ deviceId: (await device.status()).device.id })
   })
@@ -139,25 +139,25 @@ export function deviceRoutes(app: Api, device: Device): void {
   })
 
   app.post('/v1/leader', async (c) => {
-    const ask = await readJson(c.env.incoming, leaderSchema)
-    if (!ask.ok) return ask.error
-    const { deviceId } = ask.value
+    const request = await readJson(c.env.incoming, leaderSchema)
+    if (!request.ok) return request.error
+    const { deviceId } = request.value
     const led = await device.group.lead(deviceId)
     return led.ok ? json({ deviceId }) : errorResponse(led.error)
   })
 
   app.post('/v1/voters', async (c) => {
-    const ask = await readJson(c.env.incoming, leaderSchema)
-    if (!ask.ok) return ask.error
-    const { deviceId } = ask.value
+    const request = await readJson(c.env.incoming, leaderSchema)
+    if (!request.ok) return request.error
+    const { deviceId } = request.value
     const votes = await device.group.letVote(deviceId)
     return votes.ok ? json({ deviceId }) : errorResponse(votes.error)
   })
   app.put('/v1/voters', async (c) => {
-    const ask = await readJson(c.env.incoming, votersSchema)
-    if (!ask.ok) return ask.error
-    const wished = await device.group.wishVoters(ask.value.most)
-    return wished.ok ? json(ask.value) : errorResponse(wished.error)
+    const request = await readJson(c.env.incoming, votersSchema)
+    if (!request.ok) return request.error
+    const wished = await device.group.wishVoters(request.value.most)
+    return wished.ok ? json(request.value) : errorResponse(wished.error)
   })
 }
 

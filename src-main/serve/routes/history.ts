@@ -89,9 +89,9 @@ export function historyRoutes(app: Api, device: Device): void {
       return problemResponse('malformed', 'the review id: expected a revision number or "title"')
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const ask = await readJson(c.env.incoming, resolveSchema)
-    if (!ask.ok) return ask.error
-    const { resolve: as, places } = ask.value
+    const request = await readJson(c.env.incoming, resolveSchema)
+    if (!request.ok) return request.error
+    const { resolve: as, places } = request.value
     const resolving = { review: review.data, as, places }
     return written(await device.versions.resolve(id, resolving, wait), 200)
   })

@@ -73,9 +73,9 @@ type Write = (id: NoteId, wait: Wait) => Promise<Response>
 
 export function noteRoutes(app: Api, device: Device): void {
   app.get('/v1/notes', async (c) => {
-    const ask = listAsk(queryOf(c.req.url))
-    if (typeof ask === 'string') return problemResponse('malformed', ask)
-    const page = await device.notes.list(ask)
+    const request = parseListParams(queryOf(c.req.url))
+    if (typeof request === 'string') return problemResponse('malformed', request)
+    const page = await device.notes.list(request)
     if (!page.ok) return errorResponse(page.error)
     const notes = page.value.notes.map(async (note) => ({
       ...listed(note),
@@ -87,10 +87,10 @@ export function noteRoutes(app: Api, device: Device): void {
   app.post('/v1/notes', async (c) => {
     const wait = waitOf(queryOf(c.req.url))
     if (wait === null) return badWait()
-    const ask = await readJson(c.env.incoming, createSchema)
-    if (!ask.ok) return ask.error
+    const request = await readJson(c.env.incoming, createSchema)
+    if (!request.ok) return request.error
     // Null means the same as an absent field.
-    const given = Object.entries(ask.value).filter(([, value]) => value !== null)
+    const given = Object.entries(request.value).filter(([, value]) => value !== null)
     return written(await device.notes.create(Object.fromEntries(given), wait), 201)
   })
 
@@ -114,20 +114,20 @@ export function noteRoutes(app: Api, device: Device): void {
 
   app.put('/v1/notes/:id', (c) =>
     writing(c, async (id, wait) => {
-      const ask = await readJson(c.env.incoming, putSchema)
-      if (!ask.ok) return ask.error
-      const { baseRev = null } = ask.value
-      return written(await device.notes.putText(id, { ...ask.value, baseRev }, wait), 200)
+      const request = await readJson(c.env.incoming, putSchema)
+      if (!request.ok) return request.error
+      const { baseRev = null } = request.value
+      return written(await device.notes.putText(id, { ...request.value, baseRev }, wait), 200)
     }),
   )
 
   app.patch('/v1/notes/:id', (c) =>
     writing(c, async (id, wait) => {
-      const ask = await readJson(c.env.incoming, patchSchema)
-      if (!ask.ok) return ask.error
-      if ('changes' in ask.value)
-        return written(await device.notes.changeText(id, ask.value, wait), 200)
-      return written(await device.notes.edit(id, ask.value as EditNote, wait), 200)
+      const request = await readJson(c.env.incoming, patchSchema)
+      if (!request.ok) return request.error
+      if ('changes' in request.value)
+        return written(await device.notes.changeText(id, request.value, wait), 200)
+      return written(await device.notes.edit(id, request.value as EditNote, wait), 200)
     }),
   )
 
@@ -149,7 +149,7 @@ export function noNote(id: string): Response {
   return problemResponse('not-found', `there is no note ${id.slice(0, 64)}`)
 }
 
-function listAsk(query: URLSearchParams): ListNotes | string {
+function parseListParams(query: URLSearchParams): ListNotes | string {
   const trashed = query.get('trashed')
   const limit = wholeNumber(query.get('limit') ?? String(listLimitDefault))
   if (trashed !== null && yesOrNo(trashed) === null) return 'trashed: true or false'

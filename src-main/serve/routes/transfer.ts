@@ -18,9 +18,9 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   app.get('/v1/export', () => zipOf(device.transfer.exportZip()))
 
   app.post('/v1/export', async (c) => {
-    const ask = await readJson(c.env.incoming, chosenNotesSchema)
-    if (!ask.ok) return ask.error
-    const { ids } = ask.value
+    const request = await readJson(c.env.incoming, chosenNotesSchema)
+    if (!request.ok) return request.error
+    const { ids } = request.value
     return (await unknownNote(device, ids)) ?? zipOf(device.transfer.exportZip(ids))
   })
 
@@ -28,9 +28,9 @@ export function transferRoutes(app: Api, device: Device, connections: Connection
   const downloads = new Map<string, readonly NoteId[] | null>()
 
   app.post('/v1/downloads', async (c) => {
-    const ask = await readJson(c.env.incoming, chosenNotesSchema.partial())
-    if (!ask.ok) return ask.error
-    const { ids = null } = ask.value
+    const request = await readJson(c.env.incoming, chosenNotesSchema.partial())
+    if (!request.ok) return request.error
+    const { ids = null } = request.value
     const error = await unknownNote(device, ids ?? [])
     if (error !== null) return error
     const key = randomUUID()

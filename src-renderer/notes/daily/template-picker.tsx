@@ -17,23 +17,23 @@ const shownMax = 200
 /** Asks which template to insert; for a new note, also for its title. */
 export function TemplateDialogs() {
   const notes = useNotes()
-  const asked = useStore(notes.asked)
+  const openDialog = useStore(notes.openDialog)
   const [chosen, setChosen] = useState('')
-  if (asked === 'template')
+  if (openDialog === 'template')
     return (
       <TemplatePicker
         title={t('Insert a template')}
         onChoose={(id) => void applyTemplate(notes, id)}
       />
     )
-  if (asked === 'from-template') {
+  if (openDialog === 'from-template') {
     const choose = (id: string): void => {
       setChosen(id)
-      notes.asked.set('template-title')
+      notes.openDialog.set('template-title')
     }
     return <TemplatePicker title={t('New note from a template')} onChoose={choose} />
   }
-  if (asked !== 'template-title') return null
+  if (openDialog !== 'template-title') return null
   const done = (title: string): void => {
     const { filter } = notes.browse.get()
     const listed = filter.kind === 'notebook' ? filter.notebook : null
@@ -58,7 +58,7 @@ interface TemplatePickerProps {
 }
 
 function TemplatePicker({ title, onChoose }: TemplatePickerProps) {
-  const { store, asked } = useNotes()
+  const { store, openDialog } = useNotes()
   const templates = [...useStore(store).byId.values()].filter(isTemplate)
   const matching = (typed: string): readonly NoteSummary[] =>
     typed.trim() === ''
@@ -79,7 +79,7 @@ function TemplatePicker({ title, onChoose }: TemplatePickerProps) {
           : t('No templates match “{query}”.', { query: typed.trim() })
       }
       onChoose={onChoose}
-      onClose={() => asked.set(null)}
+      onClose={() => openDialog.set(null)}
     />
   )
 }

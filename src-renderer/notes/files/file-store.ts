@@ -43,13 +43,13 @@ export function createFileStore(bridge: WindowBridge): FilesView {
   const changes = createStore(0)
   const changed = (): void => changes.set(changes.get() + 1)
   const known = new Map<string, { facts: FileFacts | null | undefined; isFresh: boolean }>()
-  const asked = new Map<NoteId, Set<string>>()
+  const pendingLookups = new Map<NoteId, Set<string>>()
   /** Hashes of the files that failed to load. */
   const broken = new Set<string>()
 
   const look = async (note: NoteId): Promise<void> => {
-    const links = [...(asked.get(note) ?? [])]
-    asked.delete(note)
+    const links = [...(pendingLookups.get(note) ?? [])]
+    pendingLookups.delete(note)
     try {
       const found = await bridge.call('files/look', { note, links })
       links.forEach((link, at) => {
@@ -60,10 +60,10 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       if (!(error instanceof LostConnection)) throw error // retried on reconnect
     }
   }
-  const askFor = (note: NoteId, link: string): void => {
-    const links = asked.get(note)
+  const requestLookup = (note: NoteId, link: string): void => {
+    const links = pendingLookups.get(note)
     if (links !== undefined) return void links.add(link)
-    asked.set(note, new Set([link]))
+    pendingLookups.set(note, new Set([link]))
     // Batches all links of one render into one call.
     queueMicrotask(() => void look(note))
   }
@@ -87,7 +87,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       if (known.size >= linksMax) known.clear()
       // The stale value is shown until the reply arrives.
       known.set(key, { facts: there?.facts, isFresh: true })
-      askFor(note, link)
+      requestLookup(note, link)
       return there?.facts
     },
     url: ({ hash }) => (broken.has(hash) ? null : bridge.filesAt + hash),

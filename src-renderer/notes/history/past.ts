@@ -11,7 +11,7 @@ import type {
 } from '../../../src-shared/ipc/contract.ts'
 import type { WindowBridge } from '../../bridge.ts'
 
-export type ResolvedAs = Calls['notes/resolve']['ask']['as']
+export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
 /** Calls for a note's history and pending reviews. A lost connection is returned as a refusal. */
 export interface PastCalls {
@@ -29,9 +29,9 @@ export interface PastCalls {
 }
 
 export function createPast(bridge: WindowBridge): PastCalls {
-  const call = async <N extends PastCall>(name: N, ask: Calls[N]['ask']) => {
+  const call = async <N extends PastCall>(name: N, request: Calls[N]['params']) => {
     try {
-      return await bridge.call(name, ask)
+      return await bridge.call(name, request)
     } catch {
       return lost as Calls[N]['answer']
     }

@@ -20,11 +20,11 @@ interface ReviewStripProps {
 export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const notes = useNotes()
   const reviews = useReviews(notes, note)
-  const asked = useStore(notes.asked)
+  const openDialog = useStore(notes.openDialog)
   /** The id of the review that the user is resolving by hand. */
   const [edited, setEdited] = useState<string | null>(null)
   const [review] = reviews ?? []
-  const close = () => notes.asked.set(null)
+  const close = () => notes.openDialog.set(null)
   if (review === undefined || reviews === null) return null
   const isByHand = edited === review.id
   const resolve = async (as: ResolvedAs, places?: readonly PlaceChoice[]): Promise<void> => {
@@ -41,11 +41,11 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
             {t('Done')}
           </Button>
         ) : null}
-        <Button look={isByHand ? 'quiet' : 'plain'} onClick={() => notes.asked.set('review')}>
+        <Button look={isByHand ? 'quiet' : 'plain'} onClick={() => notes.openDialog.set('review')}>
           {t('Review')}
         </Button>
       </div>
-      {asked === 'review' ? (
+      {openDialog === 'review' ? (
         <ReviewDialog
           {...{ review, nameOf, closed }}
           left={reviews.length}

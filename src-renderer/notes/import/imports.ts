@@ -37,7 +37,7 @@ export interface Imports extends Readable<ImportState> {
   /** A running import stops and shows its report. At any other step, the dialog closes. */
   cancel(): void
   /** Asks whether to undo this window's last import. */
-  askUndo(): void
+  confirmUndo(): void
   undo(): Promise<void>
 }
 
@@ -122,12 +122,12 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   }
 
   async function read(run: Run): Promise<ImportPreview | null> {
-    const asked = bridge.call('imports/preview', {
+    const result = bridge.call('imports/preview', {
       run: run.run,
       language: globalThis.navigator?.language ?? 'en',
       ...run.options,
     })
-    const answer = await answerOf(run, withProgress('reading', asked))
+    const answer = await answerOf(run, withProgress('reading', result))
     return answer && { ...answer.value, refused: [...run.refused, ...answer.value.refused] }
   }
 
@@ -180,7 +180,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       current = null
       store.set({ kind: 'idle' })
     },
-    askUndo() {
+    confirmUndo() {
       if (isBusy()) return
       const none = {
         kind: 'failed',

@@ -6,7 +6,7 @@ export const importBatchBytes = 1024 * 1024
 export const importBatchFiles = 200
 
 export interface Batch {
-  readonly parts: Calls['imports/add']['ask']['parts']
+  readonly parts: Calls['imports/add']['params']['parts']
   readonly bytes: number
 }
 

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { linkNameLengthMax } from '../../../src-shared/ipc/link-calls.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
-import { linksPerAskMax } from '../../../src-shared/ipc/schemas.ts'
+import { linksPerRequestMax } from '../../../src-shared/ipc/schemas.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
 
@@ -47,7 +47,7 @@ export function createLinkStore(bridge: WindowBridge): LinkStore {
   }
   const fetchWanted = (): void => {
     for (const { from } of wanted) {
-      const batch = [...wanted].filter((each) => each.from === from).slice(0, linksPerAskMax)
+      const batch = [...wanted].filter((each) => each.from === from).slice(0, linksPerRequestMax)
       for (const each of batch) wanted.delete(each)
       fetchBatch(from, batch).catch(unlessLost) // the next connection asks again
     }

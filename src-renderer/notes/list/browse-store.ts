@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { type SearchAnswer, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
-import { isAsked } from '../../../src-shared/notes/query.ts'
+import { hasQuery } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
 import { tryToStore } from '../../ui/storage.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
@@ -60,12 +60,12 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     draft: 0,
   })
   let timer: ReturnType<typeof setTimeout> | undefined
-  let asking: Promise<void> | null = null
+  let pending: Promise<void> | null = null
   let isDue = false
   /** Once all hits are asked for, no shorter answer to the same query replaces them. */
   let limitMin = 0
 
-  const ask = async (limit: number, isCounted: boolean): Promise<void> => {
+  const search = async (limit: number, isCounted: boolean): Promise<void> => {
     const { query, filter: within } = store.get()
     const found = await bridge.call('notes/search', {
       query: query.trim(),
@@ -88,7 +88,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     stopTimer()
     timer = setTimeout(() => {
       timer = undefined
-      void ask(Math.max(limit, limitMin, store.get().found.hits.length), true).catch(
+      void search(Math.max(limit, limitMin, store.get().found.hits.length), true).catch(
         (error: unknown) => {
           store.merge({ counted: store.get().found })
           unlessLost(error)
@@ -97,32 +97,32 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     }, delayMs)
   }
   // One question at a time: of the letters typed meanwhile, only the last is searched for.
-  const askWhileDue = async (): Promise<void> => {
+  const searchWhileDue = async (): Promise<void> => {
     try {
       while (isDue) {
         isDue = false
-        await ask(searchHits, false).catch(unlessLost)
+        await search(searchHits, false).catch(unlessLost)
       }
     } finally {
-      asking = null
+      pending = null
     }
   }
-  const askAnew = (): void => {
+  const restartSearch = (): void => {
     stopTimer()
     limitMin = 0
-    isDue = isAsked(store.get().query)
-    if (isDue) asking ??= askWhileDue()
+    isDue = hasQuery(store.get().query)
+    if (isDue) pending ??= searchWhileDue()
     else store.merge(unanswered)
   }
   const answer = async (): Promise<void> => {
     const { query, answered } = store.get()
-    if (asking === null && answered !== query.trim()) askAnew()
-    await asking
+    if (pending === null && answered !== query.trim()) restartSearch()
+    await pending
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
   bridge.hear('notes', ({ changed, gone }) => {
     const { current, query } = store.get()
-    if (timer !== undefined || !isAsked(query)) return
+    if (timer !== undefined || !hasQuery(query)) return
     const isElsewhere = gone.length > 0 || changed.some(({ id }) => id !== current)
     if (isElsewhere) countSoon(searchHits, renewMs)
   })
@@ -131,7 +131,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     subscribe: store.subscribe,
     show: (filter) => {
       store.merge({ filter, ...unanswered })
-      askAnew()
+      restartSearch()
     },
     sortBy: (sort) => {
       store.merge({ sort })
@@ -139,10 +139,10 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     },
     search: (query) => {
       store.merge({ query })
-      askAnew()
+      restartSearch()
     },
     prepare: () => {
-      if (!isAsked(store.get().query)) void ask(1, false).catch(unlessLost)
+      if (!hasQuery(store.get().query)) void search(1, false).catch(unlessLost)
     },
     answer,
     more: () => {
@@ -157,7 +157,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       if (isSame() && !isWhole(store.get())) {
         stopTimer()
         limitMin = searchLimitMax
-        await ask(searchLimitMax, true).catch(unlessLost)
+        await search(searchLimitMax, true).catch(unlessLost)
       }
       return isSame() && isWhole(store.get())
     },
@@ -166,6 +166,6 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
 }
 
 function isWhole({ query, answered, found }: BrowseState): boolean {
-  if (!isAsked(query)) return true
+  if (!hasQuery(query)) return true
   return answered === query.trim() && found.isComplete && found.hits.length === found.total
 }

@@ -1,7 +1,7 @@
 import { compareLength } from '../../../src-shared/base/compare.ts'
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import type { FirstRow, NoteSummary, SearchHit } from '../../../src-shared/ipc/contract.ts'
-import { isAsked, isFound, readQuery } from '../../../src-shared/notes/query.ts'
+import { hasQuery, isFound, readQuery } from '../../../src-shared/notes/query.ts'
 import { folded, isInScope, type Scope, tagsOf } from '../../../src-shared/notes/scope.ts'
 import { byName, type Sort, sortedNotes } from './list-sort.ts'
 import type { TreeRow } from './place-tree.ts'
@@ -28,7 +28,7 @@ export function rowsOf(
   hits: readonly SearchHit[],
   sort: Sort = 'edited',
 ): readonly Row<NoteSummary>[] {
-  if (!isAsked(query)) {
+  if (!hasQuery(query)) {
     const notes = [...byId.values()].filter((note) => isInScope(note, filter))
     return sortedNotes(notes, sort).map(plainRow)
   }

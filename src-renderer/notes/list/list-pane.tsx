@@ -2,7 +2,7 @@ import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
-import { isAsked, queryLengthMax } from '../../../src-shared/notes/query.ts'
+import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
@@ -45,7 +45,7 @@ export function ListPane({ before, newKeys, searchField, onChosen }: ListPanePro
       <FoundWhere />
       {filter.kind === 'trash' && hasTrash ? (
         <div className="list-trash">
-          <Button look="quiet" onClick={() => notes.asked.set('empty-trash')}>
+          <Button look="quiet" onClick={() => notes.openDialog.set('empty-trash')}>
             <Trash2 size={14} aria-hidden /> {t('Empty Trash…')}
           </Button>
         </div>
@@ -120,7 +120,7 @@ function FoundWhere() {
   const notes = useNotes()
   const { query, answered, filter, counted } = useStore(notes.browse)
   useStore(notes.searches)
-  if (answered === '' || !isAsked(query)) return null
+  if (answered === '' || !hasQuery(query)) return null
   const { elsewhere } = counted
   return (
     <div className="found-where">
@@ -131,7 +131,10 @@ function FoundWhere() {
         </Button>
       )}
       {notes.searches.shown() === undefined ? (
-        <IconButton label={t('Save this search')} onClick={() => notes.asked.set('save-search')}>
+        <IconButton
+          label={t('Save this search')}
+          onClick={() => notes.openDialog.set('save-search')}
+        >
           <BookmarkPlus size={15} aria-hidden />
         </IconButton>
       ) : null}

@@ -22,9 +22,9 @@ interface Naming {
 /** Asks for the name of a new notebook or a saved search, or a new name for the current notebook or tag. */
 export function NameDialog() {
   const notes = useNotes()
-  const asked = useStore(notes.asked)
-  const naming = namingOf(notes, asked)
-  return naming === null ? null : <NameField key={asked} naming={naming} />
+  const openDialog = useStore(notes.openDialog)
+  const naming = namingOf(notes, openDialog)
+  return naming === null ? null : <NameField key={openDialog} naming={naming} />
 }
 
 function namingOf({ browse, organise, searches }: Notes, asked: string | null): Naming | null {
@@ -85,7 +85,7 @@ export function NameField({ naming }: { readonly naming: Naming }) {
   const notes = useNotes()
   const { title, label, act, fault, done } = naming
   const [typed, setTyped] = useState(naming.name)
-  const close = () => notes.asked.set(null)
+  const close = () => notes.openDialog.set(null)
   const name = (naming.clean ?? cleanPath)(typed)
   const wrong = name === '' ? t('Enter a name.') : fault(name)
   return (

@@ -2,7 +2,7 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
-import { isAsked, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { hasQuery, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
@@ -36,7 +36,7 @@ export function NoteList({ onChosen }: NoteListProps) {
   const { hits } = found
   // The cached first rows can stand in only for the unfiltered list in its usual order.
   const isEarly =
-    phase === 'loading' && filter.kind === 'all' && !isAsked(query) && sort === 'edited'
+    phase === 'loading' && filter.kind === 'all' && !hasQuery(query) && sort === 'edited'
   const rows = useMemo(
     (): readonly Row[] =>
       isEarly
@@ -221,7 +221,7 @@ interface NothingProps {
 }
 
 function Nothing({ filter, query, isSearching, found }: NothingProps) {
-  const isSearch = isAsked(query)
+  const isSearch = hasQuery(query)
   if (isSearch && isSearching) return <div className="note-list-nothing" role="status" />
   const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyWords(filter)
   return (

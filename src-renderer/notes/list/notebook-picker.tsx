@@ -51,7 +51,7 @@ export function NotebookPicker() {
       choices={choices}
       nothing={() => t('No notebooks yet. Type a name to create one.')}
       onChoose={(key, typed) => void notes.organise.file(ids, chosen(key, typed))}
-      onClose={() => notes.asked.set(null)}
+      onClose={() => notes.openDialog.set(null)}
     />
   )
 }

@@ -70,7 +70,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
     />
   )
   const showFiles = (): void => {
-    notes.asked.set('files')
+    notes.openDialog.set('files')
     onChosen()
   }
   const trash = forNotes((ids) => notes.trashAll(ids))
@@ -117,7 +117,10 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
         </>
       )}
       <Heading words={t('Notebooks')} target={into(null)}>
-        <IconButton label={t('Add a notebook')} onClick={() => notes.asked.set('new-notebook')}>
+        <IconButton
+          label={t('Add a notebook')}
+          onClick={() => notes.openDialog.set('new-notebook')}
+        >
           <Plus size={14} aria-hidden />
         </IconButton>
       </Heading>

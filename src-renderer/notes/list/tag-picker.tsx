@@ -40,7 +40,7 @@ export function TagPicker() {
       choices={choices}
       nothing={() => t('No tags yet. Type a name to create one.')}
       onChoose={(tag) => void notes.organise.tag(ids, tag, 'toggles')}
-      onClose={() => notes.asked.set(null)}
+      onClose={() => notes.openDialog.set(null)}
     />
   )
 }

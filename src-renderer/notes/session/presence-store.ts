@@ -8,7 +8,7 @@ export interface PresenceStore extends Readable<Presence> {
   /** By note: the names of the devices that have it open. Cursor moves do not change the map's identity. */
   readonly open: Readable<ReadonlyMap<string, string>>
   /** Reports this window's note and cursors within `withinMs`. Only the latest position is sent. */
-  tell(where: () => Calls['presence/tell']['ask'], withinMs?: number): void
+  tell(where: () => Calls['presence/tell']['params'], withinMs?: number): void
   turn(on: boolean): void
 }
 
@@ -19,14 +19,14 @@ export const tellTypingMs = 1_500
 
 export function createPresence(bridge: WindowBridge): PresenceStore {
   const store = createStore<Presence>({ on: true, present: [] })
-  let where: (() => Calls['presence/tell']['ask']) | null = null
+  let where: (() => Calls['presence/tell']['params']) | null = null
   let dueAt = Number.POSITIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const say = (): void => {
     dueAt = Number.POSITIVE_INFINITY
-    const ask = where?.()
-    if (ask !== undefined) bridge.call('presence/tell', ask).catch(unlessLost)
+    const request = where?.()
+    if (request !== undefined) bridge.call('presence/tell', request).catch(unlessLost)
   }
   const sayWithin = (ms: number): void => {
     const at = performance.now() + ms

@@ -35,7 +35,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   let retained: readonly NoteSession[] = []
   const unsent = createStore(0)
   let ownName: string | null = null
-  const askName = async (): Promise<void> => {
+  const fetchDeviceName = async (): Promise<void> => {
     ownName = (await bridge.call('status/alive', null)).window
   }
 
@@ -89,7 +89,7 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
   })
   const greet = (): void => {
     if (bridge.connection.get().kind !== 'open') return
-    askName().catch((error: unknown) => {
+    fetchDeviceName().catch((error: unknown) => {
       if (!(error instanceof LostConnection)) throw error // the next connection has another name
     })
   }

@@ -98,8 +98,10 @@ function PageView({ page, ...props }: NotePaneProps & { readonly page: Page }) {
 /** Inside a pane, components see its own session and editor. Only the active pane reacts to a request for a dialog. */
 function notesOfPane(notes: Notes, pane: number, isActive: boolean): Notes {
   const { session, editor } = notes.workspace.editors.of(pane)
-  const asked = isActive ? notes.asked : { ...createStore<NoteDialog>(null), set: notes.asked.set }
-  return { ...notes, session, editor, asked }
+  const openDialog = isActive
+    ? notes.openDialog
+    : { ...createStore<NoteDialog>(null), set: notes.openDialog.set }
+  return { ...notes, session, editor, openDialog }
 }
 
 const shareKey = 'quire.split'

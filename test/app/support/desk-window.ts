@@ -20,8 +20,8 @@ export class DeskWindow {
     this.#name = `desk-${windows}`
     this.#device = device
     const handling = handlers(device)
-    const call = ((name: keyof typeof handling, ask: unknown) =>
-      handling[name](ask, this.#name)) as Bridge['call']
+    const call = ((name: keyof typeof handling, request: unknown) =>
+      handling[name](request, this.#name)) as Bridge['call']
     this.session = new NoteSession(
       {
         call,

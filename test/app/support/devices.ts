@@ -81,8 +81,8 @@ export class Household {
   /** Pairs by code, as two people would. */
   async pair(member: Device, newcomer: Device, bring = false): Promise<string> {
     const { code, address } = value(await newcomer.pairing.open())
-    const ask = { ref: null, address, code: code ?? '', bring }
-    const { deviceId } = value(await member.pairing.add(ask))
+    const request = { ref: null, address, code: code ?? '', bring }
+    const { deviceId } = value(await member.pairing.add(request))
     await until('the newcomer has joined', () => newcomer.id === deviceId)
     return deviceId
   }

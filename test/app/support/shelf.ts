@@ -47,7 +47,7 @@ export class Shelf {
     this.attachments = new Attachments({
       ...{ disk, clock, conditions, contents: this.contents, selfId: '7' },
       log: quiet,
-      peers: new Peers({ online: () => [], ask: async () => fail({ kind: 'unreachable' }) }),
+      peers: new Peers({ online: () => [], request: async () => fail({ kind: 'unreachable' }) }),
       pipes: { pipeFrom: async () => null, pipeTo: () => null },
       state: () => machine.state,
       applied: () => machine.index,

@@ -37,20 +37,20 @@ export async function bareBrowser(): Promise<BareBrowser> {
     if (address !== undefined) break
   }
   if (address === undefined) throw new Error('Chromium did not start')
-  const ask = await protocolAt(address)
+  const request = await protocolAt(address)
   return {
-    tab: (isFirstVisit) => newTab(ask, isFirstVisit),
+    tab: (isFirstVisit) => newTab(request, isFirstVisit),
     close: async () => {
-      await Promise.all([ask('Browser.close'), once(child, 'exit')])
+      await Promise.all([request('Browser.close'), once(child, 'exit')])
       await rm(dir, { recursive: true, force: true, maxRetries: 5 })
     },
   }
 }
 
 /** A call of the Chrome DevTools Protocol; to a tab, if its session is given. */
-type Ask = <T = object>(method: string, params?: object, sessionId?: string) => Promise<T>
+type CdpCall = <T = object>(method: string, params?: object, sessionId?: string) => Promise<T>
 
-async function protocolAt(address: string): Promise<Ask> {
+async function protocolAt(address: string): Promise<CdpCall> {
   const socket = new WebSocket(address)
   await once(socket, 'open')
   let asked = 0
@@ -66,22 +66,24 @@ async function protocolAt(address: string): Promise<Ask> {
   }
 }
 
-async function newTab(ask: Ask, isFirstVisit: boolean): Promise<Tab> {
-  const context = isFirstVisit ? await ask('Target.createBrowserContext') : {}
-  const target = await ask('Target.createTarget', { url: 'about:blank', ...context })
+async function newTab(request: CdpCall, isFirstVisit: boolean): Promise<Tab> {
+  const context = isFirstVisit ? await request('Target.createBrowserContext') : {}
+  const target = await request('Target.createTarget', { url: 'about:blank', ...context })
   const attach = { ...target, flatten: true }
-  const { sessionId } = await ask<{ sessionId: string }>('Target.attachToTarget', attach)
+  const { sessionId } = await request<{ sessionId: string }>('Target.attachToTarget', attach)
   const drawn = async (url: string, selector: string): Promise<number> => {
-    await ask('Page.navigate', { url }, sessionId)
+    await request('Page.navigate', { url }, sessionId)
     const expression = `new Promise((found) => {
       const look = () => document.querySelector('${selector}') ? found(Date.now()) : requestAnimationFrame(look)
       look()
     })`
     type Answer = { result: { value: number } }
     const params = { expression, awaitPromise: true }
-    return (await ask<Answer>('Runtime.evaluate', params, sessionId)).result.value
+    return (await request<Answer>('Runtime.evaluate', params, sessionId)).result.value
   }
   const close = () =>
-    isFirstVisit ? ask('Target.disposeBrowserContext', context) : ask('Target.closeTarget', target)
+    isFirstVisit
+      ? request('Target.disposeBrowserContext', context)
+      : request('Target.closeTarget', target)
   return { drawn, close }
 }

@@ -28,11 +28,11 @@ export async function quire(
   const { api, token } = asked.apiFile()
   const writer = async () => {
     const body = 'x'.repeat(editBytes)
-    const { id } = await ask<{ id: string }>('POST', `${api}/v1/notes`, { body }, token)
+    const { id } = await params<{ id: string }>('POST', `${api}/v1/notes`, { body }, token)
     let baseRev = 0
     return () => {
       const changes = [[editBytes, `${++baseRev} `.padEnd(editBytes, 'x')]]
-      return ask('PATCH', `${api}/v1/notes/${id}`, { baseRev, changes }, token)
+      return params('PATCH', `${api}/v1/notes/${id}`, { baseRev, changes }, token)
     }
   }
   return { pids: devices.map(({ pid }) => pid), writer, close }
@@ -62,7 +62,7 @@ export async function etcd(): Promise<Contender> {
   await until('etcd to have a leader', async () => {
     for (const url of clients) {
       type Status = { leader: string; header: { member_id: string } }
-      const status = await ask<Status>('POST', `${url}/v3/maintenance/status`, {})
+      const status = await params<Status>('POST', `${url}/v3/maintenance/status`, {})
       if (status.leader === status.header.member_id) leader = url
     }
     return leader !== ''
@@ -90,7 +90,7 @@ function putting(url: string, children: readonly ChildProcess[], dir: string): C
     pids: children.flatMap(({ pid }) => pid ?? []),
     writer: async () => {
       const put = { key: btoa(String(keys++)), value: btoa('x'.repeat(editBytes)) }
-      return () => ask('POST', url, put)
+      return () => params('POST', url, put)
     },
     close: async () => {
       await Promise.all(children.map((child) => child.kill('SIGKILL') && once(child, 'exit')))
@@ -108,7 +108,7 @@ async function freePorts(count: number): Promise<number[]> {
 }
 
 /** As lean as Node can ask: fetch costs more than what is measured. */
-function ask<T>(method: string, url: string, body: unknown, token?: string): Promise<T> {
+function params<T>(method: string, url: string, body: unknown, token?: string): Promise<T> {
   const text = JSON.stringify(body)
   const headers = {
     ...(token && { authorization: `Bearer ${token}` }),

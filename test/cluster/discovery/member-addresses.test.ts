@@ -70,8 +70,8 @@ test('entering the code of a lost member reconnects it with its name and vote', 
   const [a, b] = (await moved(['A', 'B'])) as [Device, Device]
   const before = b.id
   const { code, address } = value(await b.pairing.open())
-  const ask = { ref: null, address, code: code ?? '', bring: false }
-  expect(value(await a.pairing.add(ask))).toEqual({ deviceId: before })
+  const request = { ref: null, address, code: code ?? '', bring: false }
+  expect(value(await a.pairing.add(request))).toEqual({ deviceId: before })
   await house.settled([a, b])
   expect(b.id).toBe(before)
   expect(await b.pairing.state()).toMatchObject({

@@ -40,7 +40,9 @@ export interface FakeMain {
   setPairing(part: Partial<PairingState>): void
   setPresence(part: Partial<Presence>): void
   /** Answers instead of the usual ones. */
-  readonly answers: { [N in CallName]?: (ask: Calls[N]['ask']) => Promise<Calls[N]['answer']> }
+  readonly answers: {
+    [N in CallName]?: (request: Calls[N]['params']) => Promise<Calls[N]['answer']>
+  }
   /** Consequences of removing, whoever it is. */
   consequences: Consequences
   /** What recovering or erasing would mean. */
@@ -165,10 +167,10 @@ async function answerCall(main: FakeMain, window: WebSocket, open: Set<string>, 
 }
 
 /** What the main process would say, whatever carries it. */
-export async function answerOf(main: FakeMain, call: CallName, ask: unknown): Promise<unknown> {
-  const special = main.answers[call] as ((ask: unknown) => Promise<unknown>) | undefined
-  const usual = usualAnswers(main)[call] as (ask: unknown) => unknown
-  return special === undefined ? usual(ask) : await special(ask)
+export async function answerOf(main: FakeMain, call: CallName, request: unknown): Promise<unknown> {
+  const special = main.answers[call] as ((request: unknown) => Promise<unknown>) | undefined
+  const usual = usualAnswers(main)[call] as (request: unknown) => unknown
+  return special === undefined ? usual(request) : await special(request)
 }
 
 const closedPairing: PairingState = {
@@ -181,7 +183,7 @@ const closedPairing: PairingState = {
 }
 
 function usualAnswers(main: FakeMain): {
-  [N in CallName]: (ask: Calls[N]['ask']) => Calls[N]['answer'] | Promise<Calls[N]['answer']>
+  [N in CallName]: (request: Calls[N]['params']) => Calls[N]['answer'] | Promise<Calls[N]['answer']>
 } {
   const { notes, state } = main
   const chosen = chosenFiles.get(main) ?? []
@@ -239,7 +241,7 @@ function usualAnswers(main: FakeMain): {
     'notes/forget': () => ok(null),
     'notes/reviews': () => ok([]),
     'notes/resolve': () => ok(null),
-    'notes/search': (ask) => notes.search(ask),
+    'notes/search': (request) => notes.search(request),
     ...fakeLinks(notes),
     'daily/open': () => fail({ kind: 'not-now', message: 'Daily notes need a real device.' }),
     'tasks/list': () => ({ tasks: [], total: 0 }),
@@ -342,9 +344,9 @@ function usualAnswers(main: FakeMain): {
   }
 }
 
-const chosenFiles = new WeakMap<FakeMain, Calls['imports/add']['ask']['parts']>()
+const chosenFiles = new WeakMap<FakeMain, Calls['imports/add']['params']['parts']>()
 
-function importAll(main: FakeMain, files: Calls['files/import']['ask']['files']) {
+function importAll(main: FakeMain, files: Calls['files/import']['params']['files']) {
   const refused: { path: string; reason: string }[] = []
   const created: string[] = []
   for (const { path, bytes } of files) {

@@ -164,7 +164,7 @@ export class FakeNotes {
     return ok(null)
   }
 
-  search(ask: Calls['notes/search']['ask']): Promise<SearchAnswer> {
+  search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
     const candidates = [...this.all.values()].map((note) => {
       const { title } = summaryOf(note)
       return {
@@ -175,7 +175,7 @@ export class FakeNotes {
         titleSignature: null,
       }
     })
-    return search(new Candidates(candidates), ask, systemClock)
+    return search(new Candidates(candidates), request, systemClock)
   }
 
   setDurability(id: NoteId, durability: Durability, pending = 0): void {

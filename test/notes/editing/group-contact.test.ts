@@ -106,8 +106,8 @@ test('a script’s edit of an outdated revision is recorded as a conflict, unles
     await theirs.commit(log)
     await mine.learn(log)
     mine.clock.advance(later)
-    const ask = { baseRev: 1, changes: [[0, 'oat '], 4] as const }
-    value(await mine.writes.changeText(id, ask, now))
+    const request = { baseRev: 1, changes: [[0, 'oat '], 4] as const }
+    value(await mine.writes.changeText(id, request, now))
     await turns()
     await settle([mine, theirs], log)
     expect(mine.machine.state.notes.get(id)?.body).toBe('oat milk x2')

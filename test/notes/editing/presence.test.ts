@@ -3,11 +3,11 @@ import { Peers } from '../../../src-main/net/peer-requests.ts'
 import {
   cursorsMax,
   PresenceExchange,
-  presenceAsk,
   presenceExpireMs,
   presenceGapMs,
   presenceMovedMs,
   presenceRenewMs,
+  presenceRequest,
   presentNotesMax,
 } from '../../../src-main/notes/editing/presence.ts'
 import { ok } from '../../../src-shared/base/outcome.ts'
@@ -36,8 +36,8 @@ function scene() {
   const state = { isOn: true, online: ['2'], changes: 0 }
   const peers = new Peers({
     online: () => state.online,
-    ask: (to, name, body) => {
-      expect(name).toBe(presenceAsk)
+    request: (to, name, body) => {
+      expect(name).toBe(presenceRequest)
       return new Promise((settle) => {
         asked.push({ to, body, answer: () => settle(ok(null)) })
       })
@@ -52,7 +52,7 @@ function scene() {
       state.changes += 1
     },
   })
-  const hear = (body: unknown) => peers.answer('2', presenceAsk, body)
+  const hear = (body: unknown) => peers.answer('2', presenceRequest, body)
   const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
   const answerAll = async () => {
     for (const { answer } of asked) answer()

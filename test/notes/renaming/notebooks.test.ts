@@ -15,8 +15,8 @@ test('a notebook is replicated, can be queried by name, and is carried into anot
   await house.settled([laptop, desktop])
   await until('the other has it', async () => (await textOf(laptop, id)) === 'brought along')
   const inLetters = await until('it lies where it lay', async () => {
-    const ask = { query: null, tag: 'food', trashed: null, limit: 10, cursor: null }
-    const { notes } = value(await laptop.notes.list({ ...ask, notebook: 'letters' }))
+    const request = { query: null, tag: 'food', trashed: null, limit: 10, cursor: null }
+    const { notes } = value(await laptop.notes.list({ ...request, notebook: 'letters' }))
     return notes.length === 1 && notes[0]
   })
   expect(inLetters).toMatchObject({ id, notebook: 'Letters/Old' })

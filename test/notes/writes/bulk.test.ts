@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { handlers } from '../../../src-main/app/device/window-handlers.ts'
-import { bulkAskMin } from '../../../src-shared/ipc/contract.ts'
+import { bulkConfirmMin } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 
 let house = new Household()
@@ -12,23 +12,23 @@ afterEach(async () => {
 test('more than twenty notes are deleted only when it was confirmed, and come back as one (joplin#3846)', async () => {
   const device = await house.start('Laptop')
   const ids: string[] = []
-  for (let n = 0; n <= bulkAskMin; n++) {
+  for (let n = 0; n <= bulkConfirmMin; n++) {
     ids.push(applied(await device.notes.create({ body: `note ${n}` }, wait)).id)
   }
   const window = handlers(device)
   const trashed = async () => (await device.notes.all()).filter((note) => note.trashed).length
   for (const call of ['notes/trash', 'notes/purge'] as const) {
-    for (const ask of [{ ids }, { ids, confirmed: false }]) {
-      const refused = await window[call](ask, 'w')
+    for (const request of [{ ids }, { ids, confirmed: false }]) {
+      const refused = await window[call](request, 'w')
       expect(refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
     }
   }
   expect(await trashed()).toBe(0)
-  const few = ids.slice(0, bulkAskMin)
+  const few = ids.slice(0, bulkConfirmMin)
   expect(await window['notes/trash']({ ids: few }, 'w')).toMatchObject({ ok: true })
-  expect(await trashed()).toBe(bulkAskMin)
+  expect(await trashed()).toBe(bulkConfirmMin)
   expect(await window['notes/trash']({ ids, confirmed: true }, 'w')).toMatchObject({ ok: true })
-  expect(await trashed()).toBe(bulkAskMin + 1)
+  expect(await trashed()).toBe(bulkConfirmMin + 1)
   expect(await window['notes/restore']({ ids }, 'w')).toMatchObject({ ok: true })
   expect(await trashed()).toBe(0)
 })

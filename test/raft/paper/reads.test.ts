@@ -12,7 +12,7 @@ function leader(): Member {
   return made
 }
 
-function ask(member: Member, byte: number): readonly Message[] {
+function request(member: Member, byte: number): readonly Message[] {
   member.node.readIndex(Uint8Array.of(byte))
   return member.work().filter(({ type }) => type === 'MsgHeartbeat')
 }
@@ -28,7 +28,7 @@ function answered(member: Member): readonly (readonly [number | undefined, numbe
 
 test('(thesis §6.4, step 1) before its first commit a leader does not know what is committed: reads wait', () => {
   const fresh = leaderOf()
-  expect(ask(fresh, 1)).toEqual([])
+  expect(request(fresh, 1)).toEqual([])
   expect(fresh.reads).toEqual([])
   const sent = fresh.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   confirm(
@@ -41,7 +41,7 @@ test('(thesis §6.4, step 1) before its first commit a leader does not know what
 
 test('(thesis §6.4, step 2) a read is served from the commit index of when it was asked, or later', () => {
   const made = leader()
-  const [beat] = ask(made, 1)
+  const [beat] = request(made, 1)
   made.propose('a')
   for (const peer of [2n, 3n]) made.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 2 }))
   expect(made.commit).toBe(2)
@@ -52,7 +52,7 @@ test('(thesis §6.4, step 2) a read is served from the commit index of when it w
 test('(thesis §6.4, step 3) a majority has to answer a heartbeat that was sent after the read was asked', () => {
   const made = leader()
   const before = made.tick().find(({ type }) => type === 'MsgHeartbeat')
-  const [beat] = ask(made, 1)
+  const [beat] = request(made, 1)
   for (const peer of [2n, 3n, 4n]) confirm(made, peer, before)
   expect(answered(made)).toEqual([])
   confirm(made, 2n, beat)
@@ -64,7 +64,7 @@ test('(thesis §6.4, step 3) a majority has to answer a heartbeat that was sent 
 
 test('(thesis §6.4) one round of heartbeats confirms every read that was asked before it', () => {
   const made = leader()
-  for (const byte of [1, 2, 3]) ask(made, byte)
+  for (const byte of [1, 2, 3]) request(made, byte)
   const [beat] = made.tick()
   for (const peer of [4n, 5n]) confirm(made, peer, beat)
   expect(answered(made)).toEqual([
@@ -100,7 +100,7 @@ test('(thesis §6.4) a joint configuration confirms a read by both its majoritie
   const joint = { ...votersAlone(1n, 2n, 3n), votersOutgoing: [1n, 4n, 5n] }
   const made = leaderOf({ confState: joint })
   for (const peer of [2n, 4n]) made.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
-  const [beat] = ask(made, 1)
+  const [beat] = request(made, 1)
   confirm(made, 2n, beat)
   confirm(made, 3n, beat)
   expect(answered(made)).toEqual([])

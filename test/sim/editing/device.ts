@@ -114,9 +114,9 @@ export class Device {
   /** Ends a review; `changes` go with it. False when it was ended already, here or by somebody else. */
   resolve(
     noteId: string,
-    ask: { receipt: number; as: ReviewChoice; changes: Changes | null },
+    request: { receipt: number; as: ReviewChoice; changes: Changes | null },
   ): boolean {
-    const resolved = resolve(this.document(noteId), ask, this.#clock())
+    const resolved = resolve(this.document(noteId), request, this.#clock())
     if (resolved.ok) this.documents.set(noteId, resolved.value)
     else if (resolved.error.reason !== reviewedAlready) throw new Error(resolved.error.reason)
     return resolved.ok

@@ -22,8 +22,8 @@ export class Share {
       remove: async () => {
         this.#record = null
       },
-      isAsked: () => this.#isAsked,
-      ask: async (isAsked) => {
+      isHeartbeatRequested: () => this.#isAsked,
+      requestHeartbeat: async (isAsked) => {
         this.#isAsked = isAsked
       },
       own: async (isLocked) => {

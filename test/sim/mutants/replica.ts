@@ -132,7 +132,7 @@ export const replicaMutants: readonly Mutant[] = [
   {
     name: 'a read that is asked again has the name of the first (etcd#20418)',
     file: 'src-main/replica/reads.ts',
-    from: 'BigInt(++this.#asked)',
+    from: 'BigInt(++this.#requested)',
     to: 'BigInt(1)',
     tests: ['test/replica/reads.test.ts'],
   },

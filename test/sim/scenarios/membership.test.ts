@@ -14,7 +14,7 @@ import {
   writeThrough,
 } from './story.ts'
 
-const asks = new Set(['MsgVote', 'MsgPreVote'])
+const requests = new Set(['MsgVote', 'MsgPreVote'])
 
 test('12 (raft-dev 2015, atomix/copycat#23): a new leader changes nothing before it has committed in its own term', async () => {
   const world = await openStory({ founders: 4, newcomers: 1 })
@@ -69,7 +69,7 @@ test('14 (etcd#12134, raft-rs#226): a member with an unapplied committed change 
   expect(confOf(slow)).toBe('1 2 3 +')
   const asked: Message[] = []
   world.network.censor = (message) => {
-    if (asks.has(message.type) && message.from === BigInt(slow.id)) asked.push(message)
+    if (requests.has(message.type) && message.from === BigInt(slow.id)) asked.push(message)
     return message
   }
   world.process(slow.id).replica.campaign()
@@ -108,7 +108,7 @@ test('17 (etcd db54973, hashicorp/raft#483): an isolated learner requests no vot
   const { term } = leader
   let asked = 0
   world.network.censor = (message) => {
-    if (asks.has(message.type) && message.from === 4n) asked++
+    if (requests.has(message.type) && message.from === 4n) asked++
     return message
   }
   for (const { id } of others(world, learner)) world.network.cut(id, 4)
@@ -192,7 +192,7 @@ test('21 (logcabin#56, influxdb#872): a member unaware of its removal changes ne
   for (const { id } of rest) world.network.heal(removed.id, id)
   let asked = 0
   world.network.censor = (message) => {
-    if (asks.has(message.type) && message.from === BigInt(removed.id)) asked++
+    if (requests.has(message.type) && message.from === BigInt(removed.id)) asked++
     return message
   }
   for (let times = 0; times < 40; times++) {
@@ -212,7 +212,7 @@ test('21 (logcabin#205, hashicorp/raft#524): a leader that removes itself is fol
   await confBecomes(world, rest, `${rest.map(({ id }) => id).join(' ')} +`)
   let asked = 0
   world.network.censor = (message) => {
-    if (asks.has(message.type) && message.from === BigInt(old.id)) asked++
+    if (requests.has(message.type) && message.from === BigInt(old.id)) asked++
     return message
   }
   while (old.process !== null) {

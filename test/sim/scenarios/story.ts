@@ -67,8 +67,8 @@ export function onlyCandidate(
   rule: (message: Message) => Message | null = (message) => message,
 ): void {
   world.network.censor = (message) => {
-    const asks = message.type === 'MsgVote' || message.type === 'MsgPreVote'
-    return asks && message.from !== BigInt(id) ? null : rule(message)
+    const requests = message.type === 'MsgVote' || message.type === 'MsgPreVote'
+    return requests && message.from !== BigInt(id) ? null : rule(message)
   }
 }
 

@@ -3,7 +3,7 @@ import { LostConnection, type WindowBridge } from '../../../../src-renderer/brid
 import { createBrowseStore, searchHits } from '../../../../src-renderer/notes/list/browse-store.ts'
 import type { Calls } from '../../../../src-shared/ipc/calls.ts'
 
-type Ask = Calls['notes/search']['ask']
+type Params = Calls['notes/search']['params']
 type Browsing = ReturnType<typeof browsing>
 
 /** Longer than every delay of the store. */
@@ -22,10 +22,10 @@ afterEach(() => {
 
 /** A device that answers after 10 ms, and finds 1,000 notes divided by the query's length. */
 function browsing() {
-  const asks: string[] = []
+  const requests: string[] = []
   const device = { isGone: false, allMs: 10, changed: (_notes: object): void => undefined }
-  const call = async (_name: string, { query, limit, isCounted }: Ask) => {
-    asks.push(isCounted ? `count ${query}` : query)
+  const call = async (_name: string, { query, limit, isCounted }: Params) => {
+    requests.push(isCounted ? `count ${query}` : query)
     await new Promise((resume) => setTimeout(resume, limit > searchHits ? device.allMs : 10))
     if (device.isGone) throw new LostConnection()
     const all = Math.floor(1_000 / query.length)
@@ -39,16 +39,16 @@ function browsing() {
   }
   const hear = (_name: string, changed: typeof device.changed) => Object.assign(device, { changed })
   const browse = createBrowseStore({ call, hear } as unknown as WindowBridge)
-  return { asks, browse, device, found: () => browse.get().found }
+  return { requests, browse, device, found: () => browse.get().found }
 }
 
 test('a letter is searched for at once, those typed meanwhile together, and hits are counted in a pause', async () => {
-  const { asks, browse, found } = browsing()
+  const { requests, browse, found } = browsing()
   for (const query of ['m', 'mi', 'mil', 'milk']) browse.search(query)
   await vi.advanceTimersByTimeAsync(20)
-  expect([asks, found().hits[0]?.id]).toEqual([['m', 'milk'], 'milk'])
+  expect([requests, found().hits[0]?.id]).toEqual([['m', 'milk'], 'milk'])
   await vi.advanceTimersByTimeAsync(settledMs)
-  expect([asks.slice(2), found().total]).toEqual([['count milk'], 250])
+  expect([requests.slice(2), found().total]).toEqual([['count milk'], 250])
 })
 
 test('a page is never shown as the whole count, and the number changes once for a further letter', async () => {

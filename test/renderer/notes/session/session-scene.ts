@@ -45,7 +45,7 @@ export class Authority {
 
   ports(author: string): SessionPorts {
     return {
-      call: ((name: keyof Calls, ask: never) => this.call(name, ask)) as never,
+      call: ((name: keyof Calls, request: never) => this.call(name, request)) as never,
       author,
       draftId: id,
       window: () => 'page-1',
@@ -58,19 +58,19 @@ export class Authority {
     }
   }
 
-  call(name: keyof Calls, ask: unknown): Promise<unknown> {
+  call(name: keyof Calls, request: unknown): Promise<unknown> {
     if (this.isCut) return Promise.reject(new LostConnection('cut'))
     return new Promise((resolve, reject) => {
       this.waiting.push(() => {
         if (this.isCut) return reject(new LostConnection('cut'))
-        const answer = this.answer(name, ask)
+        const answer = this.answer(name, request)
         if (this.isMute) reject(new LostConnection('mute'))
         else resolve(answer)
       })
     })
   }
 
-  answer(name: keyof Calls, ask: unknown): unknown {
+  answer(name: keyof Calls, request: unknown): unknown {
     switch (name) {
       case 'notes/create':
         return ok({ id })
@@ -84,17 +84,17 @@ export class Authority {
           text: this.text.toString(),
         })
       case 'notes/pull': {
-        const { version } = ask as { version: number }
+        const { version } = request as { version: number }
         if (version < this.since || version > this.version) return null
         return { id, version, steps: this.steps.slice(version - this.since) }
       }
       case 'notes/kept':
         return ok(null)
       case 'notes/push':
-        return this.take(ask as StepBatch)
+        return this.take(request as StepBatch)
       case 'links/rename':
         if (this.refusal !== null) return fail(this.refusal)
-        this.titles.push((ask as { name: string | null }).name)
+        this.titles.push((request as { name: string | null }).name)
         return ok({ updated: [], undo: null })
       default:
         throw new Error(`the test does not answer ${name}`)

@@ -1,17 +1,17 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
-import type { AskAnswer } from './frame.ts'
-import { askMsMax, asksInFlightMax } from './limits.ts'
-import type { AskFailed } from './network.ts'
+import type { PeerResponse } from './frame.ts'
+import { requestsInFlightMax, requestTimeoutMsMax } from './limits.ts'
+import type { RequestFailure } from './network.ts'
 import { requestNumbers } from './request-numbers.ts'
 
 interface Pending {
-  settle(outcome: Outcome<unknown, AskFailed>): void
+  settle(outcome: Outcome<unknown, RequestFailure>): void
   stopClock(): void
 }
 
 /** Outstanding requests to one peer: bounded in number and in time, each settled exactly once. */
-export class OpenAsks {
+export class PendingRequests {
   readonly #clock: Clock
   readonly #pending = new Map<number, Pending>()
   readonly #nextId: () => number
@@ -23,14 +23,14 @@ export class OpenAsks {
   }
 
   get isFull(): boolean {
-    return this.#pending.size >= asksInFlightMax
+    return this.#pending.size >= requestsInFlightMax
   }
 
   /** Returns the request id and the promise of the response. */
-  open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, AskFailed>> } {
+  open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, RequestFailure>> } {
     const id = this.#nextId()
-    const answer = new Promise<Outcome<unknown, AskFailed>>((settle) => {
-      const ms = Math.min(timeoutMs, askMsMax)
+    const answer = new Promise<Outcome<unknown, RequestFailure>>((settle) => {
+      const ms = Math.min(timeoutMs, requestTimeoutMsMax)
       const stopClock = this.#clock.after(ms, () => this.#settle(id, fail({ kind: 'timed-out' })))
       this.#pending.set(id, { settle, stopClock })
     })
@@ -38,7 +38,7 @@ export class OpenAsks {
   }
 
   /** A late or unknown response is dropped. */
-  answered(id: number, answer: AskAnswer): void {
+  answered(id: number, answer: PeerResponse): void {
     const outcome = answer.ok
       ? ok(answer.value)
       : fail({ kind: 'refused' as const, refusal: answer.error })
@@ -49,11 +49,11 @@ export class OpenAsks {
     for (const id of [...this.#pending.keys()]) this.#settle(id, fail({ kind }))
   }
 
-  fail(id: number, error: AskFailed): void {
+  fail(id: number, error: RequestFailure): void {
     this.#settle(id, fail(error))
   }
 
-  #settle(id: number, outcome: Outcome<unknown, AskFailed>): void {
+  #settle(id: number, outcome: Outcome<unknown, RequestFailure>): void {
     const pending = this.#pending.get(id)
     if (pending === undefined) return
     this.#pending.delete(id)
