@@ -171,7 +171,8 @@ function browserBridge(): WindowBridge {
     exportNotes: (ids) => download(token, ids),
     filesAt,
     saveFile: async ({ hash, name }) => {
-      if (bridge.connection.get().kind !== 'open') return { kind: 'failed', message: noAnswer }
+      if (bridge.connection.get().kind !== 'open')
+        return { kind: 'failed', message: noResponseMessage }
       follow(filesAt + hash, name)
       return { kind: 'saved', name }
     },
@@ -248,8 +249,8 @@ function openSocket(token: string, filesKey: string): SocketLike {
 
 async function takesToken(token: string): Promise<'yes' | 'no' | 'silent'> {
   try {
-    const answer = await fetch('/v1/status', { headers: bearer(token) })
-    return answer.status === 401 ? 'no' : 'yes'
+    const response = await fetch('/v1/status', { headers: bearer(token) })
+    return response.status === 401 ? 'no' : 'yes'
   } catch {
     return 'silent' // the server is unreachable; the caller retries with back-off
   }
@@ -257,13 +258,13 @@ async function takesToken(token: string): Promise<'yes' | 'no' | 'silent'> {
 
 async function download(token: string | null, ids: readonly NoteId[] | null): Promise<Exported> {
   try {
-    const answer = await fetch('/v1/downloads', {
+    const response = await fetch('/v1/downloads', {
       method: 'POST',
       headers: { ...bearer(token ?? ''), 'content-type': 'application/json' },
       body: JSON.stringify(ids === null ? {} : { ids }),
     })
-    if (!answer.ok) return { kind: 'failed', message: await problemIn(answer) }
-    const { address, name } = (await answer.json()) as { address: string; name: string }
+    if (!response.ok) return { kind: 'failed', message: await problemIn(response) }
+    const { address, name } = (await response.json()) as { address: string; name: string }
     follow(address, name)
     return { kind: 'begun', name }
   } catch (error) {
@@ -276,11 +277,11 @@ async function download(token: string | null, ids: readonly NoteId[] | null): Pr
 }
 
 /** A problem response (RFC 9457) is in English, so it only supplies the cause. */
-async function problemIn(answer: Response): Promise<string> {
-  const problem: unknown = await answer.json().catch(() => null)
+async function problemIn(response: Response): Promise<string> {
+  const problem: unknown = await response.json().catch(() => null)
   const title = (problem as { title?: unknown } | null)?.title
   return t('Couldn’t export ({cause}).', {
-    cause: typeof title === 'string' ? title : answer.status,
+    cause: typeof title === 'string' ? title : response.status,
   })
 }
 
@@ -299,12 +300,12 @@ function bearer(token: string): Record<string, string> {
   return { authorization: `Bearer ${token}` }
 }
 
-const noAnswer = t('Quire isn’t responding. Try again in a moment.')
+const noResponseMessage = t('Quire isn’t responding. Try again in a moment.')
 
 /** The message to show the user for any error. */
 export function inWords(error: unknown): string {
   if (error instanceof LostConnection) {
-    return noAnswer
+    return noResponseMessage
   }
   return errorText(error)
 }
@@ -312,12 +313,10 @@ export function inWords(error: unknown): string {
 /** An error message for the user; null on success. */
 export type WhyNot = string | null
 
-export async function errorMessageOf(
-  answering: Promise<Outcome<null, CallError>>,
-): Promise<WhyNot> {
+export async function errorMessageOf(pending: Promise<Outcome<null, CallError>>): Promise<WhyNot> {
   try {
-    const answer = await answering
-    return answer.ok ? null : errorText(answer.error)
+    const response = await pending
+    return response.ok ? null : errorText(response.error)
   } catch (error) {
     return inWords(error)
   }

@@ -21,10 +21,10 @@ export function startHeartbeat(ports: HeartbeatPorts): () => void {
   let isSilent = false
 
   const beat = (): void => {
-    let isAnswered = false
-    const answered = (): void => {
-      if (isStopped || isAnswered) return
-      isAnswered = true
+    let hasResponded = false
+    const onResponse = (): void => {
+      if (isStopped || hasResponded) return
+      hasResponded = true
       cancel()
       if (isSilent) {
         isSilent = false
@@ -32,17 +32,17 @@ export function startHeartbeat(ports: HeartbeatPorts): () => void {
       }
       cancel = ports.after(beatMs, beat)
     }
-    ports.ping().then(answered, () => {
+    ports.ping().then(onResponse, () => {
       // The connection is lost; its owner notices that and stops the heartbeat.
     })
-    listen(() => isAnswered)
+    listen(() => hasResponded)
   }
-  const listen = (isAnswered: () => boolean): void => {
+  const listen = (hasResponded: () => boolean): void => {
     const due = ports.now() + silenceMsMax
     cancel = ports.after(silenceMsMax, () => {
-      if (isAnswered()) return
+      if (hasResponded()) return
       // After the page itself was suspended, timers fire before queued replies arrive. So wait again.
-      if (ports.now() - due > beatMs) return listen(isAnswered)
+      if (ports.now() - due > beatMs) return listen(hasResponded)
       isSilent = true
       ports.silent()
     })

@@ -68,7 +68,7 @@ export function socketBridge(token: string | null, ports: SocketPorts): SocketBr
 }
 
 interface Waiting {
-  readonly resolve: (answer: never) => void
+  readonly resolve: (response: never) => void
   readonly reject: (reason: Error) => void
 }
 
@@ -91,7 +91,7 @@ class Carrier implements SocketBridge {
     this.#ports = ports
   }
 
-  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['answer']> {
+  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['result']> {
     const socket = this.#socket
     if (socket === null || this.connection.get().kind !== 'open') {
       return Promise.reject(new LostConnection('not connected to Quire'))
@@ -103,7 +103,7 @@ class Carrier implements SocketBridge {
     socket: SocketLike,
     name: N,
     request: Calls[N]['params'],
-  ): Promise<Calls[N]['answer']> {
+  ): Promise<Calls[N]['result']> {
     this.#lastId += 1
     const id = this.#lastId
     return new Promise((resolve, reject) => {

@@ -244,7 +244,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/identity/vault.ts',
       // Both shells take the same options, serve the same page and take in what was left for them.
       'src-main/serve/assets.ts',
-      'src-main/serve/file-answer.ts',
+      'src-main/serve/file-response.ts',
       'src-main/serve/inbox.ts',
       'src-main/serve/options.ts',
       'src-main/serve/private-channel.ts',

@@ -192,13 +192,13 @@ export class Fetcher {
     { size, arriving }: { readonly size: number; readonly arriving: Arriving },
   ): Promise<void> {
     const requestChunk = async (at: number): Promise<Uint8Array | null> => {
-      const answer = await this.#ports.peers.request(
+      const response = await this.#ports.peers.request(
         from,
         chunkRequest,
         { hash, from: at },
         pieceMs,
       )
-      return answer.ok && answer.value instanceof Uint8Array ? answer.value : null
+      return response.ok && response.value instanceof Uint8Array ? response.value : null
     }
     const underWay: Promise<Uint8Array | null>[] = []
     let offset = arriving.at
@@ -235,7 +235,7 @@ export class Fetcher {
       const coming = pipe.fill(bytes)
       void peers
         .request(from, rangeRequest, range, pieceMs)
-        .then((answer) => answer.ok || pipe.close())
+        .then((response) => response.ok || pipe.close())
       if (!(await coming)) return null
       const wanted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
       rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, wanted))

@@ -150,8 +150,8 @@ export class Holders {
   }
 
   async #request(id: DeviceId): Promise<void> {
-    const answer = await this.#ports.peers.request(id, lackingRequest, null, lackingMs)
-    const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
+    const response = await this.#ports.peers.request(id, lackingRequest, null, lackingMs)
+    const parsed = response.ok ? responseSchema.safeParse(response.value) : null
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data
     const before = this.#told.get(id)

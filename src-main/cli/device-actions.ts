@@ -76,7 +76,7 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
   context.out.result(added, [`Added the device as ${added.deviceId}.`])
 }
 
-export async function answer(api: ApiClient, welcome: boolean): Promise<unknown> {
+export async function response(api: ApiClient, welcome: boolean): Promise<unknown> {
   const { state } = await api.call<PairingState>('GET', '/v1/pairing')
   if (state !== 'asking') throw new CommandError('No device is waiting to join.')
   return api.call('POST', '/v1/pairing/answer', { welcome })

@@ -12,7 +12,7 @@ import {
   type MemberEntry,
 } from '../../src-shared/members/member.ts'
 import type { PeerError } from '../net/member-messages.ts'
-import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { ConfChangeSingle, ConfChangeType, ConfChangeV2 } from '../raft/entry.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { AwaitedMembers } from './awaited-members.ts'
@@ -111,11 +111,11 @@ export class GroupChanges {
   #on<Body>(
     name: string,
     schema: z.ZodType<Body>,
-    answer: (body: Body, from: DeviceId) => Promise<Answer>,
+    handler: (body: Body, from: DeviceId) => Promise<PeerReply>,
   ): void {
     const { peers, leaderId, selfId } = this.#ports
     peers.on(name, schema, (body, from) =>
-      leaderId() === selfId ? answer(body, from) : fail(notLeader),
+      leaderId() === selfId ? handler(body, from) : fail(notLeader),
     )
   }
 
@@ -137,7 +137,7 @@ export class GroupChanges {
     }
   }
 
-  #changeRole(change: RoleChange, by: DeviceId): Promise<Answer> {
+  #changeRole(change: RoleChange, by: DeviceId): Promise<PeerReply> {
     const { id, kind } = change
     if (kind === 'exchange') return this.#exchange({ id, next: change.by, by })
     const isPromoted = kind === 'promote'
@@ -146,7 +146,7 @@ export class GroupChanges {
     return this.#change({ type, id, member: null, by }, isDone)
   }
 
-  #add(member: NewMember, by: DeviceId): Promise<Answer> {
+  #add(member: NewMember, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
       if (!confirmed.ok) return confirmed
@@ -172,7 +172,7 @@ export class GroupChanges {
     })
   }
 
-  #remove({ id, successor }: z.infer<typeof removalSchema>, by: DeviceId): Promise<Answer> {
+  #remove({ id, successor }: z.infer<typeof removalSchema>, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const { selfId } = this.#ports
       // Checked twice: first for a message that names the offline devices, then against the confirmed state.
@@ -196,7 +196,7 @@ export class GroupChanges {
   }
 
   /** Promotes at the user's request: the user may know better than the uptime record which device will be on. */
-  #letVote(id: DeviceId, by: DeviceId): Promise<Answer> {
+  #letVote(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     return this.#oneAtATime(async () => {
       const confirmed = await this.#confirm()
       if (!confirmed.ok || this.#votes(id)) return confirmed
@@ -232,17 +232,17 @@ export class GroupChanges {
     return removalBlocker({ members, leaderId: this.#ports.selfId }, target)
   }
 
-  #takeOut(id: DeviceId, by: DeviceId): Promise<Answer> {
+  #takeOut(id: DeviceId, by: DeviceId): Promise<PeerReply> {
     const type = 'ConfChangeRemoveNode'
     return this.#change({ type, id, member: null, by }, () => !this.#isMember(id))
   }
 
-  #replace(how: Exchange): Promise<Answer> {
+  #replace(how: Exchange): Promise<PeerReply> {
     return this.#inPlaceOf(how, 'ConfChangeRemoveNode', () => !this.#isMember(how.id))
   }
 
   /** The replaced voter stays in the group as a learner. */
-  #exchange(how: Exchange): Promise<Answer> {
+  #exchange(how: Exchange): Promise<PeerReply> {
     return this.#inPlaceOf(how, 'ConfChangeAddLearnerNode', () => !this.#votes(how.id))
   }
 
@@ -251,7 +251,7 @@ export class GroupChanges {
     { id, next, by }: Exchange,
     type: ConfChangeType,
     isGone: () => boolean,
-  ): Promise<Answer> {
+  ): Promise<PeerReply> {
     const changes: ConfChangeSingle[] = [
       { type: 'ConfChangeAddNode', nodeId: BigInt(next) },
       { type, nodeId: BigInt(id) },
@@ -282,7 +282,7 @@ export class GroupChanges {
   }
 
   /** A leader that is to be removed transfers leadership first, to avoid an election timeout. The new leader removes it. */
-  async #handOver(): Promise<Answer> {
+  async #handOver(): Promise<PeerReply> {
     const roles = this.#ports.roles()
     const best = roles?.members
       .filter((each) => each.role === 'voter' && each.active && each.id !== this.#ports.selfId)
@@ -320,7 +320,7 @@ export class GroupChanges {
    * A linearizable read proves that a majority is reachable, so a proposal can commit. It also ensures that all committed
    * entries are applied: the member table of a leader that has just started may still be empty.
    */
-  async #confirm(): Promise<Answer> {
+  async #confirm(): Promise<PeerReply> {
     const read = await this.#ports.read(confirmTicks)
     if (read.ok) return ok(null)
     return fail(peerError('not-now', tooFewOnline))
@@ -329,7 +329,7 @@ export class GroupChanges {
   async #change(
     wanted: { type: ConfChangeType; id: DeviceId; member: NewMember | null; by: DeviceId },
     isDone: () => boolean,
-  ): Promise<Answer> {
+  ): Promise<PeerReply> {
     const { type, id, member, by } = wanted
     const { name = null, addresses = null, pin = null } = member ?? {}
     const changes = [{ type, nodeId: BigInt(id) }]
@@ -340,7 +340,7 @@ export class GroupChanges {
   async #proposeChange(
     change: Pick<ConfChangeV2, 'changes' | 'context'>,
     isDone: () => boolean,
-  ): Promise<Answer> {
+  ): Promise<PeerReply> {
     // The proposal must not be forwarded to another leader, which has not made these checks.
     if (this.#ports.leaderId() !== this.#ports.selfId) return fail(notLeader)
     const transition = 'ConfChangeTransitionAuto'
@@ -358,7 +358,7 @@ export class GroupChanges {
     )
   }
 
-  async #oneAtATime(change: () => Promise<Answer>): Promise<Answer> {
+  async #oneAtATime(change: () => Promise<PeerReply>): Promise<PeerReply> {
     this.#pending++
     const turn = this.#changing.then(async () => {
       try {

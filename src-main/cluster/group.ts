@@ -7,7 +7,7 @@ import type { RenameDevice, WishVoters } from '../../src-shared/members/command.
 import type { MemberEntry, VotersMost, VotersWish } from '../../src-shared/members/member.ts'
 import { encodeCommand } from '../../src-shared/notes/replicated/command-codec.ts'
 import type { PeerError } from '../net/member-messages.ts'
-import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { notNow } from '../requests/errors.ts'
 import { changeMs, type NewMember, notLeader, tooFewOnline, transferMs } from './group-changes.ts'
@@ -53,8 +53,8 @@ export class Group {
 
   /** Whether a change could commit now. Has no side effects. */
   async canChange(): Promise<Outcome<null, ApiError>> {
-    const answered = await this.#requestFromLeader('group/can-change', null)
-    return answered.ok ? ok(null) : answered
+    const response = await this.#requestFromLeader('group/can-change', null)
+    return response.ok ? ok(null) : response
   }
 
   /** Resolves once the addition is committed and applied on this device. */
@@ -193,21 +193,21 @@ export class Group {
       const leader = this.#ports.leaderId()
       if (leader === null) continue
       last = leader
-      const answer =
+      const response =
         leader === selfId
-          ? await this.#ports.peers.answer(selfId, name, body)
+          ? await this.#ports.peers.handle(selfId, name, body)
           : await this.#requestFromPeer(leader, name, body)
-      if (answer.ok) return answer
-      if (answer.error.kind !== notLeader.kind) return fail(toApiError(answer.error))
+      if (response.ok) return response
+      if (response.error.kind !== notLeader.kind) return fail(toApiError(response.error))
     }
     return fail(notNow(tooFewOnline))
   }
 
-  async #requestFromPeer(leader: DeviceId, name: string, body: unknown): Promise<Answer> {
-    const answer = await this.#ports.peers.request(leader, name, body, requestTimeoutMs)
-    if (answer.ok) return answer
-    if (answer.error.kind === 'refused') return fail(answer.error.refusal)
-    return fail(answer.error.kind === 'timed-out' ? silent : notLeader)
+  async #requestFromPeer(leader: DeviceId, name: string, body: unknown): Promise<PeerReply> {
+    const response = await this.#ports.peers.request(leader, name, body, requestTimeoutMs)
+    if (response.ok) return response
+    if (response.error.kind === 'refused') return fail(response.error.refusal)
+    return fail(response.error.kind === 'timed-out' ? silent : notLeader)
   }
 
   #isMember(id: DeviceId): boolean {

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../src-shared/base/ids.ts'
 import { ok } from '../../src-shared/base/outcome.ts'
-import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
 import { fetchedBytesMax, type History } from './storage/history.ts'
 
@@ -40,7 +40,7 @@ export class PastFetcher {
 
   constructor(ports: PastFetcherPorts) {
     this.#ports = ports
-    ports.peers.on(historyRequest, requestSchema, (request) => this.#answer(request))
+    ports.peers.on(historyRequest, requestSchema, (request) => this.#respond(request))
   }
 
   /** Starts early if all history is missing, as after joining. */
@@ -74,7 +74,7 @@ export class PastFetcher {
     this.#ports.log.warn(`app: the history of notes: ${String(error)}`)
   }
 
-  async #answer({ id, from }: z.infer<typeof requestSchema>): Promise<Answer> {
+  async #respond({ id, from }: z.infer<typeof requestSchema>): Promise<PeerReply> {
     const piece = await this.#ports.history.piece(id, from, pieceBytesMax)
     if (piece === null) return ok(null)
     return ok({ bytes: Buffer.from(piece.bytes).toString('base64'), size: piece.size })
@@ -101,13 +101,13 @@ export class PastFetcher {
   async #read(from: DeviceId, id: NoteId): Promise<Uint8Array | null> {
     const pieces: Buffer[] = []
     for (let have = 0; ; ) {
-      const answer = await this.#ports.peers.request(
+      const response = await this.#ports.peers.request(
         from,
         historyRequest,
         { id, from: have },
         pieceMs,
       )
-      const parsed = answer.ok ? responseSchema.safeParse(answer.value) : null
+      const parsed = response.ok ? responseSchema.safeParse(response.value) : null
       if (parsed?.success !== true || parsed.data === null) return null
       const piece = Buffer.from(parsed.data.bytes, 'base64')
       pieces.push(piece)

@@ -34,7 +34,7 @@ export function codeCheck(random: Random): CodeCheck {
       const own = exchange('b', wordScalar(code, salt), randomScalar(random), contextOf(channel))
       let agreed: ReturnType<typeof own.finish> = null
       return {
-        answer: (share) => {
+        respond: (share) => {
           agreed = own.finish(share)
           return agreed === null ? null : own.share
         },

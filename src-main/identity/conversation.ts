@@ -66,16 +66,16 @@ export class Conversation {
     const message = decodePairing(bytes)
     if (message === null || this.#unread.length >= unreadMax) return this.#end('malformed')
     if (this.#waiting === null) this.#unread.push(message)
-    else this.#answer(ok(message))
+    else this.#deliver(ok(message))
   }
 
   #end(why: Silence): void {
     this.#over ??= why
-    this.#answer(fail(this.#over))
+    this.#deliver(fail(this.#over))
     if (why !== 'gone') this.link.close()
   }
 
-  #answer(heard: Outcome<PairingMessage, Silence>): void {
+  #deliver(heard: Outcome<PairingMessage, Silence>): void {
     const waiting = this.#waiting
     this.#waiting = null
     waiting?.(heard)

@@ -60,12 +60,12 @@ async function prove(
     exported: (label, length) => link.exported(label, length),
   })
   talk.say({ kind: 'try', share: typed.share })
-  const shared = await answerTo(talk, 'share', stepMs)
+  const shared = await expectReply(talk, 'share', stepMs)
   if (!shared.ok) return shared
   const proof = typed.prove(shared.value.share)
   if (proof === null) return reject('malformed', notOurs)
   talk.say({ kind: 'proof', proof })
-  const welcome = await answerTo(talk, 'welcome', stepMs)
+  const welcome = await expectReply(talk, 'welcome', stepMs)
   if (!welcome.ok) return welcome
   const { newcomer, proof: theirs } = welcome.value
   // The peer must prove the code too: an impostor could simply accept any code.
@@ -79,7 +79,7 @@ async function prove(
     newcomer,
     confirm: async (host) => {
       talk.say({ kind: 'confirm', host })
-      return settled(talk, await answerTo(talk, 'confirmed', stepMs))
+      return settled(talk, await expectReply(talk, 'confirmed', stepMs))
     },
     complete: (invitation) => invited(talk, invitation),
     abandon: () => {
@@ -123,19 +123,19 @@ export async function invited(
   return fail({ kind: refused, message, triesLeft })
 }
 
-type Answer<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K }>
+type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K }>
 
-async function answerTo<K extends PairingMessage['kind']>(
+async function expectReply<K extends PairingMessage['kind']>(
   talk: Conversation,
   kind: K,
   ms: number,
-): Promise<Outcome<Answer<K>, PairingError>> {
+): Promise<Outcome<Reply<K>, PairingError>> {
   const heard = await talk.next(ms)
   if (!heard.ok) return reject(...silence(heard.error))
-  const answer = heard.value
-  if (answer.kind === kind) return ok(answer as Answer<K>)
-  if (answer.kind !== 'refused') return reject('malformed', notOurs)
-  return fail({ kind: answer.refused, message: answer.message, triesLeft: answer.triesLeft })
+  const response = heard.value
+  if (response.kind === kind) return ok(response as Reply<K>)
+  if (response.kind !== 'refused') return reject('malformed', notOurs)
+  return fail({ kind: response.refused, message: response.message, triesLeft: response.triesLeft })
 }
 
 function settled(

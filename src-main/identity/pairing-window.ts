@@ -8,7 +8,6 @@ import { pairingErrorMessages, unfinished, updateFirst, wrongInvitation } from '
 import { Turns } from './fair-turns.ts'
 import { invited } from './pair-with.ts'
 import {
-  type Answering,
   type CodeCheck,
   codeDigits,
   type Host,
@@ -21,6 +20,7 @@ import {
   type PairingErrorKind,
   type PairingLink,
   type PairingWindowState,
+  type PendingJoin,
   provenMs,
   stepMs,
   triesMax,
@@ -43,7 +43,7 @@ export interface OpenPairing {
   readonly join: (invitation: Invitation, host: Host) => Promise<Outcome<null, Text>>
   readonly changed: (state: PairingWindowState) => void
   /** Set only on a member that admits others: handles a join request after a correct code. Resolves when the exchange ends. */
-  readonly admit?: (request: Answering) => Promise<void>
+  readonly admit?: (request: PendingJoin) => Promise<void>
 }
 
 /**
@@ -129,12 +129,12 @@ export class PairingWindow {
       shownPin: pin,
       exported: (label, length) => talk.link.exported(label, length),
     })
-    const share = shown.answer(attempt.value.share)
+    const share = shown.respond(attempt.value.share)
     if (share === null) return this.#reject(talk, 'wrong-code')
     talk.say({ kind: 'share', share })
-    const answer = await talk.next(stepMs)
-    if (!answer.ok || answer.value.kind !== 'proof') return
-    const proof = shown.check(answer.value.proof)
+    const response = await talk.next(stepMs)
+    if (!response.ok || response.value.kind !== 'proof') return
+    const proof = shown.check(response.value.proof)
     if (proof === null) return this.#reject(talk, 'wrong-code')
     this.#tries -= 1 // A correct code does not use up a try.
     if (!wasWrong) this.#hosts.delete(host)
@@ -147,25 +147,25 @@ export class PairingWindow {
   }
 
   async #confirmed(talk: Conversation, newcomer: NewcomerFacts): Promise<void> {
-    const answer = await talk.next(provenMs)
-    if (!answer.ok || this.#rejectIfBlocked(talk)) return
+    const response = await talk.next(provenMs)
+    if (!response.ok || this.#rejectIfBlocked(talk)) return
     if (talk.link.isPeerOutdated()) {
       // The confirmation is its first message with a name, and it changes its group only after our response.
-      if (answer.value.kind !== 'confirm') return
-      this.#outdated = answer.value.host.name
+      if (response.value.kind !== 'confirm') return
+      this.#outdated = response.value.host.name
       this.#reject(talk, 'not-allowed', updateFirst(this.#outdated).text)
       return this.#tell()
     }
     const { admit } = this.#options
-    if (answer.value.kind === 'ask-in' && admit !== undefined) {
-      return this.#onJoinRequest(talk, answer.value, admit)
+    if (response.value.kind === 'ask-in' && admit !== undefined) {
+      return this.#onJoinRequest(talk, response.value, admit)
     }
     if (admit !== undefined) return
-    if (answer.value.kind === 'linked') {
-      return this.#become({ kind: 'linked', host: answer.value.host })
+    if (response.value.kind === 'linked') {
+      return this.#become({ kind: 'linked', host: response.value.host })
     }
-    if (answer.value.kind !== 'confirm') return
-    const { host } = answer.value
+    if (response.value.kind !== 'confirm') return
+    const { host } = response.value
     this.#become({ kind: 'joining', host })
     talk.say({ kind: 'confirmed' })
     const invited = await talk.next(joiningMs)

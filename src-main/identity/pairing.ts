@@ -97,7 +97,7 @@ export interface TypedCode {
 
 export interface ShownCode {
   /** Takes A's share and returns B's; null if the share is invalid. */
-  answer(share: Uint8Array): Uint8Array | null
+  respond(share: Uint8Array): Uint8Array | null
   /** B's own proof, if A's was right. */
   check(proof: Uint8Array): Uint8Array | null
 }
@@ -195,7 +195,7 @@ export type JoinResult =
   | { readonly kind: 'linked'; readonly host: Host }
 
 /** A join request with the member's possible responses. */
-export interface Answering extends JoinRequest {
+export interface PendingJoin extends JoinRequest {
   complete: PairedNewcomer['complete']
   linked: PairedNewcomer['linked']
   reject(message: string): void

@@ -18,9 +18,9 @@ async function call(dir: string, method: string, path: string, body?: unknown): 
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   })
-  const answer = (await response.json()) as Record<string, unknown>
-  if (!response.ok) throw new Error(`${method} ${path}: ${answer.detail}`)
-  return answer
+  const reply = (await response.json()) as Record<string, unknown>
+  if (!response.ok) throw new Error(`${method} ${path}: ${reply.detail}`)
+  return reply
 }
 
 const folder = await mkdtemp(join(tmpdir(), 'quire-demo-'))

@@ -34,7 +34,7 @@ export interface LinksApiParts {
 }
 
 type Request<N extends keyof Calls> = Calls[N]['params']
-type Response<N extends keyof Calls> = Promise<Calls[N]['answer']>
+type Response<N extends keyof Calls> = Promise<Calls[N]['result']>
 type Renaming = Promise<Outcome<Renamed, ApiError>>
 
 /** The API for links between notes, and for renames. */

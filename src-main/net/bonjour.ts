@@ -153,15 +153,15 @@ function session(bonjour: Bonjour): MulticastSession {
       const query = bonjour.find({ type: serviceType })
       browser = query
       let heard = 0
-      const seen = (answer: Service) => {
+      const seen = (service: Service) => {
         heard += 1
         if (heard > seenPerQuestionMax) query.stop()
-        else handlers.seen(readService(answer))
+        else handlers.seen(readService(service))
       }
       query.on('up', seen)
       query.on('srv-update', seen)
       query.on('txt-update', seen)
-      query.on('down', (answer: Service) => handlers.gone(answer.name))
+      query.on('down', (service: Service) => handlers.gone(service.name))
     },
     close: (goodbye) => {
       browser?.stop()

@@ -182,7 +182,7 @@ function decodeBody(kind: number, body: Uint8Array): PeerFrame | null {
     case kinds.ask:
       return decodeRequest(body)
     case kinds.answer:
-      return decodeAnswer(body)
+      return decodeResponse(body)
     case kinds.bytes:
       if (body.length < 4) return null
       return { kind: 'answer', id: view(body).getUint32(0), answer: ok(body.subarray(4)) }
@@ -276,9 +276,9 @@ function decodeRequest(body: Uint8Array): PeerFrame | null {
   return request && { kind: 'ask', id: view(body).getUint32(0), ...request }
 }
 
-function decodeAnswer(body: Uint8Array): PeerFrame | null {
-  const answer = parseJson(body.subarray(4), answerSchema)
-  return answer && { kind: 'answer', id: view(body).getUint32(0), answer }
+function decodeResponse(body: Uint8Array): PeerFrame | null {
+  const response = parseJson(body.subarray(4), answerSchema)
+  return response && { kind: 'answer', id: view(body).getUint32(0), answer: response }
 }
 
 function joined(kind: number, body: Uint8Array): Uint8Array {

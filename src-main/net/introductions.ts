@@ -33,7 +33,7 @@ export class Introductions {
   }
 
   /** Handles an incoming connection. */
-  answer({ link, vouched }: Incoming): void {
+  accept({ link, vouched }: Incoming): void {
     this.#pending.add(link)
     greet(link, this.#options.clock, {
       hello: (hello) => {

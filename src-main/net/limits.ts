@@ -32,7 +32,7 @@ export const silentMs = 30_000
 /** Interval between round-trip measurements. */
 export const tripEveryMs = 5_000
 /** After a send with no response: when to ping, and when to treat the peer as offline and redial. */
-export const unansweredMs = 2_000
+export const noResponseMs = 2_000
 export const suspectMs = 5_000
 export const housekeepingMs = 1_000
 

@@ -56,7 +56,7 @@ export function pairingLink(end: {
 export const headStartMs = 2_000
 
 /** Dials the first address of a newcomer, then all others at once. The first connection is used; the others are closed without a message. */
-export function firstAnswer(
+export function dialFirstAvailable(
   dial: DialPairing,
   addresses: readonly string[],
   clock: Clock,

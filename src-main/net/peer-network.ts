@@ -48,7 +48,7 @@ export class PeerNetwork implements Transport {
   readonly #snapshots: SnapshotTraffic
   readonly #pipes: Pipes
   /** Number of requests from each member that we have not answered yet. */
-  readonly #answering = new Map<DeviceId, number>()
+  readonly #openRequests = new Map<DeviceId, number>()
   readonly #clocks = new Map<DeviceId, ClocksRead>()
   /** To be reported at the end of this turn. */
   readonly #unreachable = new Set<DeviceId>()
@@ -83,7 +83,7 @@ export class PeerNetwork implements Transport {
     const { listener, clock } = this.#options
     listener.admitMembers({
       knows: (pin) => this.#options.members().some((member) => member.pin === pin),
-      take: (incoming) => this.#introductions.answer(incoming),
+      take: (incoming) => this.#introductions.accept(incoming),
       takePipe: (pin, stream) => {
         const member = this.#others().find((each) => each.pin === pin)
         if (member === undefined || !this.#peers.get(member.id)?.hasLink) return false
@@ -365,7 +365,7 @@ export class PeerNetwork implements Transport {
         this.#onRequest(peer, frame)
         return null
       case 'answer':
-        peer.requests.answered(frame.id, frame.answer)
+        peer.requests.resolve(frame.id, frame.answer)
         return null
       case 'bye':
         this.#onRejected({ ...frame.bye, from: peer.id }, link)
@@ -409,14 +409,14 @@ export class PeerNetwork implements Transport {
 
   #onRequest(peer: PeerMember, request: Extract<WholeFrame, { kind: 'ask' }>): void {
     const { events } = this.#options
-    const open = this.#answering.get(peer.id) ?? 0
-    if (open >= requestsInFlightMax) return answerTo(peer, request.id, fail(busy))
-    this.#answering.set(peer.id, open + 1)
+    const open = this.#openRequests.get(peer.id) ?? 0
+    if (open >= requestsInFlightMax) return sendResponse(peer, request.id, fail(busy))
+    this.#openRequests.set(peer.id, open + 1)
     events
       .onRequest(peer.id, request.name, request.body)
-      .then((answer) => answerTo(peer, request.id, answer))
+      .then((response) => sendResponse(peer, request.id, response))
       .catch((error: unknown) => events.onBroken(error))
-      .finally(() => this.#answering.set(peer.id, (this.#answering.get(peer.id) ?? 1) - 1))
+      .finally(() => this.#openRequests.set(peer.id, (this.#openRequests.get(peer.id) ?? 1) - 1))
   }
 
   /** Reports once, in a microtask, to avoid re-entering the caller of `send`. */
@@ -444,10 +444,10 @@ const rejectionReasons: ReadonlySet<ByeReason> = new Set([
 const busy = { kind: 'busy', message: 'This device has too much to do.' }
 const tooLarge = { kind: 'too-large', message: 'The answer is too large.' }
 
-function answerTo(peer: PeerMember, id: number, answer: PeerResponse): void {
-  const frame = encodeFrame({ kind: 'answer', id, answer })
+function sendResponse(peer: PeerMember, id: number, response: PeerResponse): void {
+  const frame = encodeFrame({ kind: 'answer', id, answer: response })
   // Binary responses are bulk data and get the lowest priority.
-  const isPiece = answer.ok && answer.value instanceof Uint8Array
+  const isPiece = response.ok && response.value instanceof Uint8Array
   if (frame.length <= frameBytesMax) peer.send(isPiece ? 'chunk' : 'append', frame)
   else peer.sendFrame('append', { kind: 'answer', id, answer: fail(tooLarge) })
 }

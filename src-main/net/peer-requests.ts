@@ -16,13 +16,16 @@ export interface PeersPorts {
   ): Promise<Outcome<unknown, RequestFailure>>
 }
 
-export type Answer = Outcome<unknown, PeerError>
+export type PeerReply = Outcome<unknown, PeerError>
 
 /** Requests and responses between members, outside the log. Each module registers its own handlers by name. */
 export class Peers {
   readonly online: PeersPorts['online']
   readonly request: PeersPorts['request']
-  readonly #answers = new Map<string, (body: unknown, from: DeviceId) => Answer | Promise<Answer>>()
+  readonly #handlers = new Map<
+    string,
+    (body: unknown, from: DeviceId) => PeerReply | Promise<PeerReply>
+  >()
 
   constructor({ online, request }: PeersPorts) {
     this.online = online
@@ -33,26 +36,28 @@ export class Peers {
   on<Body>(
     name: string,
     schema: z.ZodType<Body>,
-    answer: (body: Body, from: DeviceId) => Answer | Promise<Answer>,
+    handler: (body: Body, from: DeviceId) => PeerReply | Promise<PeerReply>,
   ): void {
-    assert(!this.#answers.has(name), 'a question is answered by one module')
-    this.#answers.set(name, (body, from) => {
+    assert(!this.#handlers.has(name), 'a question is answered by one module')
+    this.#handlers.set(name, (body, from) => {
       const parsed = schema.safeParse(body)
-      return parsed.success ? answer(parsed.data, from) : fail(malformed)
+      return parsed.success ? handler(parsed.data, from) : fail(malformed)
     })
   }
 
   /** Handles a request from another member, or from this one. */
-  async answer(from: DeviceId, name: string, body: unknown): Promise<Answer> {
-    const answer = this.#answers.get(name)
-    if (answer !== undefined) return answer(body, from)
+  async handle(from: DeviceId, name: string, body: unknown): Promise<PeerReply> {
+    const handler = this.#handlers.get(name)
+    if (handler !== undefined) return handler(body, from)
     return fail({ kind: 'unknown-ask', message: `This device does not know ${name}.` })
   }
 
-  /** As `answer`, for the network: an error travels as its kind and its English only. */
-  async answerPeer(from: DeviceId, name: string, body: unknown): Promise<Answer> {
-    const answer = await this.answer(from, name, body)
-    return answer.ok ? answer : fail({ kind: answer.error.kind, message: answer.error.message })
+  /** As `handle`, for the network: an error travels as its kind and its English only. */
+  async handleFromPeer(from: DeviceId, name: string, body: unknown): Promise<PeerReply> {
+    const response = await this.handle(from, name, body)
+    return response.ok
+      ? response
+      : fail({ kind: response.error.kind, message: response.error.message })
   }
 }
 

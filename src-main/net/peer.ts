@@ -5,11 +5,11 @@ import { FrameParts } from './frame-parts.ts'
 import type { Bye } from './hello.ts'
 import {
   linksPerPeerMax,
+  noResponseMs,
   pingMs,
   silentMs,
   socketBytesMax,
   suspectMs,
-  unansweredMs,
 } from './limits.ts'
 import type { PeerLink } from './link.ts'
 import { PendingRequests } from './pending-requests.ts'
@@ -53,7 +53,7 @@ export class PeerMember {
   #isPresent = false
   #heardAt = 0
   /** Time of our first send since we last received anything from the peer. */
-  #unansweredSince: number | null = null
+  #awaitingReplySince: number | null = null
   #pingedAt: number | null = null
   #lastSeen: string | null = null
   #left: () => void = () => undefined
@@ -104,7 +104,7 @@ export class PeerMember {
     link.listen({
       heard: () => this.#heard(),
       marked: (mark) => {
-        if (mark < 0) return this.#trip.answered(mark)
+        if (mark < 0) return this.#trip.onPong(mark)
         pace.arrived(mark)
         this.#plan()
       },
@@ -141,11 +141,11 @@ export class PeerMember {
     this.#measure(slowdown)
     const now = this.#clock.now()
     if (now - this.#heardAt >= silentMs) return this.terminate('silent')
-    const unanswered = this.#unansweredSince === null ? 0 : now - this.#unansweredSince
+    const unanswered = this.#awaitingReplySince === null ? 0 : now - this.#awaitingReplySince
     if (this.#pingedAt === null) {
-      if (now - this.#heardAt < pingMs && unanswered < unansweredMs) return
+      if (now - this.#heardAt < pingMs && unanswered < noResponseMs) return
       this.doubt()
-    } else if (now - this.#pingedAt >= suspectMs - unansweredMs) this.#show(false)
+    } else if (now - this.#pingedAt >= suspectMs - noResponseMs) this.#show(false)
   }
 
   #measure(slowdown = 1): void {
@@ -198,7 +198,7 @@ export class PeerMember {
 
   #heard(): void {
     this.#heardAt = this.#clock.now()
-    this.#unansweredSince = null
+    this.#awaitingReplySince = null
     this.#pingedAt = null
     if (!this.#isPresent) this.#show(true)
   }
@@ -219,7 +219,7 @@ export class PeerMember {
       return this.#plan()
     }
     this.#queue.clear()
-    this.#unansweredSince = null
+    this.#awaitingReplySince = null
     this.#pingedAt = null
     this.requests.failAll('lost')
     this.#show(false)
@@ -246,7 +246,7 @@ export class PeerMember {
       const urgent = this.#queue.shiftUrgent()
       const frame = urgent ?? (pace.hasRoom ? this.#queue.shift(pace.partBytes) : null)
       if (frame === null) break
-      this.#unansweredSince ??= this.#clock.now()
+      this.#awaitingReplySince ??= this.#clock.now()
       link.send(frame, () => this.#plan())
       const mark = urgent === null ? pace.sent(frame.length) : null
       if (mark !== null) link.mark(mark)

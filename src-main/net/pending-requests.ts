@@ -29,19 +29,19 @@ export class PendingRequests {
   /** Returns the request id and the promise of the response. */
   open(timeoutMs: number): { id: number; answer: Promise<Outcome<unknown, RequestFailure>> } {
     const id = this.#nextId()
-    const answer = new Promise<Outcome<unknown, RequestFailure>>((settle) => {
+    const response = new Promise<Outcome<unknown, RequestFailure>>((settle) => {
       const ms = Math.min(timeoutMs, requestTimeoutMsMax)
       const stopClock = this.#clock.after(ms, () => this.#settle(id, fail({ kind: 'timed-out' })))
       this.#pending.set(id, { settle, stopClock })
     })
-    return { id, answer }
+    return { id, answer: response }
   }
 
   /** A late or unknown response is dropped. */
-  answered(id: number, answer: PeerResponse): void {
-    const outcome = answer.ok
-      ? ok(answer.value)
-      : fail({ kind: 'refused' as const, refusal: answer.error })
+  resolve(id: number, response: PeerResponse): void {
+    const outcome = response.ok
+      ? ok(response.value)
+      : fail({ kind: 'refused' as const, refusal: response.error })
     this.#settle(id, outcome)
   }
 

@@ -28,7 +28,7 @@ export class RoundTrip {
     return this.#pendingPing.mark
   }
 
-  answered(mark: number): void {
+  onPong(mark: number): void {
     if (this.#pendingPing?.mark !== mark) return
     const ms = this.#clock.now() - this.#pendingPing.at
     this.#pendingPing = null

@@ -7,9 +7,9 @@ import type { PairingState } from '../../src-shared/ipc/contract.ts'
 import { codeCheck } from '../identity/code-check.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import {
-  type Answering,
   type NewcomerFacts,
   type PairingWindowState,
+  type PendingJoin,
   windowMs,
 } from '../identity/pairing.ts'
 import { openPairing, type PairingWindow } from '../identity/pairing-window.ts'
@@ -57,8 +57,8 @@ export class Hosting {
   readonly #ports: HostingPorts
   #window: PairingWindow | null = null
   #state = closed
-  #stopAnsweringBurnt: (() => void) | null = null
-  #answer: (isWelcome: boolean) => void = () => undefined
+  #stopRejectingSpentCode: (() => void) | null = null
+  #resolveDecision: (isWelcome: boolean) => void = () => undefined
 
   constructor(ports: HostingPorts) {
     this.#ports = ports
@@ -75,7 +75,7 @@ export class Hosting {
   /** A device that tries a burnt code learns why it fails. */
   get needsPort(): boolean {
     return (
-      this.#stopAnsweringBurnt !== null ||
+      this.#stopRejectingSpentCode !== null ||
       ['waiting', 'asking', 'joining'].includes(this.#state.state)
     )
   }
@@ -119,23 +119,23 @@ export class Hosting {
   }
 
   /** Takes the user's decision about the newcomer. */
-  answer(isWelcome: boolean): PairingState {
-    this.#answer(isWelcome)
+  respond(isWelcome: boolean): PairingState {
+    this.#resolveDecision(isWelcome)
     return this.#state
   }
 
   /** Dismisses the code or the result. A join in progress continues. */
   close(): PairingState {
-    if (this.#stopAnsweringBurnt !== null) this.#shut()
+    if (this.#stopRejectingSpentCode !== null) this.#shut()
     this.#window?.close()
-    this.#answer(false)
+    this.#resolveDecision(false)
     if (this.#state.state !== 'joining' && this.#state.state !== 'closed') this.#show(closed)
     return this.#state
   }
 
   #shut(): void {
-    this.#stopAnsweringBurnt?.()
-    this.#stopAnsweringBurnt = null
+    this.#stopRejectingSpentCode?.()
+    this.#stopRejectingSpentCode = null
     this.#ports.listener.admitPairing(null)
     this.#ports.changed()
   }
@@ -149,7 +149,7 @@ export class Hosting {
     return { id: selfId, name: name(), addresses, pin, hasNotes: false, isHost: true }
   }
 
-  async #onJoinRequest(request: Answering): Promise<void> {
+  async #onJoinRequest(request: PendingJoin): Promise<void> {
     const { name, member, inviting, asAdding } = this.#ports
     const { newcomer, bring } = request
     const { present } = newcomer
@@ -209,9 +209,9 @@ export class Hosting {
   /** Asks the user. A timeout counts as a refusal. */
   #isWelcome(newcomer: NewcomerFacts): Promise<boolean> {
     return new Promise((settle) => {
-      const stopClock = this.#ports.clock.after(windowMs, () => this.#answer(false))
-      this.#answer = (isWelcome) => {
-        this.#answer = () => undefined
+      const stopClock = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
+      this.#resolveDecision = (isWelcome) => {
+        this.#resolveDecision = () => undefined
         stopClock()
         settle(isWelcome)
       }
@@ -244,7 +244,7 @@ export class Hosting {
         break
       }
       case 'burnt':
-        this.#stopAnsweringBurnt ??= this.#ports.clock.after(windowMs, () => this.#shut())
+        this.#stopRejectingSpentCode ??= this.#ports.clock.after(windowMs, () => this.#shut())
         this.#show({ ...closed, state: 'burnt', ...textField('detail', burnt(state.hosts)) })
         break
       case 'expired':

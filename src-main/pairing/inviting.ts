@@ -10,9 +10,14 @@ import { codeCheck } from '../identity/code-check.ts'
 import { type Credential, newCredential } from '../identity/credential.ts'
 import { updateFirst } from '../identity/error-messages.ts'
 import { pairWith } from '../identity/pair-with.ts'
-import type { Answering, NewcomerFacts, PairedNewcomer, PresentGroup } from '../identity/pairing.ts'
+import type {
+  NewcomerFacts,
+  PairedNewcomer,
+  PendingJoin,
+  PresentGroup,
+} from '../identity/pairing.ts'
 import type { ChannelOf } from '../net/channel.ts'
-import { firstAnswer, pairingDialler } from '../net/pairing-link.ts'
+import { dialFirstAvailable, pairingDialler } from '../net/pairing-link.ts'
 import type { Log } from '../replica/ports.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { toApiError } from './pairing-errors.ts'
@@ -68,7 +73,11 @@ export async function invite(
   const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
   const { addresses, code, bring } = request
   const [address = ''] = addresses
-  const dial = firstAnswer(pairingDialler(ports.channel(credential), clock), addresses, clock)
+  const dial = dialFirstAvailable(
+    pairingDialler(ports.channel(credential), clock),
+    addresses,
+    clock,
+  )
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
@@ -117,7 +126,7 @@ export function mayJoin({ roster, self }: PairingMember): boolean {
 /** Adds an approved newcomer, sends it the invitation, and waits until it has joined. */
 export async function letIn(
   ports: InvitingPorts,
-  paired: Pick<Answering, 'newcomer' | 'complete' | 'reject'>,
+  paired: Pick<PendingJoin, 'newcomer' | 'complete' | 'reject'>,
   bring: boolean,
 ): Promise<Outcome<{ readonly deviceId: DeviceId }, ApiError>> {
   const { member } = ports
@@ -132,9 +141,9 @@ export async function letIn(
     paired.reject(added.error.message)
     return added
   }
-  const answer = sendInvitation(ports, paired, bring)
-  const answered = await heardFrom(member, paired.newcomer, answer)
-  return answered.ok ? ok({ deviceId: id }) : answered
+  const response = sendInvitation(ports, paired, bring)
+  const reply = await heardFrom(member, paired.newcomer, response)
+  return reply.ok ? ok({ deviceId: id }) : reply
 }
 
 function walledOff(name: string): ApiError {
@@ -206,7 +215,7 @@ async function whyNot(
 }
 
 /** The newcomer's reply to its invitation. `refusal` is null unless it has refused. */
-interface Answer {
+interface InvitationReply {
   refusal: string | null
 }
 
@@ -215,8 +224,8 @@ function sendInvitation(
   { member, log, addresses, parent }: InvitingPorts,
   paired: Pick<PairedNewcomer, 'newcomer' | 'complete'>,
   bring: boolean,
-): Answer {
-  const answer: Answer = { refusal: null }
+): InvitationReply {
+  const response: InvitationReply = { refusal: null }
   const { clusterId } = member.identity
   const { id } = paired.newcomer
   // Our own addresses in the log may be from another network.
@@ -226,19 +235,19 @@ function sendInvitation(
   const takenBack = async (): Promise<void> => {
     const joined = await paired.complete({ clusterId, id, members, bring, parent })
     if (joined.ok) return
-    answer.refusal = joined.error.message
-    log.warn(`app: ${id} was added and cannot join: ${answer.refusal}`)
+    response.refusal = joined.error.message
+    log.warn(`app: ${id} was added and cannot join: ${response.refusal}`)
     await member.group.remove(id, null)
   }
   void takenBack()
-  return answer
+  return response
 }
 
 /** Resolves when the newcomer has answered as a member, or the group has taken its addition back. */
 async function heardFrom(
   member: PairingMember,
   { id, name }: PairedNewcomer['newcomer'],
-  answer: Answer,
+  response: InvitationReply,
 ): Promise<Outcome<null, ApiError>> {
   const record = () => member.machine.state.members.get(id)
   const isGone = () => record() === undefined || record()?.removedAt !== null
@@ -268,7 +277,7 @@ async function heardFrom(
     )
   }
   if (isGone()) {
-    const { refusal } = answer
+    const { refusal } = response
     const text =
       refusal === null
         ? message(

@@ -3,7 +3,7 @@
 import { listOf } from '../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../src-shared/i18n/message.ts'
 
-export function notAnswered(host: string): Message {
+export function noResponseMessage(host: string): Message {
   return message(
     'joining.host-silent',
     '{host} stopped responding while adding this device. Joining will continue when one of your devices is online; nothing has changed here.',

@@ -34,7 +34,7 @@ import type { PeerListener } from '../net/listener.ts'
 import type { Log } from '../replica/ports.ts'
 import type { ApiError } from '../requests/errors.ts'
 import { type EntryByCode, mayJoin } from './inviting.ts'
-import { burnt, notAnswered } from './join-messages.ts'
+import { burnt, noResponseMessage } from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { Entering, Joining, PairingMember } from './pairing-member.ts'
 
@@ -233,7 +233,11 @@ export class Newcomer {
   resume(): void {
     const entering = this.#ports.entering()
     if (entering === null) return
-    this.#show({ ...closed, state: 'failed', ...textField('detail', notAnswered(entering.host)) })
+    this.#show({
+      ...closed,
+      state: 'failed',
+      ...textField('detail', noResponseMessage(entering.host)),
+    })
     void this.#follow()
   }
 

@@ -62,7 +62,7 @@ export function requestVotes(raft: Raft, campaign: Campaign): void {
 type VoteRequest = MessageOf<'MsgVote'> | MessageOf<'MsgPreVote'>
 
 /** Every role answers, even a learner: it may have been promoted by an entry that it does not have yet. */
-export function answerVote(raft: Raft, message: VoteRequest): void {
+export function handleVoteRequest(raft: Raft, message: VoteRequest): void {
   const { type, from, index, logTerm } = message
   const response = type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp'
   const mayVote =

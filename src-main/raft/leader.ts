@@ -63,7 +63,7 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
       else hearAcknowledgement(raft, role, progress, message)
       return
     case 'MsgHeartbeatResp':
-      hearHeartbeatAnswer(raft, role, progress, message)
+      handleHeartbeatResponse(raft, role, progress, message)
       return
     case 'MsgSnapStatus':
       hearSnapshotStatus(raft, progress, message)
@@ -150,7 +150,7 @@ function advanceState(raft: Raft, progress: Progress, index: number, from: bigin
   }
 }
 
-function hearHeartbeatAnswer(
+function handleHeartbeatResponse(
   raft: Raft,
   role: Leader,
   progress: Progress,

@@ -10,12 +10,12 @@ import { applyConfChange, applyReplacedConfChange } from './membership.ts'
 import { type Message, newMessage } from './message.ts'
 import { hardStateOf, type Raft } from './raft.ts'
 import {
-  answersTo,
   hasReady,
   mayApplyUnstable,
   peekReady,
   type Ready,
   softStateOf,
+  storageResponses,
   type Told,
 } from './ready.ts'
 import { learnCommitted } from './receive.ts'
@@ -44,7 +44,7 @@ export class RawNode {
   readonly #raft: Raft
   #told: Told
   /** Storage responses for the outstanding Ready. `advance` steps them. */
-  #answers: readonly Message[] = []
+  #responses: readonly Message[] = []
 
   /** Throws if the config is invalid. `settingsOf` checks it without throwing. */
   constructor(config: Config) {
@@ -131,9 +131,9 @@ export class RawNode {
       !this.#raft.settings.asyncStorageWrites,
       'with asynchronous storage writes the responses are stepped instead of advancing',
     )
-    const answers = this.#answers
-    this.#answers = []
-    for (const answer of answers) step(this.#raft, answer)
+    const responses = this.#responses
+    this.#responses = []
+    for (const response of responses) step(this.#raft, response)
   }
 
   /**
@@ -221,8 +221,8 @@ export class RawNode {
       hardState: ready.hardState ?? this.#told.hardState,
     }
     if (!raft.settings.asyncStorageWrites) {
-      assert(this.#answers.length === 0, 'a Ready is worked off before the next one is taken')
-      this.#answers = answersTo(raft, ready)
+      assert(this.#responses.length === 0, 'a Ready is worked off before the next one is taken')
+      this.#responses = storageResponses(raft, ready)
     }
     raft.messages = []
     raft.promises = []

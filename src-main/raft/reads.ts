@@ -37,7 +37,7 @@ export function afterCommit(raft: Raft, leader: Leader): void {
 export function releaseReads(raft: Raft, leader: Leader): void {
   if (leader.reads.waiting === 0) return
   for (const { request, index } of leader.reads.release(raft.configuration.voters)) {
-    answer(raft, request, index)
+    respond(raft, request, index)
   }
 }
 
@@ -45,7 +45,7 @@ function confirm(raft: Raft, leader: Leader, request: ReadRequest): void {
   const index = raft.log.committed
   // A lease, or being the only voter, is all the confirmation that is needed.
   if (raft.settings.readOnlyOption === 'lease-based' || isOnlyVoter(raft, leader)) {
-    answer(raft, request, index)
+    respond(raft, request, index)
     return
   }
   if (!leader.reads.add({ request, index })) {
@@ -55,7 +55,7 @@ function confirm(raft: Raft, leader: Leader, request: ReadRequest): void {
   broadcastHeartbeats(raft, leader)
 }
 
-function answer(raft: Raft, request: ReadRequest, index: number): void {
+function respond(raft: Raft, request: ReadRequest, index: number): void {
   const { from, entries } = request
   if (from !== nobody && from !== raft.id) {
     send(raft, 'MsgReadIndexResp', { to: from, index, entries })

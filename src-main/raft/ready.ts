@@ -82,11 +82,11 @@ export function mayApplyUnstable({ settings }: Raft): boolean {
 }
 
 /** For synchronous storage writes: the responses that the storage threads would send for this Ready. */
-export function answersTo(raft: Raft, ready: Ready): readonly Message[] {
-  const answers = raft.promises.filter(({ to }) => to === raft.id)
-  if (awaitsAppend(raft, ready)) answers.push(appendResponse(raft, ready))
-  if (ready.committedEntries.length > 0) answers.push(applyResponse(raft, ready))
-  return answers
+export function storageResponses(raft: Raft, ready: Ready): readonly Message[] {
+  const responses = raft.promises.filter(({ to }) => to === raft.id)
+  if (awaitsAppend(raft, ready)) responses.push(appendResponse(raft, ready))
+  if (ready.committedEntries.length > 0) responses.push(applyResponse(raft, ready))
+  return responses
 }
 
 type Work = Pick<Ready, 'hardState' | 'entries' | 'snapshot' | 'committedEntries'>

@@ -2,8 +2,8 @@ import { unreachable } from '../../src-shared/base/assert.ts'
 import { becomeFollower } from './become.ts'
 import { stepCandidate } from './candidate.ts'
 import {
-  answerVote,
   describeIgnoredVote,
+  handleVoteRequest,
   isUnderLease,
   rejectVote,
   startElection,
@@ -21,7 +21,7 @@ import { appendStored, applied } from './stored.ts'
 export function step(raft: Raft, message: Message): Stepped {
   if (message.term !== 0) {
     // Local messages and forwarded proposals and reads have no term [B1] [B7].
-    if (message.term < raft.term) return answerStale(raft, message)
+    if (message.term < raft.term) return handleStaleMessage(raft, message)
     if (message.term > raft.term) {
       if (isUnderLease(raft, message)) {
         // A leader is known and alive: votes are not even answered (thesis §6.4.1).
@@ -37,7 +37,7 @@ export function step(raft: Raft, message: Message): Stepped {
       return taken
     case 'MsgVote':
     case 'MsgPreVote':
-      answerVote(raft, message)
+      handleVoteRequest(raft, message)
       return taken
     case 'MsgStorageAppendResp':
       appendStored(raft, message)
@@ -84,7 +84,7 @@ function leaderNamedBy({ type, from }: Message): NodeId {
 }
 
 /** Handles a message from an earlier term. Some senders must be told the current term. */
-function answerStale(raft: Raft, message: Message): Stepped {
+function handleStaleMessage(raft: Raft, message: Message): Stepped {
   const { type, from, term } = message
   const { checkQuorum, preVote } = raft.settings
   const self = `${hex(raft.id)} [term: ${raft.term}]`

@@ -49,10 +49,10 @@ export class Uploads<P extends UploadPiece, T> {
       stream.write(bytes, () => resolve(null))
     })
     if (piece.isLast) stream.end()
-    const answer = await (piece.isLast ? told : Promise.race([told, written]))
-    if (answer === null) return ok(null)
+    const response = await (piece.isLast ? told : Promise.race([told, written]))
+    if (response === null) return ok(null)
     if (this.#uploads.get(run)?.stream === stream) this.#uploads.delete(run)
-    return answer
+    return response
   }
 
   windowGone(window: WindowId): void {

@@ -1,6 +1,6 @@
 import type { Clock } from '../../src-shared/base/clock.ts'
 import type { NoteId } from '../../src-shared/base/ids.ts'
-import { type SearchAnswer, type SearchHit, searchLimitMax } from '../../src-shared/ipc/contract.ts'
+import { type SearchHit, type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   type Condition,
   isFound,
@@ -40,7 +40,7 @@ export const searchBudgetMs = 2_000
 /** Notes with a signature are short: reading the clock costs as much as searching one. */
 const notesPerLook = 16
 
-export const foundNothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
+export const foundNothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
 
 export interface SearchRequest {
   readonly query: string
@@ -59,7 +59,7 @@ export async function search(
   candidates: Candidates,
   { query, limit, within = { kind: 'all' }, isCounted = false }: SearchRequest,
   clock: Clock,
-): Promise<SearchAnswer> {
+): Promise<SearchResult> {
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
   const words = wantedWords(conditions)

@@ -43,10 +43,10 @@ export function boundedConnections(): Connections {
   /** Oldest first. */
   const unproven = new Set<Duplex>()
   const lingering = new Set<Duplex>()
-  const unanswered = new WeakMap<Duplex, number>()
+  const pendingCounts = new WeakMap<Duplex, number>()
   const count = (socket: Duplex, more: number): number => {
-    const now = (unanswered.get(socket) ?? 0) + more
-    unanswered.set(socket, now)
+    const now = (pendingCounts.get(socket) ?? 0) + more
+    pendingCounts.set(socket, now)
     return now
   }
   const forget = (socket: Duplex): void => {
@@ -56,7 +56,7 @@ export function boundedConnections(): Connections {
   }
   const reject = (socket: Duplex): void => {
     forget(socket)
-    if ((unanswered.get(socket) ?? 0) > 0) return void socket.destroy() // its response has begun
+    if ((pendingCounts.get(socket) ?? 0) > 0) return void socket.destroy() // its response has begun
     socket.end(busyResponse)
     lingering.add(socket)
     const [oldest] = lingering

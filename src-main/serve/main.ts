@@ -60,8 +60,8 @@ export async function serveMain(main: ServeMain): Promise<void> {
 async function serveDevice(device: Device, { options, assets, onReady }: ServeMain): Promise<void> {
   const { dataDir, apiPort, quietToken } = options
   const token = randomBytes(tokenBytes).toString('hex')
-  const beforeAnswer = (): void => device.checkOwner()
-  const start = { device, token, assets, log: device.log, beforeAnswer }
+  const beforeResponse = (): void => device.checkOwner()
+  const start = { device, token, assets, log: device.log, beforeResponse }
   const listen = (port: number) => startServer({ ...start, port })
   // Reuse the last port if it is free, so that an open page can reconnect and deliver its unsent edits.
   const usual = apiPort === 0 ? device.apiPort : apiPort

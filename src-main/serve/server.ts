@@ -5,14 +5,14 @@ import { Hono } from 'hono'
 import type { Device } from '../app/device/open-device.ts'
 import { handlers } from '../app/device/window-handlers.ts'
 import type { Log } from '../replica/ports.ts'
-import { pathOf } from './answer.ts'
 import type { Api } from './api.ts'
 import { serveAsset } from './assets.ts'
 import { boundedConnections, type Connections, connectionsMax } from './connections.ts'
-import { shownFile, shownFilesPath } from './file-answer.ts'
+import { shownFile, shownFilesPath } from './file-response.ts'
 import { checkBearer, checkOrigin, type Gate, type GateVerdict } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
 import { type GateKind, problemResponse } from './problem.ts'
+import { pathOf } from './responses.ts'
 import { attachmentRoutes } from './routes/attachments.ts'
 import { backupRoutes } from './routes/backups.ts'
 import { dailyRoutes } from './routes/daily.ts'
@@ -51,10 +51,10 @@ interface Options {
   readonly assets: string
   readonly log: Log
   /** Called before anything is answered; it may end the process. */
-  readonly beforeAnswer: () => void
+  readonly beforeResponse: () => void
 }
 
-type RouteOptions = Pick<Options, 'device' | 'log' | 'beforeAnswer'> & {
+type RouteOptions = Pick<Options, 'device' | 'log' | 'beforeResponse'> & {
   readonly assets: string | null
 }
 
@@ -73,7 +73,7 @@ export async function startServer(options: Options): Promise<ApiServer> {
     handlers: handlers(options.device),
     log: options.log,
     connections,
-    beforeAnswer: options.beforeAnswer,
+    beforeResponse: options.beforeResponse,
   })
   server.on('upgrade', (request, socket, head) => windows.upgrade(request, socket, head))
   return {
@@ -90,12 +90,17 @@ export async function startServer(options: Options): Promise<ApiServer> {
 /** The same calls for the private channel, without the window. The server does not listen yet. */
 export function createChannelServer(device: Device, token: string): Server {
   const connections = boundedConnections()
-  const options = { device, assets: null, log: device.log, beforeAnswer: () => device.checkOwner() }
+  const options = {
+    device,
+    assets: null,
+    log: device.log,
+    beforeResponse: () => device.checkOwner(),
+  }
   const app = routes(options, { gate: { token }, keys: new PageKeys(), connections })
   // Electron's protocol handlers need the real Request and Response.
-  const answer = getRequestListener(app.fetch, { overrideGlobalObjects: false })
+  const handler = getRequestListener(app.fetch, { overrideGlobalObjects: false })
   // Only this user can connect, and an import from a slow disk may take hours.
-  return createServer({ requestTimeout: 0 }, answer)
+  return createServer({ requestTimeout: 0 }, handler)
 }
 
 interface Guards {
@@ -112,9 +117,9 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
     connectionsCheckingInterval: timeoutCheckMs,
   }
   const hostname = '127.0.0.1'
-  const answer = getRequestListener(app.fetch, { hostname })
+  const handler = getRequestListener(app.fetch, { hostname })
   const server = createServer(serverOptions, (request, response) => {
-    if (connections.admitRequest(request.socket, response)) void answer(request, response)
+    if (connections.admitRequest(request.socket, response)) void handler(request, response)
   })
   return new Promise((resolve, reject) => {
     server.listen({ port, host: hostname, backlog: 4 * connectionsMax }, () => {
@@ -131,7 +136,7 @@ function listen(app: Api, { port, log }: Options, connections: Connections): Pro
 function routes(options: RouteOptions, { gate, keys, connections }: Guards): Api {
   const app: Api = new Hono()
   app.use('*', async (c, next) => {
-    options.beforeAnswer()
+    options.beforeResponse()
     const verdict = checkOrigin(c.req.header('host') ?? null, c.req.header('origin') ?? null)
     return verdict === 'pass' ? next() : gateErrorResponse(verdict)
   })

@@ -10,12 +10,12 @@ import type { Device } from '../app/device/open-device.ts'
 import type { Handlers } from '../app/device/window-handlers.ts'
 import { MalformedRequest } from '../app/device/window-handlers.ts'
 import type { Log } from '../replica/ports.ts'
-import { pathOf } from './answer.ts'
 import { jsonBytesMax } from './body.ts'
 import type { Connections } from './connections.ts'
 import { checkOrigin, type Gate, isToken } from './gate.ts'
 import { jsonLimitError } from './json-limits.ts'
 import { keyProtocolPrefix, type PageKeys } from './page-keys.ts'
+import { pathOf } from './responses.ts'
 
 export const windowPath = '/v1/window'
 export const windowProtocol = 'quire.window.v1'
@@ -42,7 +42,7 @@ interface Options {
   readonly handlers: Handlers
   readonly log: Log
   readonly connections: Connections
-  readonly beforeAnswer: () => void
+  readonly beforeResponse: () => void
 }
 
 /** Serves the window's IPC contract over a WebSocket on loopback, for pages in a browser. */
@@ -59,8 +59,8 @@ export function windowSockets(options: Options): WindowSockets {
       const error = checkUpgrade(options.gate, request, server.clients.size)
       if (error !== null) {
         // Destroy the socket after the reply, because the client could keep it half-open for ever.
-        const answer = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
-        socket.end(answer, () => socket.destroy())
+        const response = `HTTP/1.1 ${error}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`
+        socket.end(response, () => socket.destroy())
         return
       }
       options.connections.proven(socket)
@@ -117,7 +117,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     alive = true
   })
   page.on('message', (data: RawData, isBinary: boolean) => {
-    options.beforeAnswer()
+    options.beforeResponse()
     const frame = isBinary ? null : parseFrame(data.toString())
     if (frame === null) return page.close(1003, 'invalid request')
     if (underWay >= windowRequestsMax) {
@@ -131,7 +131,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     }
     underWay++
     handlers[frame.call](frame.ask, window)
-      .then((answer) => send({ id: frame.id, answer }))
+      .then((response) => send({ id: frame.id, answer: response }))
       .catch((error: unknown) => send({ id: frame.id, problem: problemOf(error, log) }))
       .finally(() => {
         underWay--

@@ -132,9 +132,9 @@ export class DesktopApp {
     if (this.#isLeaving || this.#ending !== null) return
     this.#isLeaving = true
     const unsent = isAgreed ? 0 : (await this.#standing()).unsent
-    const answer =
+    const choice =
       unsent === 0 ? 'quit' : await showQuestion(quitQuestion(unsent), this.#windows.front)
-    if (answer === 'quit' && (await this.#isHandedOver(this.#windows.all))) await this.#end()
+    if (choice === 'quit' && (await this.#isHandedOver(this.#windows.all))) await this.#end()
     this.#isLeaving = false
   }
 
@@ -154,8 +154,8 @@ export class DesktopApp {
       if (left === null) return true
       const question = new AbortController()
       this.#handingOver.heardLate = () => question.abort()
-      const answer = await showQuestion(lossQuestion(left), windows[0], question.signal)
-      if (answer !== 'wait' && !question.signal.aborted) return answer === 'lose'
+      const choice = await showQuestion(lossQuestion(left), windows[0], question.signal)
+      if (choice !== 'wait' && !question.signal.aborted) return choice === 'lose'
     }
   }
 
@@ -192,12 +192,12 @@ export class DesktopApp {
     const hasTray = await isTrayShown(platform)
     const standing = { ...(await this.#standing()), keepsRunning, hasKeys, hasTray }
     const closing = closingOf(standing)
-    const answer = typeof closing === 'string' ? closing : await showQuestion(closing, window)
-    if (answer === 'stay') return false
+    const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)
+    if (choice === 'stay') return false
     if (shouldAskToKeepRunning(standing))
-      await this.#preferences.turn('keepsRunning', answer !== 'quit')
-    if (answer === 'quit') void this.#leave({ isAgreed: true })
-    if (answer === 'minimise') window.minimize()
-    return answer === 'hide'
+      await this.#preferences.turn('keepsRunning', choice !== 'quit')
+    if (choice === 'quit') void this.#leave({ isAgreed: true })
+    if (choice === 'minimise') window.minimize()
+    return choice === 'hide'
   }
 }

@@ -5,7 +5,7 @@ import { leavingChannel } from './channels.ts'
 import type { Question } from './question.ts'
 
 /** A page normally replies within a second. After this timeout it counts as hung, and its edits as unsaved. */
-export const answerMsMax = 5_000
+export const responseMsMax = 5_000
 
 const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t responding.') })
 
@@ -16,9 +16,11 @@ export class HandingOver {
   heardLate: () => void = () => undefined
 
   async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
-    const answers = await Promise.all(windows.map(({ webContents }) => this.#request(webContents)))
-    const left = answers.filter((answer) => answer !== null)
-    const notes = left.reduce((sum, answer) => sum + answer.notes, 0)
+    const responses = await Promise.all(
+      windows.map(({ webContents }) => this.#request(webContents)),
+    )
+    const left = responses.filter((response) => response !== null)
+    const notes = left.reduce((sum, response) => sum + response.notes, 0)
     return left[0] === undefined ? null : { notes, why: left[0].why }
   }
 
@@ -32,7 +34,7 @@ export class HandingOver {
     const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
     if (isEmpty) return Promise.resolve(null)
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.left(contents.id, stuck()), answerMsMax)
+      const timer = setTimeout(() => this.left(contents.id, stuck()), responseMsMax)
       this.#waiting.set(contents.id, (unconfirmed) => {
         clearTimeout(timer)
         this.#waiting.delete(contents.id)

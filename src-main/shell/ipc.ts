@@ -39,7 +39,7 @@ import { readFile, saveHtml, savePdf } from './note-out.ts'
 import { openOutside } from './outside.ts'
 import type { Preferences } from './preferences.ts'
 
-type Answer = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
+type IpcHandler = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
 
 /** Shell actions that a window can trigger. */
 export interface ShellActs {
@@ -58,10 +58,10 @@ export function serveIpc(device: Device, acts: ShellActs): void {
     if (erased.ok) await acts.erased()
     return erased
   }
-  const answers = { ...table, 'devices/erase': erase }
+  const callHandlers = { ...table, 'devices/erase': erase }
   guarded(callChannel, async (event, name, request) => {
     if (!isCallName(name)) throw new Error('no such call')
-    return answers[name](request, windowOf(event.sender))
+    return callHandlers[name](request, windowOf(event.sender))
   })
   guarded(exportChannel, (_event, ids) => exportTo(device, ids))
   guarded(saveFileChannel, (_event, file) => saveFile(device.files, file))
@@ -105,10 +105,10 @@ export function servePreferences(preferences: Preferences): void {
   )
 }
 
-function guarded(channel: string, answer: Answer): void {
+function guarded(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
     if (!isOwnFrame(event.senderFrame)) throw new Error('this frame may not ask')
-    return answer(event, ...args)
+    return handler(event, ...args)
   })
 }
 

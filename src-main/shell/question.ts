@@ -8,16 +8,16 @@ import {
 import { t } from '../../src-shared/i18n/translate.ts'
 
 /** A message box whose answers are names instead of button indices. */
-export interface Question<Answer extends string> {
+export interface Question<IpcHandler extends string> {
   readonly type?: MessageBoxOptions['type']
   readonly message: string
   readonly detail: string
   /** The buttons, in order. */
-  readonly ways: readonly (readonly [label: string, answer: Answer])[]
+  readonly ways: readonly (readonly [label: string, answer: IpcHandler])[]
   /** For the Enter key. */
-  readonly usual: Answer
+  readonly usual: IpcHandler
   /** For the Escape key and a dialog that is closed. */
-  readonly cancel: Answer
+  readonly cancel: IpcHandler
 }
 
 /** A message with only an OK button. */
@@ -25,14 +25,14 @@ export function notice(message: string, detail: string): Question<'ok'> {
   return { type: 'info', message, detail, ways: [[t('OK'), 'ok']], usual: 'ok', cancel: 'ok' }
 }
 
-export async function showQuestion<Answer extends string>(
-  question: Question<Answer>,
+export async function showQuestion<IpcHandler extends string>(
+  question: Question<IpcHandler>,
   window?: BrowserWindow | null,
   /** Aborting closes the dialog with the `cancel` answer. */
   signal?: AbortSignal,
-): Promise<Answer> {
+): Promise<IpcHandler> {
   const { type = 'question', message, detail, ways, usual, cancel } = question
-  const at = (answer: Answer) => ways.findIndex(([, meant]) => meant === answer)
+  const at = (choice: IpcHandler) => ways.findIndex(([, meant]) => meant === choice)
   const options: MessageBoxOptions = {
     type,
     message,

@@ -67,7 +67,7 @@ export async function isTrayShown(platform: string): Promise<boolean> {
   if (platform !== 'linux') return true
   const path = '/StatusNotifierWatcher'
   const get = 'org.freedesktop.DBus.Properties.Get'
-  const answers = [
+  const responses = [
     await output('gdbus', [
       ...['call', '--session', '--dest', watcher, '--object-path', path],
       ...['--method', get, watcher, property],
@@ -77,7 +77,7 @@ export async function isTrayShown(platform: string): Promise<boolean> {
       ...[get, `string:${watcher}`, `string:${property}`],
     ]),
   ]
-  return answers.some((answer) => /\btrue\b/.test(answer))
+  return responses.some((response) => /\btrue\b/.test(response))
 }
 
 /** Empty if the command is missing or fails. */

@@ -17,7 +17,7 @@ export const firstCompareTicks = 50
 export const compareAgainTicks = 600
 export const compareEveryTicks = 36_000
 /** Short, because a member answers from memory. */
-const answerMs = 2_000
+const responseTimeoutMs = 2_000
 
 export const hashesRequest = 'state/hashes'
 export const differsRequest = 'state/differs'
@@ -104,8 +104,8 @@ export class StateComparison {
     const { selfId, hashes, peers, judged, wall } = this.#ports
     this.#isUnderWay = true
     const peerIds = peers.online()
-    const answers = await Promise.all(peerIds.map((id) => this.#fetchHashes(id)))
-    const heard = answers.filter((answer) => answer !== null)
+    const responses = await Promise.all(peerIds.map((id) => this.#fetchHashes(id)))
+    const heard = responses.filter((response) => response !== null)
     const verdict = judgeHashes({ id: selfId, hashes: hashes() }, heard)
     const isSettled = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
     const isWhole = isSettled && heard.length === peerIds.length
@@ -128,14 +128,15 @@ export class StateComparison {
 
   /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */
   #tell(others: readonly DeviceId[]): void {
-    for (const id of others) void this.#ports.peers.request(id, differsRequest, null, answerMs)
+    for (const id of others)
+      void this.#ports.peers.request(id, differsRequest, null, responseTimeoutMs)
   }
 
   /** Null: the member gave no valid answer, or runs another version. */
   async #fetchHashes(id: DeviceId): Promise<HashesOf | null> {
-    const response = await this.#ports.peers.request(id, hashesRequest, null, answerMs)
-    const answer = response.ok ? responseSchema.safeParse(response.value) : null
-    if (answer?.success !== true || answer.data.version !== this.#ports.version) return null
-    return { id, hashes: answer.data.hashes }
+    const response = await this.#ports.peers.request(id, hashesRequest, null, responseTimeoutMs)
+    const reply = response.ok ? responseSchema.safeParse(response.value) : null
+    if (reply?.success !== true || reply.data.version !== this.#ports.version) return null
+    return { id, hashes: reply.data.hashes }
   }
 }

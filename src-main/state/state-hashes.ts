@@ -71,10 +71,10 @@ export type HashesVerdict =
     }
 
 /** Compares at the newest of the indices that most members share. Each device has one vote, this one included. */
-export function judgeHashes(own: HashesOf, answers: readonly HashesOf[]): HashesVerdict {
+export function judgeHashes(own: HashesOf, responses: readonly HashesOf[]): HashesVerdict {
   let best: { index: number; heard: readonly HashesOf[] } | null = null
   for (const { index } of own.hashes) {
-    const heard = answers.filter(({ hashes }) => hashAt(hashes, index) !== null)
+    const heard = responses.filter(({ hashes }) => hashAt(hashes, index) !== null)
     if (heard.length > 0 && heard.length >= (best?.heard.length ?? 0)) best = { index, heard }
   }
   if (best === null) return { kind: 'alone' }

@@ -3,7 +3,7 @@ import type { ConditionWaiter } from '../../src-shared/base/condition-waiter.ts'
 import type { DeviceId } from '../../src-shared/base/ids.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import type { PeerError } from '../net/member-messages.ts'
-import type { Answer, Peers } from '../net/peer-requests.ts'
+import type { PeerReply, Peers } from '../net/peer-requests.ts'
 import type { Log } from '../replica/ports.ts'
 
 export const sendRequest = 'state/send'
@@ -84,7 +84,7 @@ export class StateRepair {
     this.#ports.conditions.check()
   }
 
-  async #send(above: number, to: DeviceId): Promise<Answer> {
+  async #send(above: number, to: DeviceId): Promise<PeerReply> {
     const { canSend, reach, send, conditions } = this.#ports
     // The requester may have compared just before us, so the doubt about our own state may be about to end.
     if (!(await conditions.until(canSend, aheadMs))) return fail(notNow)

@@ -59,7 +59,7 @@ export interface Devices extends Readable<DevicesState> {
   closePairing(): Promise<void>
   /** Shows a code here, for a new device that cannot be reached. */
   hostPairing(): Promise<WhyNot>
-  answerPairing(welcome: boolean): Promise<void>
+  respondToPairing(welcome: boolean): Promise<void>
   /** Polls for nearby devices. Returns a function that stops polling. */
   lookAround(): () => void
 }
@@ -84,9 +84,9 @@ export function createDevices(bridge: WindowBridge): Devices {
   }
   const opened = async (opening: Promise<Outcome<PairingState, CallError>>): Promise<WhyNot> => {
     try {
-      const answer = await opening
-      if (answer.ok) store.merge({ pairing: answer.value })
-      return answer.ok ? null : errorText(answer.error)
+      const response = await opening
+      if (response.ok) store.merge({ pairing: response.value })
+      return response.ok ? null : errorText(response.error)
     } catch (error) {
       return inWords(error)
     }
@@ -168,9 +168,9 @@ export function createDevices(bridge: WindowBridge): Devices {
     },
     openPairing: () => opened(bridge.call('pairing/open', null)),
     hostPairing: () => opened(bridge.call('pairing/host', null)),
-    answerPairing: async (welcome) => {
-      const answered = bridge.call('pairing/answer', { welcome })
-      quietly(answered.then((pairing) => store.merge({ pairing })))
+    respondToPairing: async (welcome) => {
+      const response = bridge.call('pairing/answer', { welcome })
+      quietly(response.then((pairing) => store.merge({ pairing })))
     },
     closePairing: async () => {
       quietly(bridge.call('pairing/close', null).then((pairing) => store.merge({ pairing })))
@@ -193,8 +193,8 @@ export function whyNotNow(status: Status | null): string | null {
   return fieldText(status, 'trouble')
 }
 
-function translated<T extends Consequences>(answer: T): T {
-  return { ...answer, lines: (answer.linesI18n ?? answer.lines).map(translateText) }
+function translated<T extends Consequences>(response: T): T {
+  return { ...response, lines: (response.linesI18n ?? response.lines).map(translateText) }
 }
 
 async function would(pending: Promise<Drastic>): Promise<Drastic> {

@@ -38,8 +38,8 @@ export function DrasticDialog({
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked once, when it opens.
   useEffect(() => {
     let isCurrent = true
-    void loadConsequences().then((answer) => {
-      if (isCurrent) setWould(answer)
+    void loadConsequences().then((response) => {
+      if (isCurrent) setWould(response)
     })
     return () => {
       isCurrent = false

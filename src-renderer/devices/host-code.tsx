@@ -26,8 +26,8 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
         <p className="own-code-who">{fieldText(pairing, 'detail')}</p>
         <p>{t('It will get a copy of all your notes.')}</p>
         <p className="own-code-answers">
-          <Button onClick={() => void devices.answerPairing(false)}>{t('Cancel')}</Button>
-          <Button look="main" onClick={() => void devices.answerPairing(true)}>
+          <Button onClick={() => void devices.respondToPairing(false)}>{t('Cancel')}</Button>
+          <Button look="main" onClick={() => void devices.respondToPairing(true)}>
             {t('Add device')}
           </Button>
         </p>

@@ -29,8 +29,8 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
   useEffect(() => {
     let isCurrent = true
-    void devices.consequences(member.id).then((answer) => {
-      if (isCurrent) setConsequences(answer)
+    void devices.consequences(member.id).then((response) => {
+      if (isCurrent) setConsequences(response)
     })
     return () => {
       isCurrent = false

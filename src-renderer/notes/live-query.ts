@@ -23,9 +23,9 @@ export function useLiveQuery<N extends CallName>(
   name: N,
   request: Calls[N]['params'] | null,
   { ignoring, gapMs = 300 }: LiveOptions = {},
-): LiveQuery<Calls[N]['answer']> {
+): LiveQuery<Calls[N]['result']> {
   const { device } = useNotes()
-  const [data, setData] = useState<Calls[N]['answer'] | null>(null)
+  const [data, setData] = useState<Calls[N]['result'] | null>(null)
   const refresh = useRef(() => Promise.resolve())
   const serialised = JSON.stringify(request)
   useEffect(() => {

@@ -70,7 +70,7 @@ export const notesToRestore = z.strictObject({
 
 export const backupCalls = {
   /** Newest first: the backups in `folder`, or with null in all folders that this device has used. */
-  'backups/list': call(backupSchedule).answers<readonly BackupInfo[]>(),
+  'backups/list': call(backupSchedule).returns<readonly BackupInfo[]>(),
   'backups/create': call(z.strictObject({ folder: folderPath })).tries<BackupInfo>(),
   'backups/schedule': call(backupSchedule).tries<BackupStatus>(),
   'backups/verify': call(oneBackup).tries<BackupInfo>(),

@@ -11,17 +11,17 @@ export interface CallError extends Translatable<'message' | 'warning'> {
   readonly warning?: string
 }
 
-export interface Call<Params, Answer> {
+export interface Call<Params, Result> {
   readonly params: z.ZodType<Params>
   /** True: the response is an Outcome, and a malformed request is refused. False: a malformed request is a bug in the window. */
   readonly mayFail: boolean
   /** Carries the type only; never set. */
-  readonly answer?: Answer
+  readonly result?: Result
 }
 
 export function call<Params>(params: z.ZodType<Params>) {
   return {
-    answers: <Answer>(): Call<Params, Answer> => ({ params, mayFail: false }),
+    returns: <Result>(): Call<Params, Result> => ({ params, mayFail: false }),
     tries: <Value, Failure = CallError>(): Call<Params, Outcome<Value, Failure>> => ({
       params,
       mayFail: true,

@@ -39,7 +39,7 @@ import type {
   Presence,
   Reached,
   Review,
-  SearchAnswer,
+  SearchResult,
   Status,
   StepBatch,
   Unsent,
@@ -120,24 +120,24 @@ export const calls = {
   ...linkCalls,
   ...backupCalls,
   ...dailyCalls,
-  'status/get': call(nothing).answers<Status>(),
+  'status/get': call(nothing).returns<Status>(),
   /**
    * Answered at once, so that a window can detect a stuck main process. `install` identifies this install and never changes, even
    * in another group. `window` identifies the caller; it is the author id of text steps made for it (an import, a review).
    */
-  'status/alive': call(nothing).answers<{ install: string; window: WindowId }>(),
+  'status/alive': call(nothing).returns<{ install: string; window: WindowId }>(),
   /** The user has read this field of `Status`. It is null or empty from now on, in every window, until there is something new. */
-  'status/dismiss': call(z.enum(['caution', 'loss', 'upgrade', 'keptNotes'])).answers<null>(),
+  'status/dismiss': call(z.enum(['caution', 'loss', 'upgrade', 'keptNotes'])).returns<null>(),
   /**
    * The top rows of the list, answered at once: while the device replays its log, the rows that it saved last. All other calls
    * except `status/alive` and `notes/first-text` wait for the replay.
    */
-  'notes/first': call(nothing).answers<readonly FirstRow[]>(),
+  'notes/first': call(nothing).returns<readonly FirstRow[]>(),
   /** While the device replays its log: one note's text with all saved edits. Null: wait for `notes/open`. */
-  'notes/first-text': call(oneNote).answers<string | null>(),
-  'notes/list': call(nothing).answers<readonly NoteSummary[]>(),
+  'notes/first-text': call(oneNote).returns<string | null>(),
+  'notes/list': call(nothing).returns<readonly NoteSummary[]>(),
   'notes/open': call(oneNote).tries<OpenedNote>(),
-  'notes/close': call(oneNote).answers<null>(),
+  'notes/close': call(oneNote).returns<null>(),
   /**
    * Takes steps made at `version` and answers when they are durable; the window keeps them until then.
    * `behind`: the window must apply the steps in `missed` and try again.
@@ -159,7 +159,7 @@ export const calls = {
   /** Answers when all that was typed into the note until now is durable: for a window that lost the answer to a push. */
   'notes/kept': call(oneNote).tries<null>(),
   /** For a window that lost events: everything since its version, or null when that is no longer known (open it again). */
-  'notes/pull': call(z.strictObject({ id: noteId, version })).answers<StepBatch | null>(),
+  'notes/pull': call(z.strictObject({ id: noteId, version })).returns<StepBatch | null>(),
   'notes/create': call(
     z.strictObject({
       id: noteId.optional(),
@@ -213,7 +213,7 @@ export const calls = {
       /** Also count the matches beyond `limit`, which takes longer. */
       isCounted: z.boolean().optional(),
     }),
-  ).answers<SearchAnswer>(),
+  ).returns<SearchResult>(),
   /** Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last. */
   'imports/add': call(
     z.strictObject({
@@ -241,9 +241,9 @@ export const calls = {
     }),
   ).tries<ImportPreview>(),
   'imports/start': call(importRun.pick({ run: true })).tries<ImportReport>(),
-  'imports/progress': call(nothing).answers<ImportProgress>(),
+  'imports/progress': call(nothing).returns<ImportProgress>(),
   /** Discards the window's run. If it is importing, it stops and answers with its report. */
-  'imports/cancel': call(nothing).answers<null>(),
+  'imports/cancel': call(nothing).returns<null>(),
   'imports/undo': call(z.strictObject({ id: z.string().max(64) })).tries<ImportUndone>(),
   'files/import': call(
     importRun.extend({
@@ -284,23 +284,23 @@ export const calls = {
       note: noteId,
       links: z.array(z.string().max(2 * filePathLengthMax)).max(linksPerRequestMax),
     }),
-  ).answers<readonly (FileFacts | null)[]>(),
+  ).returns<readonly (FileFacts | null)[]>(),
   /** Allows this web picture to be loaded through the device. */
   'files/want': call(
     z.strictObject({ address: z.string().max(2 * filePathLengthMax) }),
-  ).answers<null>(),
+  ).returns<null>(),
   /** Downloads a picture from the web and adds it as a file of the note. */
   'files/keep': call(
     z.strictObject({ note: noteId, address: z.string().max(2 * filePathLengthMax) }),
   ).tries<AddedFile>(),
   /** The files that an export of these notes (null: all) would lack, because they are not on this device. */
-  'files/missing': call(z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })).answers<
+  'files/missing': call(z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })).returns<
     readonly string[]
   >(),
   /** The largest first. */
-  'files/list': call(nothing).answers<readonly ListedFile[]>(),
+  'files/list': call(nothing).returns<readonly ListedFile[]>(),
   /** For each file that no note links to any more: how many older versions do, by path. Reads every note's history. */
-  'files/past': call(nothing).answers<Readonly<Record<string, number>>>(),
+  'files/past': call(nothing).returns<Readonly<Record<string, number>>>(),
   /** Trashes, restores or purges a file. */
   'files/mark': call(
     z.strictObject({
@@ -308,13 +308,13 @@ export const calls = {
       as: z.enum(['kept', 'trashed', 'purged']),
     }),
   ).tries<null>(),
-  'presence/get': call(nothing).answers<Presence>(),
+  'presence/get': call(nothing).returns<Presence>(),
   /** The note that this window has open and its cursors at `version`; null: no note is open. */
   'presence/tell': call(
     z.strictObject({ id: noteId, version, cursors }).nullable(),
-  ).answers<null>(),
-  'presence/turn': call(z.strictObject({ on: z.boolean() })).answers<Presence>(),
-  'devices/nearby': call(nothing).answers<readonly Nearby[]>(),
+  ).returns<null>(),
+  'presence/turn': call(z.strictObject({ on: z.boolean() })).returns<Presence>(),
+  'devices/nearby': call(nothing).returns<readonly Nearby[]>(),
   'devices/add': call(
     z.strictObject({
       address: z.string().min(1).max(addressLengthMax),
@@ -328,34 +328,34 @@ export const calls = {
   ).tries<Reached>(),
   'devices/rename': call(z.strictObject({ id: deviceId, name: deviceNameSchema })).tries<null>(),
   /** The consequences of removing a device, shown before the user confirms. */
-  'devices/consequences': call(oneDevice).answers<Consequences>(),
+  'devices/consequences': call(oneDevice).returns<Consequences>(),
   /** `successor`: the learner that replaces the removed voter; null: any suitable one. */
   'devices/remove': call(
     z.strictObject({ id: deviceId, successor: deviceId.nullable() }),
   ).tries<null>(),
   /** Diagnoses the connections to the other devices. Takes some seconds. */
-  'devices/doctor': call(nothing).answers<DoctorReport>(),
+  'devices/doctor': call(nothing).returns<DoctorReport>(),
   'devices/lead': call(oneDevice).tries<null>(),
   /** Promotes a learner. If the voter limit is reached, it replaces the voter that is online least. */
   'devices/vote': call(oneDevice).tries<null>(),
   /** Sets the maximum number of voters. */
   'devices/voters': call(votersSchema).tries<null>(),
   /** The consequences of `devices/recover`, and the confirmation that the user must type. */
-  'devices/recovering': call(nothing).answers<Drastic>(),
+  'devices/recovering': call(nothing).returns<Drastic>(),
   /** Founds a new group with what this device holds; the old files lie at `backup`, in the data directory. */
   'devices/recover': call(confirmSchema).tries<{ backup: string }>(),
   /** The consequences of erasing a removed device, and the confirmation that the user must type. */
-  'devices/erasing': call(nothing).answers<Drastic>(),
+  'devices/erasing': call(nothing).returns<Drastic>(),
   'devices/erase': call(confirmSchema).tries<null>(),
   /** Notes with edits that never reached the others. */
-  'devices/unsent': call(nothing).answers<readonly Unsent[]>(),
-  'pairing/get': call(nothing).answers<PairingState>(),
+  'devices/unsent': call(nothing).returns<readonly Unsent[]>(),
+  'pairing/get': call(nothing).returns<PairingState>(),
   'pairing/open': call(nothing).tries<PairingState>(),
-  'pairing/close': call(nothing).answers<PairingState>(),
+  'pairing/close': call(nothing).returns<PairingState>(),
   /** A member shows the code, and the new device types it. */
   'pairing/host': call(nothing).tries<PairingState>(),
   /** Accepts or rejects the device that asks to join. */
-  'pairing/answer': call(z.strictObject({ welcome: z.boolean() })).answers<PairingState>(),
+  'pairing/answer': call(z.strictObject({ welcome: z.boolean() })).returns<PairingState>(),
 } as const
 
 type Table = typeof calls
@@ -367,8 +367,8 @@ export function isCallName(name: unknown): name is CallName {
 }
 
 export type Calls = {
-  readonly [N in CallName]: Table[N] extends Call<infer Params, infer Answer>
-    ? { readonly params: Frozen<Params>; readonly answer: Answer }
+  readonly [N in CallName]: Table[N] extends Call<infer Params, infer Result>
+    ? { readonly params: Frozen<Params>; readonly result: Result }
     : never
 }
 
@@ -378,6 +378,6 @@ type Frozen<T> = T extends string | number | boolean | null | undefined
   : { readonly [K in keyof T]: Frozen<T[K]> }
 
 export interface Bridge {
-  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['answer']>
+  call<N extends CallName>(name: N, request: Calls[N]['params']): Promise<Calls[N]['result']>
   hear<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void
 }

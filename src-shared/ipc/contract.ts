@@ -177,7 +177,7 @@ export interface SearchHit {
 /** More than a device has notes, so that a window can ask for every hit. */
 export const searchLimitMax = 1_000_000
 
-export interface SearchAnswer {
+export interface SearchResult {
   /** Title matches first. */
   readonly hits: readonly SearchHit[]
   /** All matches in the searched scope, including those beyond the limit. */

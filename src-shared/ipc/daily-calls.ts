@@ -50,7 +50,7 @@ export const dailyCalls = {
   /** The open tasks of all notes except templates and the trash. */
   'tasks/list': call(
     z.strictObject({ by: z.enum(['note', 'due']), limit: z.int().min(1).max(tasksLimitMax) }),
-  ).answers<TaskPage>(),
+  ).returns<TaskPage>(),
   /** Refused if the task was reworded or removed since it was listed. */
   'tasks/tick': call(
     z.strictObject({ id: z.string().refine(isNoteId), key: z.string().max(64), done: z.boolean() }),

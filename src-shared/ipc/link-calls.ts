@@ -24,10 +24,10 @@ export const linkCalls = {
   /** The note that each link leads to, in order. `from` null: a note that does not exist yet. */
   'links/resolve': call(
     z.strictObject({ from: id.nullable(), links: z.array(link).max(linksPerRequestMax) }),
-  ).answers<readonly (LinkedNote | null)[]>(),
-  'links/backlinks': call(someNotes).answers<LinkingNotes>(),
+  ).returns<readonly (LinkedNote | null)[]>(),
+  'links/backlinks': call(someNotes).returns<LinkingNotes>(),
   /** Where the note's title, name or aliases stand without a link. Reads every text. */
-  'links/mentions': call(someNotes).answers<LinkingNotes>(),
+  'links/mentions': call(someNotes).returns<LinkingNotes>(),
   /** Makes the mention in `note` a link to `id`. */
   'links/link-mention': call(
     z.strictObject({
@@ -49,7 +49,7 @@ export const linkCalls = {
   /** `id` null: all notes. */
   'links/graph': call(
     z.strictObject({ id: id.nullable(), depth: z.int().min(1).max(graphDepthMax) }),
-  ).answers<LinkGraph>(),
+  ).returns<LinkGraph>(),
   /** Notes by title, name, alias or path, best first; the newest for an empty query. */
   'links/names': call(
     z.strictObject({
@@ -57,17 +57,17 @@ export const linkCalls = {
       limit: z.int().min(1).max(nameMatchesMax),
       from: id.optional(),
     }),
-  ).answers<readonly NameMatch[]>(),
+  ).returns<readonly NameMatch[]>(),
   /** The names of notes besides their titles: aliases, and the name of an imported file. */
-  'links/aliases': call(z.null()).answers<
+  'links/aliases': call(z.null()).returns<
     readonly { readonly id: NoteId; readonly names: readonly string[] }[]
   >(),
   /** The notes with open tasks, newest first. */
-  'links/tasks': call(z.null()).answers<readonly NoteId[]>(),
+  'links/tasks': call(z.null()).returns<readonly NoteId[]>(),
   /** Tags of both kinds, with the parents of nested ones. */
-  'links/tags': call(z.null()).answers<readonly TagCount[]>(),
+  'links/tags': call(z.null()).returns<readonly TagCount[]>(),
   /** A note's text with its pending edits, without opening it. */
-  'links/text': call(z.strictObject({ id })).answers<string | null>(),
+  'links/text': call(z.strictObject({ id })).returns<string | null>(),
   /** `name` null: back to the name that the note's file or first line gives it. */
   'links/rename': call(
     z.strictObject({ id, name: z.string().max(titleLengthMax).nullable() }),

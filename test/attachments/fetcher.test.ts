@@ -35,7 +35,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
     request: async (_to, name, body) => {
       expect(name).toBe(chunkRequest)
       const { from } = body as { from: number }
-      await new Promise<void>((answer) => open.push(answer))
+      await new Promise<void>((response) => open.push(response))
       return ok(await there.read(hash, from, from + pieceBytes))
     },
   })
@@ -46,7 +46,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   const ports = { contents, clock, log, peers, pipes, records, arrived: () => undefined }
   const fetcher = new Fetcher(ports)
   const answerAll = async (): Promise<void> => {
-    for (const answer of open.splice(0)) answer()
+    for (const response of open.splice(0)) response()
     await turns()
   }
   fetcher.start()
@@ -122,8 +122,8 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
       const { from, to } = body as { from: number; to: number }
       if (name === rangeRequest) seen.ranges.push(to - from)
       else seen.pieces += 1
-      const answer = await nobody.answer('2', name, body)
-      return answer.ok ? answer : fail({ kind: 'refused', refusal: answer.error })
+      const response = await nobody.handle('2', name, body)
+      return response.ok ? response : fail({ kind: 'refused', refusal: response.error })
     },
   })
   const fetcher = new Fetcher({

@@ -65,7 +65,7 @@ test.each(['tells of a loss', 'comes back'])(
     await poll()
     expect(holders.has('2', picture)).toBe(true)
     if (why === 'comes back') holders.doubt()
-    else await peers.answer('2', 'files/lost', null)
+    else await peers.handle('2', 'files/lost', null)
     await poll()
     expect(holders.has('2', picture)).toBe(false)
   },

@@ -13,11 +13,11 @@ afterEach(() => {
 })
 
 /** A site on this machine; what is asked of it is remembered. */
-async function site(answer: RequestListener): Promise<{ at: string; asked: string[] }> {
+async function site(reply: RequestListener): Promise<{ at: string; asked: string[] }> {
   const asked: string[] = []
   server = createServer((request, response) => {
     asked.push(request.url ?? '')
-    answer(request, response)
+    reply(request, response)
   })
   await new Promise<void>((resolve) => server?.listen(0, '127.0.0.1', resolve))
   return { at: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, asked }
@@ -45,8 +45,8 @@ test('a non-image, a missing image and a redirect loop fail with an error messag
     else response.writeHead(404).end()
   })
   const why = async (path: string) => {
-    const answer = await webPicture(at + path, anywhere)
-    return answer.ok ? null : answer.error.message
+    const response = await webPicture(at + path, anywhere)
+    return response.ok ? null : response.error.message
   }
   expect(await why('/page')).toContain('isn’t an image')
   expect(await why('/gone')).toContain('status 404')

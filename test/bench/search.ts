@@ -11,7 +11,7 @@ import {
   windowProtocol,
 } from '../../src-main/serve/window-socket.ts'
 import { searchHits } from '../../src-renderer/notes/list/browse-store.ts'
-import type { SearchAnswer } from '../../src-shared/ipc/contract.ts'
+import type { SearchResult } from '../../src-shared/ipc/contract.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { figuresOf, rounded } from './editing/figures.ts'
 import { builds, forEachOf, inTurns } from './speed/turns.ts'
@@ -81,7 +81,7 @@ async function typed(device: HeadlessDevice) {
   const socket = new WebSocket(api + windowPath, [windowProtocol, tokenProtocolPrefix + token])
   await once(socket, 'open')
   let asked = 0
-  const timed = async (request: object, times: number[]): Promise<SearchAnswer> => {
+  const timed = async (request: object, times: number[]): Promise<SearchResult> => {
     const begun = performance.now()
     socket.send(JSON.stringify({ id: ++asked, call: 'notes/search', ask: request }))
     for await (const [data] of on(socket, 'message')) {

@@ -73,12 +73,12 @@ async function addPictures(device: HeadlessDevice): Promise<void> {
   }
   for (let at = 0; at < pictureCount; at++) {
     const body = picture(at) as BodyInit
-    const answer = await fetch(`${device.ready.api}/v1/files/${at}.png`, {
+    const response = await fetch(`${device.ready.api}/v1/files/${at}.png`, {
       method: 'PUT',
       headers,
       body,
     })
-    if (!answer.ok) throw new Error(`picture ${at} was refused: ${await answer.text()}`)
+    if (!response.ok) throw new Error(`picture ${at} was refused: ${await response.text()}`)
   }
 }
 

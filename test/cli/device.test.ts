@@ -35,7 +35,7 @@ async function served(name: string): Promise<Served> {
     token,
     assets: dir,
     log: device.log,
-    beforeAnswer: () => device.checkOwner(),
+    beforeResponse: () => device.checkOwner(),
   })
   servers.push(server)
   const { id: deviceId, peerAddress: peer } = device

@@ -42,16 +42,16 @@ test('[R2] without a leader the commit position is resent to all, and the timer 
 
 test('[R2] a reported commit position is adopted, and an invalid one is rejected', async () => {
   const { peers, learned } = agreement()
-  expect((await peers.answer('2', commitRequest, { index: 7, term: 2 })).ok).toBe(true)
-  expect((await peers.answer('2', commitRequest, { index: 0, term: 2 })).ok).toBe(false)
-  expect((await peers.answer('2', commitRequest, { index: 7.5, term: 2 })).ok).toBe(false)
+  expect((await peers.handle('2', commitRequest, { index: 7, term: 2 })).ok).toBe(true)
+  expect((await peers.handle('2', commitRequest, { index: 0, term: 2 })).ok).toBe(false)
+  expect((await peers.handle('2', commitRequest, { index: 7.5, term: 2 })).ok).toBe(false)
   expect(learned).toEqual([{ index: 7, term: 2 }])
 })
 
 test('[R2] a report with an implausible term is ignored', async () => {
   const { peers, learned } = agreement()
   const atLimit = { index: 7, term: 2, reporterTerm: 2 + termLeapMax }
-  await peers.answer('2', commitRequest, atLimit)
-  await peers.answer('2', commitRequest, { ...atLimit, reporterTerm: 3 + termLeapMax })
+  await peers.handle('2', commitRequest, atLimit)
+  await peers.handle('2', commitRequest, { ...atLimit, reporterTerm: 3 + termLeapMax })
   expect(learned).toEqual([atLimit])
 })

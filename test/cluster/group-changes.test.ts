@@ -93,15 +93,15 @@ class Leader {
 test('a non-leader rejects a change and proposes nothing', async () => {
   const leader = new Leader()
   leader.leaderId = '2'
-  const answer = await leader.peers.answer('3', 'group/add', newcomer('4'))
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'not-leader' } })
+  const response = await leader.peers.handle('3', 'group/add', newcomer('4'))
+  expect(response).toMatchObject({ ok: false, error: { kind: 'not-leader' } })
   expect(leader.proposed).toEqual([])
 })
 
 test('a joiner is added as a learner, once, however often it is requested', async () => {
   const leader = new Leader()
-  expect(await leader.peers.answer('2', 'group/add', newcomer('4'))).toEqual(ok(null))
-  expect(await leader.peers.answer('2', 'group/add', newcomer('4'))).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/add', newcomer('4'))).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/add', newcomer('4'))).toEqual(ok(null))
   expect(leader.proposed).toHaveLength(1)
   expect(leader.proposed[0]?.changes).toEqual([{ type: 'ConfChangeAddLearnerNode', nodeId: 4n }])
 })
@@ -113,8 +113,8 @@ test('no change is proposed without a reachable majority', async () => {
     ['group/can-change', null],
     ['group/add', newcomer('4')],
   ] as const) {
-    const answer = await leader.peers.answer('2', name, body)
-    expect(answer).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+    const response = await leader.peers.handle('2', name, body)
+    expect(response).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   }
   expect(leader.proposed).toEqual([])
 })
@@ -122,8 +122,8 @@ test('no change is proposed without a reachable majority', async () => {
 test('an id that was removed is never let in again', async () => {
   const leader = new Leader()
   leader.tombstones.add('4')
-  const answer = await leader.peers.answer('2', 'group/add', newcomer('4'))
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'removed' } })
+  const response = await leader.peers.handle('2', 'group/add', newcomer('4'))
+  expect(response).toMatchObject({ ok: false, error: { kind: 'removed' } })
   expect(leader.proposed).toEqual([])
 })
 
@@ -134,7 +134,7 @@ test('a leader with unapplied committed entries reports no member as removed', a
   leader.applies = () => {
     leader.members = all
   }
-  expect(await leader.peers.answer('2', 'group/remove', { id: '3' })).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/remove', { id: '3' })).toEqual(ok(null))
   expect(leader.proposed.map(({ changes }) => changes)).toEqual([
     [{ type: 'ConfChangeRemoveNode', nodeId: 3n }],
   ])
@@ -143,32 +143,32 @@ test('a leader with unapplied committed entries reports no member as removed', a
 test('a leader does not admit an id whose removal it has yet to apply', async () => {
   const leader = new Leader()
   leader.applies = () => leader.tombstones.add('4')
-  const answer = await leader.peers.answer('2', 'group/add', newcomer('4'))
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'removed' } })
+  const response = await leader.peers.handle('2', 'group/add', newcomer('4'))
+  expect(response).toMatchObject({ ok: false, error: { kind: 'removed' } })
   expect(leader.proposed).toEqual([])
 })
 
 test(`a group has at most ${membersMax} devices`, async () => {
   const leader = new Leader()
   leader.members = Array.from({ length: membersMax - 1 }, (_, n) => member(String(n + 1)))
-  expect(await leader.peers.answer('2', 'group/add', newcomer('100'))).toEqual(ok(null))
-  const answer = await leader.peers.answer('2', 'group/add', newcomer('101'))
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  expect(await leader.peers.handle('2', 'group/add', newcomer('100'))).toEqual(ok(null))
+  const response = await leader.peers.handle('2', 'group/add', newcomer('101'))
+  expect(response).toMatchObject({ ok: false, error: { kind: 'not-now' } })
 })
 
 test('a removal that would lose the majority is rejected with a reason', async () => {
   const leader = new Leader()
   leader.members = [member('1'), member('2'), member('3', { online: false })]
-  const answer = await leader.peers.answer('1', 'group/remove', { id: '2' })
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'not-now' } })
-  expect(await leader.peers.answer('1', 'group/remove', { id: '3' })).toEqual(ok(null))
+  const response = await leader.peers.handle('1', 'group/remove', { id: '2' })
+  expect(response).toMatchObject({ ok: false, error: { kind: 'not-now' } })
+  expect(await leader.peers.handle('1', 'group/remove', { id: '3' })).toEqual(ok(null))
 })
 
 test('one change at a time: the next waits until the one before is applied or given up', async () => {
   const leader = new Leader()
   leader.agrees = false
-  const first = leader.peers.answer('1', 'group/add', newcomer('4'))
-  const second = leader.peers.answer('1', 'group/add', newcomer('5'))
+  const first = leader.peers.handle('1', 'group/add', newcomer('4'))
+  const second = leader.peers.handle('1', 'group/add', newcomer('5'))
   await turns()
   expect(leader.proposed).toHaveLength(1)
   leader.agrees = true
@@ -188,8 +188,8 @@ test('a leader that is to be removed hands over first and removes nobody', async
       { id: '3', ...view },
     ],
   }
-  const answer = await leader.peers.answer('2', 'group/remove', { id: '1' })
-  expect(answer).toMatchObject({ ok: false, error: { kind: 'not-leader' } })
+  const response = await leader.peers.handle('2', 'group/remove', { id: '1' })
+  expect(response).toMatchObject({ ok: false, error: { kind: 'not-leader' } })
   expect(leader.leaderId).toBe('3')
   expect(leader.proposed).toEqual([])
 })
@@ -210,10 +210,10 @@ test('a learner replaces a voter in one change, and an offline learner is reject
   leader.members = leader.members.map((each) =>
     each.id === '5' ? { ...each, online: false } : each,
   )
-  const asleep = await leader.peers.answer('2', 'group/remove', { id: '3', successor: '5' })
+  const asleep = await leader.peers.handle('2', 'group/remove', { id: '3', successor: '5' })
   expect(asleep).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   expect(leader.proposed).toEqual([])
-  expect(await leader.peers.answer('2', 'group/remove', { id: '3' })).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/remove', { id: '3' })).toEqual(ok(null))
   expect(leader.proposed.map(({ changes }) => changes)).toEqual([
     [
       { type: 'ConfChangeAddNode', nodeId: 4n },
@@ -265,14 +265,14 @@ test('a learner is promoted on request, or the request fails with a reason', asy
       { id: '5', ...view, ...copy, active: false },
     ],
   }
-  const asleep = await leader.peers.answer('2', 'group/vote', { id: '5' })
+  const asleep = await leader.peers.handle('2', 'group/vote', { id: '5' })
   expect(asleep).toMatchObject({
     ok: false,
     error: { message: expect.stringContaining('offline') },
   })
   expect(leader.proposed).toEqual([])
-  expect(await leader.peers.answer('2', 'group/vote', { id: '4' })).toEqual(ok(null))
-  expect(await leader.peers.answer('2', 'group/vote', { id: '4' })).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/vote', { id: '4' })).toEqual(ok(null))
+  expect(await leader.peers.handle('2', 'group/vote', { id: '4' })).toEqual(ok(null))
   expect(leader.proposed.map(({ changes }) => changes)).toEqual([
     [
       { type: 'ConfChangeAddNode', nodeId: 4n },
@@ -284,11 +284,11 @@ test('a learner is promoted on request, or the request fails with a reason', asy
 test('leadership is handed over again when the first try came too early', async () => {
   const leader = new Leader()
   leader.isDeaf = true
-  const answer = leader.peers.answer('2', 'group/lead', { id: '3' })
+  const response = leader.peers.handle('2', 'group/lead', { id: '3' })
   await turns()
   leader.isDeaf = false
   leader.clock.advance(transferTryMs)
-  expect(await answer).toEqual(ok(null))
+  expect(await response).toEqual(ok(null))
   expect(leader.leaderId).toBe('3')
 })
 
@@ -304,7 +304,7 @@ test('malformed requests change nothing', async () => {
     ['group/lead', {}],
     ['group/other', {}],
   ] as const) {
-    expect([name, await leader.peers.answer('2', name, body)]).toMatchObject([name, { ok: false }])
+    expect([name, await leader.peers.handle('2', name, body)]).toMatchObject([name, { ok: false }])
   }
   expect(leader.proposed).toEqual([])
 })
@@ -318,7 +318,7 @@ test('a chosen successor is not refused in the moment after a quorum check', asy
     members: [...voters, { ...view, id: '4', role: 'learner', active }],
   })
   leader.roles = withLearner(false)
-  const removing = leader.peers.answer('1', 'group/remove', { id: '2', successor: '4' })
+  const removing = leader.peers.handle('1', 'group/remove', { id: '2', successor: '4' })
   await turns()
   leader.roles = withLearner(true)
   leader.clock.advance(lookMs)

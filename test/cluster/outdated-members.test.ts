@@ -20,7 +20,7 @@ async function removedAfterACopy({
   const peers: Peers = new Peers({
     online: () => ['2'],
     request: async (_to, name, body) =>
-      answers && (await peers.answer('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
+      answers && (await peers.handle('1', name, body)).ok ? ok(null) : fail({ kind: 'timed-out' }),
   })
   const outdated = new OutdatedMembers({
     peers,
@@ -33,7 +33,7 @@ async function removedAfterACopy({
     lost: () => undefined,
     found: () => undefined,
   })
-  void (confesses ? peers.answer('2', outdatedRequest, null) : outdated.add('2'))
+  void (confesses ? peers.handle('2', outdatedRequest, null) : outdated.add('2'))
   await turns()
   isOnline = false
   conditions.check()

@@ -15,7 +15,7 @@ const text = (page: Page) => page.locator('.cm-content')
 
 async function asked(device: Device, method: string, path: string, body?: unknown) {
   const { origin, hash } = new URL(device.open)
-  const answer = await fetch(origin + path, {
+  const response = await fetch(origin + path, {
     method,
     headers: {
       authorization: `Bearer ${hash.replace('#token=', '')}`,
@@ -23,7 +23,7 @@ async function asked(device: Device, method: string, path: string, body?: unknow
     },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   })
-  return (await answer.json()) as Record<string, unknown>
+  return (await response.json()) as Record<string, unknown>
 }
 
 /** A drawn picture, or any bytes, as if it had been copied or dragged from another program. */
@@ -220,8 +220,8 @@ function refuseFirstPurge(): string[] {
     const isRefused = call === 'notes/purge' && !calls.includes(call)
     calls.push(call)
     if (!isRefused) return send.call(this, frame)
-    const answer = { ok: false, error: { kind: 'not-now', message: 'Not just now.' } }
-    const data = JSON.stringify({ id, answer })
+    const response = { ok: false, error: { kind: 'not-now', message: 'Not just now.' } }
+    const data = JSON.stringify({ id, answer: response })
     setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data })))
   }
   return calls

@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { openSettings } from './settings-states.ts'
 import { command } from './state-acts.ts'
-import { answerOf, type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { type FakeMain, responseOf, startFakeMain } from './support/fake-main.ts'
 import { Devices } from './support/real-members.ts'
 import { groups } from './support/worlds.ts'
 
@@ -221,7 +221,9 @@ test('the desktop app shows its options as the shell reports them, and learns of
     spelling: true,
     quickNoteKeysLabel: 'Super+Alt+N',
   }
-  await page.exposeFunction('ask', (name: never, request: unknown) => answerOf(main, name, request))
+  await page.exposeFunction('ask', (name: never, request: unknown) =>
+    responseOf(main, name, request),
+  )
   await page.exposeFunction('tell', (...call: unknown[]) => {
     heard.push(call)
     // The quick note's keys are taken by another app.

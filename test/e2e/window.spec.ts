@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
-import { answerOf, type FakeMain, startFakeMain } from './support/fake-main.ts'
+import { type FakeMain, responseOf, startFakeMain } from './support/fake-main.ts'
 import { groups, manyNotes, someNotes } from './support/worlds.ts'
 
 /** The window by itself, in front of a main process that does what it is told. */
@@ -439,7 +439,9 @@ test('in the desktop app the page uses the preload bridge and receives native me
   page,
 }) => {
   main.notes.add({ body: 'over the bridge' })
-  await page.exposeFunction('ask', (name: never, request: unknown) => answerOf(main, name, request))
+  await page.exposeFunction('ask', (name: never, request: unknown) =>
+    responseOf(main, name, request),
+  )
   await page.addInitScript(() => {
     const shell = window as unknown as Record<string, unknown>
     shell.quire = {

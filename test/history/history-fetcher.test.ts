@@ -32,9 +32,9 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
       online: () => [...all.keys()].filter((other) => other !== id && !offline.has(other)),
       request: async (to, name, body) => {
         asked.push(to)
-        const answer = await all.get(to)?.peers.answer(id, name, body)
-        if (answer === undefined) return fail({ kind: 'unreachable' })
-        return answer.ok ? answer : fail({ kind: 'refused', refusal: answer.error })
+        const response = await all.get(to)?.peers.handle(id, name, body)
+        if (response === undefined) return fail({ kind: 'unreachable' })
+        return response.ok ? response : fail({ kind: 'refused', refusal: response.error })
       },
     })
     const fetcher = new PastFetcher({ history, clock, log, peers })
@@ -104,6 +104,6 @@ test('a peer’s response is verified, and a malformed request is rejected', asy
   expect(await newcomer.history.lacking(1)).toEqual([noteId])
   const honest = members({ '2': holder, '3': newcomer }).member('2').peers
   for (const body of [null, {}, { id: noteId }, { id: 'x', from: 0 }, { id: noteId, from: -1 }]) {
-    expect(await honest.answer('3', 'history/read', body)).toMatchObject({ ok: false })
+    expect(await honest.handle('3', 'history/read', body)).toMatchObject({ ok: false })
   }
 })

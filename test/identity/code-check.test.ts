@@ -19,12 +19,12 @@ function meet(typed: string, shown: string, left = channel(), right = channel())
   const check = codeCheck(seededRandom(1))
   const member = check.typed(typed, left)
   const newcomer = check.shown(shown, right)
-  const share = newcomer.answer(member.share)
+  const share = newcomer.respond(member.share)
   const proof = share === null ? null : member.prove(share)
-  const answer = proof === null ? null : newcomer.check(proof)
+  const response = proof === null ? null : newcomer.check(proof)
   return {
-    newcomerBelieves: answer !== null,
-    memberBelieves: answer !== null && member.accepts(answer),
+    newcomerBelieves: response !== null,
+    memberBelieves: response !== null && member.accepts(response),
   }
 }
 
@@ -55,20 +55,20 @@ test('nothing is proven before the shares were exchanged', () => {
   const check = codeCheck(seededRandom(2))
   expect(check.shown('482913', channel()).check(new Uint8Array(32))).toBe(null)
   expect(check.typed('482913', channel()).accepts(new Uint8Array(32))).toBe(false)
-  expect(check.shown('482913', channel()).answer(new Uint8Array(65))).toBe(null)
+  expect(check.shown('482913', channel()).respond(new Uint8Array(65))).toBe(null)
 })
 
 test('a partial or reflected proof is rejected', () => {
   const check = codeCheck(seededRandom(3))
   const member = check.typed('482913', channel())
   const newcomer = check.shown('482913', channel())
-  const share = newcomer.answer(member.share) ?? new Uint8Array(0)
+  const share = newcomer.respond(member.share) ?? new Uint8Array(0)
   const proof = member.prove(share) ?? new Uint8Array(0)
-  const answer = newcomer.check(proof) ?? new Uint8Array(0)
-  expect(member.accepts(answer.subarray(0, 31))).toBe(false)
-  expect(member.accepts(Uint8Array.of(...answer, 0))).toBe(false)
+  const response = newcomer.check(proof) ?? new Uint8Array(0)
+  expect(member.accepts(response.subarray(0, 31))).toBe(false)
+  expect(member.accepts(Uint8Array.of(...response, 0))).toBe(false)
   expect(member.accepts(proof)).toBe(false)
-  expect(newcomer.check(answer)).toBe(null)
+  expect(newcomer.check(response)).toBe(null)
   expect(newcomer.check(new Uint8Array(0))).toBe(null)
 })
 
@@ -86,7 +86,7 @@ test('two dozen wrong codes: none is taken, and no two shares are alike', () => 
   for (let code = 0; code < 24; code++) {
     const member = check.typed(String(code).padStart(6, '0'), channel())
     const newcomer = check.shown('482913', channel())
-    const share = newcomer.answer(member.share)
+    const share = newcomer.respond(member.share)
     const proof = share && member.prove(share)
     if (proof && newcomer.check(proof) !== null) believed += 1
     shares.add(Buffer.from(member.share).toString('hex'))

@@ -334,8 +334,8 @@ test.each(['installed', 'own'] as const)(
       kind === 'installed'
         ? [journal.installSnapshot(staged)]
         : [journal.saveSnapshot(metadata(3), state({ a: 'ours' }), 3)]
-    const answers = await Promise.allSettled(attempts)
-    expect(answers[0]).toMatchObject({ reason: { failure: 'full' } })
+    const responses = await Promise.allSettled(attempts)
+    expect(responses[0]).toMatchObject({ reason: { failure: 'full' } })
     await staged.discard()
     const start = await opened(disk.copy())
     expect(start.recovered.snapshot?.index).toBe(kind === 'own' ? 3 : 9)

@@ -66,19 +66,19 @@ export class Machine {
   }
 }
 
-const answerMsMax = 70_000
+const responseMsMax = 70_000
 
 function reach(socketPath: string, url: string, init: RequestInit): Promise<Response> {
   const { pathname, search, host } = new URL(url)
   const headers = { ...Object.fromEntries(new Headers(init.headers)), host }
   return new Promise((settle, reject) => {
     const options = { socketPath, path: pathname + search, method: init.method ?? 'GET', headers }
-    const sent = request({ ...options, timeout: answerMsMax }, (answer) => {
+    const sent = request({ ...options, timeout: responseMsMax }, (response) => {
       const parts: Buffer[] = []
-      answer.on('data', (part: Buffer) => parts.push(part))
-      answer.on('error', reject)
-      answer.on('end', () => {
-        const status = answer.statusCode ?? 500
+      response.on('data', (part: Buffer) => parts.push(part))
+      response.on('error', reject)
+      response.on('end', () => {
+        const status = response.statusCode ?? 500
         settle(new Response(status === 204 ? null : Buffer.concat(parts), { status }))
       })
     })

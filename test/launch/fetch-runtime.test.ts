@@ -44,7 +44,7 @@ const sum = createHash('sha256').update(archive).digest('hex')
 test('a slow network is waited for as long as something comes', async () => {
   const pieces = 8
   const silentMs = 2_000
-  const answer = await fetched(async (_request, response) => {
+  const response = await fetched(async (_request, response) => {
     response.writeHead(200, { 'content-length': archive.length })
     for (let at = 0; at < pieces; at += 1) {
       response.write(
@@ -54,7 +54,7 @@ test('a slow network is waited for as long as something comes', async () => {
     }
     response.end()
   }, silentMs)
-  expect(answer).toEqual({ ok: true, value: null })
+  expect(response).toEqual({ ok: true, value: null })
 })
 
 test('a silent network is given up, whether it never answers or stops in the middle', async () => {

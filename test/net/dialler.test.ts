@@ -10,7 +10,7 @@ import {
 import { seededRandom } from '../support/seeded-random.ts'
 import { HandClock } from './hand-clock.ts'
 
-function scene(wanted: string[], answer: (address: string) => boolean = () => false) {
+function scene(wanted: string[], response: (address: string) => boolean = () => false) {
   const clock = new HandClock()
   const dials: { at: number; address: string }[] = []
   const taken = new Set<string>()
@@ -25,7 +25,7 @@ function scene(wanted: string[], answer: (address: string) => boolean = () => fa
       const address = formatAddress(to)
       dials.push({ at: clock.now(), address })
       if (isHolding) await new Promise<void>((settle) => open.push(settle))
-      return answer(address)
+      return response(address)
     },
   })
   return {

@@ -52,7 +52,7 @@ function byeOf(peer: RawPeer) {
 }
 
 /** What a caller with this key, who says this, is told in the end. */
-async function answerTo(a: Device, key: string, says: PeerFrame): Promise<RawPeer> {
+async function responseTo(a: Device, key: string, says: PeerFrame): Promise<RawPeer> {
   const peer = await rawPeer(a.address, {}, memberProtocol, key)
   peer.say(says)
   await until(() => peer.closed !== null)
@@ -87,7 +87,7 @@ test('[N9] without a certificate an upgrade is answered with nothing', async () 
 
 test('[N11] a member that claims another’s id is rejected without learning our identity', async () => {
   const { a } = await scene()
-  const peer = await answerTo(a, '3', { kind: 'hello', hello: hello('2') })
+  const peer = await responseTo(a, '3', { kind: 'hello', hello: hello('2') })
   expect(byeOf(peer)).toMatchObject({ reason: 'wrong-key', from: null })
   expect(a.network.isOnline('2') || a.network.isOnline('3')).toBe(false)
   expect(a.heard.hellos).toEqual([])
@@ -95,9 +95,9 @@ test('[N11] a member that claims another’s id is rejected without learning our
 
 test('[N11] a valid key with an unknown id, or with our own, is rejected', async () => {
   const { a } = await scene()
-  const nobody = await answerTo(a, '2', { kind: 'hello', hello: hello('9') })
+  const nobody = await responseTo(a, '2', { kind: 'hello', hello: hello('9') })
   expect(byeOf(nobody)).toMatchObject({ reason: 'unknown-member', from: null })
-  const us = await answerTo(a, '2', { kind: 'hello', hello: hello('1') })
+  const us = await responseTo(a, '2', { kind: 'hello', hello: hello('1') })
   expect(byeOf(us)).toMatchObject({ reason: 'clone', from: null })
   expect(a.heard.hellos).toEqual([])
 })
@@ -108,7 +108,7 @@ test('[N11] a replayed hello is rejected under another key', async () => {
   const honest = await rawPeer(a.address)
   honest.say(words)
   await until(() => a.network.isOnline('2'))
-  const replayed = await answerTo(a, '3', words)
+  const replayed = await responseTo(a, '3', words)
   expect(byeOf(replayed)?.reason).toBe('wrong-key')
   expect(a.network.isOnline('2')).toBe(true)
   expect(a.heard.hellos).toHaveLength(1)
@@ -117,7 +117,7 @@ test('[N11] a replayed hello is rejected under another key', async () => {
 test('[N10] a removed member’s key is told of its removal and nothing else', async () => {
   const { a } = await scene()
   a.table = [member('1'), member('2', { removedAt: 77, removedBy: '3' }), member('3')]
-  const peer = await answerTo(a, '2', { kind: 'hello', hello: hello('2') })
+  const peer = await responseTo(a, '2', { kind: 'hello', hello: hello('2') })
   expect(peer.heard).toHaveLength(1)
   expect(byeOf(peer)).toEqual({ reason: 'removed', from: '1', index: 77, by: '3' })
 })

@@ -9,7 +9,7 @@ import {
   strangersPerHostMax,
 } from '../../src-main/net/limits.ts'
 import { PeerListener } from '../../src-main/net/listener.ts'
-import { firstAnswer, headStartMs, pairingDialler } from '../../src-main/net/pairing-link.ts'
+import { dialFirstAvailable, headStartMs, pairingDialler } from '../../src-main/net/pairing-link.ts'
 import { tlsChannel } from '../../src-main/net/tls-channel.ts'
 import { fail, ok } from '../../src-shared/base/outcome.ts'
 import { seededRandom } from '../support/seeded-random.ts'
@@ -179,11 +179,11 @@ test('the first address is dialled alone, for `headStartMs` or until it fails', 
     const failed = fail({ kind: 'unreachable', message: 'Nobody.' } as const)
     return address === 'dead' ? Promise.resolve(failed) : new Promise(() => undefined)
   }
-  void firstAnswer(dial, ['typed', 'announced'], clock)('')
+  void dialFirstAvailable(dial, ['typed', 'announced'], clock)('')
   clock.advance(headStartMs - 1)
   expect(dialled).toEqual(['typed'])
   clock.advance(1)
-  void firstAnswer(dial, ['dead', 'next'], clock)('')
+  void dialFirstAvailable(dial, ['dead', 'next'], clock)('')
   await quiet()
   expect(dialled).toEqual(['typed', 'announced', 'dead', 'next'])
 })

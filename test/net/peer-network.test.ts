@@ -268,10 +268,10 @@ test('seed 805402091: a response for an earlier incarnation resolves no request 
   acquaint(again, b)
   again.network.start()
   await until(() => again.network.isOnline('2'))
-  const answer = again.network.request('2', 'remove', null, 1_000)
+  const response = again.network.request('2', 'remove', null, 1_000)
   await until(() => waiting.length === 2)
   for (const respond of waiting) respond()
-  expect(await answer).toEqual(ok('remove'))
+  expect(await response).toEqual(ok('remove'))
 })
 
 test('requests are limited to 64 at a time and 1 MiB each', async () => {

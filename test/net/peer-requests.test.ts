@@ -9,8 +9,8 @@ test('an error keeps its code on this device, and goes to a peer in English only
   const error = userError('not-now', message('test.busy', 'Busy.'))
   const peers = new Peers({ online: () => [], request: () => Promise.reject(new Error('unused')) })
   peers.on('test', z.null(), () => fail(error))
-  expect(await peers.answer('1', 'test', null)).toEqual(fail(error))
-  expect(await peers.answerPeer('2', 'test', null)).toEqual(
+  expect(await peers.handle('1', 'test', null)).toEqual(fail(error))
+  expect(await peers.handleFromPeer('2', 'test', null)).toEqual(
     fail({ kind: 'not-now', message: 'Busy.' }),
   )
 })

@@ -8,8 +8,8 @@ test('a response resolves only its own request', async () => {
   const requests = new PendingRequests(new HandClock(), 1)
   const first = requests.open(1_000)
   const second = requests.open(1_000)
-  requests.answered(second.id, { ok: true, value: 'two' })
-  requests.answered(first.id, { ok: false, error: { kind: 'no', message: 'No.' } })
+  requests.resolve(second.id, { ok: true, value: 'two' })
+  requests.resolve(first.id, { ok: false, error: { kind: 'no', message: 'No.' } })
   expect(await second.answer).toEqual({ ok: true, value: 'two' })
   expect(await first.answer).toEqual({
     ok: false,
@@ -25,7 +25,7 @@ test('an unanswered request times out, and the late response is dropped', async 
   expect(await Promise.race([answer, 'open'])).toBe('open')
   clock.advance(1)
   expect(await answer).toEqual({ ok: false, error: { kind: 'timed-out' } })
-  requests.answered(id, { ok: true, value: 1 })
+  requests.resolve(id, { ok: true, value: 1 })
   expect(clock.alarms).toBe(0)
 })
 
@@ -43,7 +43,7 @@ test('at most 64 requests may be pending', () => {
     requests.open(1)
   }
   expect(requests.isFull).toBe(true)
-  requests.answered(requestNumbers(1)(), { ok: true, value: null })
+  requests.resolve(requestNumbers(1)(), { ok: true, value: null })
   expect(requests.isFull).toBe(false)
 })
 
@@ -52,6 +52,7 @@ test('losing the peer fails every pending request', async () => {
   const requests = new PendingRequests(clock, 1)
   const open = [requests.open(9_000).answer, requests.open(9_000).answer]
   requests.failAll('lost')
-  for (const answer of open) expect(await answer).toEqual({ ok: false, error: { kind: 'lost' } })
+  for (const response of open)
+    expect(await response).toEqual({ ok: false, error: { kind: 'lost' } })
   expect(clock.alarms).toBe(0)
 })

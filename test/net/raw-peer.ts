@@ -72,8 +72,8 @@ export async function upgradeStatus(
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${name}: ${value}\r\n`)
     .join('')
-  const answer = await rawExchange(address, `GET / HTTP/1.1\r\n${request}\r\n`, id)
-  const status = /^HTTP\/1\.1 ([0-9]{3}) /.exec(answer)
+  const response = await rawExchange(address, `GET / HTTP/1.1\r\n${request}\r\n`, id)
+  const status = /^HTTP\/1\.1 ([0-9]{3}) /.exec(response)
   return status === null ? null : Number(status[1])
 }
 
@@ -86,12 +86,12 @@ export async function rawExchange(
   const socket = connectSecurely({ ...placeOf(address), ...keyOf(id) })
   socket.on('error', () => undefined)
   socket.write(text)
-  const answer = await new Promise<string>((settle) => {
+  const response = await new Promise<string>((settle) => {
     socket.once('data', (data) => settle(data.toString('latin1')))
     socket.once('close', () => settle(''))
   })
   socket.destroy()
-  return answer
+  return response
 }
 
 function placeOf(address: string): { host: string; port: number } {

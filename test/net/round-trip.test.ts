@@ -9,7 +9,7 @@ function measured(...times: readonly number[]): number | null {
   for (const ms of times) {
     const mark = trip.due()
     clock.advance(ms)
-    trip.answered(mark ?? 0)
+    trip.onPong(mark ?? 0)
     clock.advance(tripEveryMs)
   }
   return trip.ms
@@ -32,10 +32,10 @@ test('pings are sent periodically, and an unsolicited reply is ignored', () => {
   const mark = trip.due()
   expect(mark).toBeLessThan(0)
   expect(trip.due()).toBe(null)
-  trip.answered(-99)
+  trip.onPong(-99)
   expect(trip.ms).toBe(null)
   clock.advance(tripEveryMs)
   expect(trip.due()).toBeLessThan(mark ?? 0)
-  trip.answered(mark ?? 0)
+  trip.onPong(mark ?? 0)
   expect(trip.ms).toBe(null)
 })

@@ -42,7 +42,7 @@ function scene(size: number) {
       const decoded = decodeFrame(carried)
       if (!decoded.ok) throw new Error(decoded.error)
       if (way === 'there') hear(decoded.value as SnapshotFrame)
-      else answer(decoded.value as SnapshotFrame)
+      else response(decoded.value as SnapshotFrame)
     })
   }
   const intake = new SnapshotIntake({
@@ -74,7 +74,7 @@ function scene(size: number) {
     send: (frame) => carry('there', frame),
     settled: (whole) => settled.push(whole),
   })
-  const answer = (frame: SnapshotFrame) => {
+  const response = (frame: SnapshotFrame) => {
     if (frame.kind === 'ack') sender.acknowledged(frame.offset, frame.isRewind)
     if (frame.kind === 'done') sender.done(frame.arrived, frame.reason)
   }

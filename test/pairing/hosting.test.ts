@@ -37,7 +37,7 @@ test('an unreachable joiner types a member’s code and is admitted by the user 
   // Nothing of the group has left it yet.
   expect((await a.status()).members).toHaveLength(2)
   expect((await n.pairing.state()).detail).toBe('Waiting for you to confirm on A.')
-  await a.pairing.answer(true)
+  await a.pairing.respond(true)
   const { deviceId } = value(await adding)
   expect(n.id).toBe(deviceId)
   await house.settled([a, b, n])
@@ -54,7 +54,7 @@ test('a rejected joiner stays unchanged, and the code is used up', async () => {
   const before = n.id
   const { adding, code, address } = await asked(a, n)
   await until('somebody is asked', isAsked(a))
-  await a.pairing.answer(false)
+  await a.pairing.respond(false)
   expect(errorOf(await adding)).toMatchObject({ message: 'A declined to add this device.' })
   expect(n.id).toBe(before)
   expect((await a.status()).members).toHaveLength(2)
@@ -75,7 +75,7 @@ async function letIn(a: Device, n: Device, ...others: Device[]): Promise<void> {
   const before = n.id
   const { adding } = await asked(a, n, true)
   await Promise.race([until('somebody is asked', isAsked(a)), adding.then(value)])
-  await a.pairing.answer(true)
+  await a.pairing.respond(true)
   expect(value(await adding).deviceId).not.toBe(before)
   await house.settled([a, n, ...others])
 }
@@ -201,7 +201,7 @@ test('two devices that each show a code to let the other in, and type the other 
     isOver = true
   })
   await until('both have an answer', async () => {
-    await Promise.all([a.pairing.answer(true), b.pairing.answer(true)])
+    await Promise.all([a.pairing.respond(true), b.pairing.respond(true)])
     return isOver
   })
   const joined = (await both).filter(({ ok }) => ok).length

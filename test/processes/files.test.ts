@@ -54,9 +54,9 @@ test('a large file arrives on all, though the leader is killed on the way, and o
   await leader.end('SIGKILL')
   const arrived = (device: HeadlessDevice) =>
     until(`${device.name} to have it`, async () => {
-      const answer = await request(device, 'GET', '/v1/files/films/sea%20side.bin')
-      if (!answer.ok) return false
-      return hashOf(new Uint8Array(await answer.arrayBuffer())) === hashOf(bytes)
+      const response = await request(device, 'GET', '/v1/files/films/sea%20side.bin')
+      if (!response.ok) return false
+      return hashOf(new Uint8Array(await response.arrayBuffer())) === hashOf(bytes)
     })
   await Promise.all(others.map(arrived))
   await leader.start()
@@ -88,8 +88,8 @@ test('files are served with ranges and an ETag, and never as a page', async () =
     304,
   )
   const part = async (range: string) => {
-    const answer = await request(device, 'GET', '/v1/files/p.html', { range })
-    return [answer.status, answer.headers.get('content-range'), await answer.text()]
+    const response = await request(device, 'GET', '/v1/files/p.html', { range })
+    return [response.status, response.headers.get('content-range'), await response.text()]
   }
   expect(await part('bytes=2-8')).toEqual([206, `bytes 2-8/${page.length}`, 'doctype'])
   expect(await part('bytes=-9')).toEqual([206, `bytes 31-39/${page.length}`, '</script>'])

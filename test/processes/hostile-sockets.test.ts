@@ -86,7 +86,7 @@ const departures: readonly ((socket: Socket) => void)[] = [
   (socket) => void setImmediate(() => socket.resetAndDestroy()),
 ]
 
-async function answers(): Promise<void> {
+async function responses(): Promise<void> {
   const { status } = await device.call<StatusBody>('GET', '/v1/status')
   expect(status).toBe(200)
 }
@@ -103,7 +103,7 @@ test('no request to the local API ends the process, also when its client is gone
     sent++
   }
   expect(sent).toBe(methods.length * targets.length * headerSets.length)
-  await answers()
+  await responses()
 })
 
 test('an upgrade that is refused gets an answer, and its connection is closed whatever the client does', async () => {
@@ -111,14 +111,14 @@ test('an upgrade that is refused gets an answer, and its connection is closed wh
   const socket = await plain(api)
   const lines = ['GET // HTTP/1.1', `Host: ${api.host}:${api.port}`, ...upgrade, '', '']
   socket.write(lines.join('\r\n'))
-  const [answer] = (await once(socket, 'data')) as [Buffer]
-  expect(answer.toString()).toMatch(/^HTTP\/1\.1 404 /)
+  const [response] = (await once(socket, 'data')) as [Buffer]
+  expect(response.toString()).toMatch(/^HTTP\/1\.1 404 /)
   // This end stays open; ours would wait for it for ever.
   await until('the device to let go of it', async () => {
     socket.write('more')
     return socket.destroyed
   })
-  await answers()
+  await responses()
 })
 
 test('exhausting all connections neither locks the owner out nor closes the owner’s streams', async () => {
@@ -135,7 +135,7 @@ test('exhausting all connections neither locks the owner out nor closes the owne
     socket.write(begun[at % begun.length] ?? '')
     held.push(socket)
   }
-  for (let at = 0; at < 5; at++) await answers()
+  for (let at = 0; at < 5; at++) await responses()
   const { status } = await device.call('POST', '/v1/notes', { body: 'still mine' })
   expect(status).toBe(201)
   const heard = await reader?.read()
@@ -149,8 +149,8 @@ test('a refused connection is not kept alive, and one that never finishes its re
   const [slow, refused] = [await plain(api), await plain(api)]
   slow.resume().write('GET / HT')
   refused.write(`GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n\r\n`)
-  const [answer] = (await once(refused, 'data')) as [Buffer]
-  expect(answer.toString()).toMatch(/^HTTP\/1\.1 401 .*connection: close/is)
+  const [response] = (await once(refused, 'data')) as [Buffer]
+  expect(response.toString()).toMatch(/^HTTP\/1\.1 401 .*connection: close/is)
   await until('the refused one to be ended', () => refused.readableEnded, idleTimeoutMs / 2)
   await until('the slow one to be ended', () => slow.readableEnded, idleTimeoutMs / 2)
   for (const socket of [slow, refused]) socket.destroy()
@@ -179,7 +179,7 @@ test('a client that goes in the middle of a body, ours or its own, ends nothing 
       depart(socket)
     }
   }
-  await answers()
+  await responses()
 })
 
 test('no message on the window’s socket crashes the process, even with a valid token', async () => {
@@ -205,14 +205,14 @@ test('no message on the window’s socket crashes the process, even with a valid
     for (const depart of departures) {
       const socket = await plain(api)
       socket.write(request)
-      const [answer] = (await once(socket, 'data')) as [Buffer]
-      expect(answer.toString()).toMatch(/^HTTP\/1\.1 101 /)
+      const [response] = (await once(socket, 'data')) as [Buffer]
+      expect(response.toString()).toMatch(/^HTTP\/1\.1 101 /)
       socket.resume()
       await new Promise((sent) => socket.write(frame, sent))
       depart(socket)
     }
   }
-  await answers()
+  await responses()
 })
 
 /** One text message of a client, masked with zeros (RFC 6455 §5.2). */
@@ -242,17 +242,17 @@ test('no upgrade on the port for other devices ends the process', async () => {
     const more = protocols[at % protocols.length] ?? ''
     const host = `Host: ${peer.host}:${peer.port}`
     const lines = ['GET // HTTP/1.1', host, ...upgrade, ...(more === '' ? [] : [more]), '', '']
-    await answers() // By now it has seen the end of the handshake, too.
+    await responses() // By now it has seen the end of the handshake, too.
     // Stopped meanwhile, the device reads the request of a client that is gone already.
     device.signal('SIGSTOP')
     await new Promise((sent) => secure.write(lines.join('\r\n'), sent))
     departures[at % departures.length]?.(socket)
     await wait(10)
     device.signal('SIGCONT')
-    await answers()
+    await responses()
     secure.destroy()
   }
-  await answers()
+  await responses()
 })
 
 const { keyPem: key, certificatePem: cert } = credentialFor('9')
@@ -266,7 +266,7 @@ test('disconnecting in the middle of a pairing attempt does not crash the proces
   socket.send('text, which ends the link')
   stream.uncork()
   await once(socket, 'close')
-  await answers()
+  await responses()
 })
 
 test('a dialled peer that sends a broken frame with its upgrade does not crash the process', async () => {
@@ -283,7 +283,7 @@ test('a dialled peer that sends a broken frame with its upgrade does not crash t
   await device.call('DELETE', '/v1/pairing')
   const { status } = await device.call('POST', '/v1/devices', { address, code: '123456' })
   expect(status).toBeGreaterThanOrEqual(400)
-  await answers()
+  await responses()
 })
 
 testOnLinux('unread asset responses do not each hold memory', async () => {
@@ -316,5 +316,5 @@ test('an unauthenticated client that pipelines requests without reading is disco
   )
   socket.destroy()
   expect(answered).toBeLessThanOrEqual(pipelinedMax)
-  await answers()
+  await responses()
 })

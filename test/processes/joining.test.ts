@@ -123,13 +123,13 @@ test('two devices that type each other’s code end in one group, or are both re
   await write(other, 'of the NAS')
   const codes = await Promise.all([one, other].map((device) => device.call('POST', '/v1/pairing')))
   const request = (at: number) => ({ ...codes[at]?.body, notes: 'bring' })
-  const answers = await Promise.all([
+  const responses = await Promise.all([
     one.call<{ detail?: string }>('POST', '/v1/devices', request(1)),
     other.call<{ detail?: string }>('POST', '/v1/devices', request(0)),
   ])
-  const added = answers.filter(({ status }) => status === 201)
+  const added = responses.filter(({ status }) => status === 201)
   expect(added.length).toBeLessThan(2)
-  for (const { status, body } of answers) {
+  for (const { status, body } of responses) {
     if (status !== 201) expect([status, body.detail]).toEqual([409, expect.any(String)])
   }
   if (added.length === 0) {

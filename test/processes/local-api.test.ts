@@ -38,13 +38,13 @@ function raw({
   return new Promise((settle, reject) => {
     const sent = request(
       { method, path, port, hostname, setHost: false, headers: { host, ...headers } },
-      (answer) => {
+      (response) => {
         const parts: Buffer[] = []
-        answer.on('data', (part: Buffer) => parts.push(part))
-        answer.on('end', () =>
+        response.on('data', (part: Buffer) => parts.push(part))
+        response.on('end', () =>
           settle({
-            status: answer.statusCode ?? 0,
-            type: answer.headers['content-type'] ?? '',
+            status: response.statusCode ?? 0,
+            type: response.headers['content-type'] ?? '',
             body: Buffer.concat(parts).toString(),
           }),
         )
@@ -81,9 +81,9 @@ test('selected notes are exported, also from the trash, and a missing one is nam
   const ids = [wanted.id, trashed.id, wanted.id]
   const headers = authorized(json)
   const request = { method: 'POST', headers, body: JSON.stringify({ ids }) }
-  const answer = await fetch(`${device.apiFile().api}/v1/export`, request)
+  const response = await fetch(`${device.apiFile().api}/v1/export`, request)
   // Names stand in a zip as they are.
-  const names = Buffer.from(await answer.arrayBuffer()).toString('latin1')
+  const names = Buffer.from(await response.arrayBuffer()).toString('latin1')
   expect(names).toContain('Only this.md')
   expect(names).toContain('And this.md')
   expect(names).not.toContain('Not this.md')
@@ -253,12 +253,12 @@ test('without the token, with another’s or with half of it every call is 401 a
   const before = await device.call('GET', '/v1/notes')
   for (const [method, path] of calls) {
     for (const authorization of ['', 'Bearer wrong', `Bearer ${device.apiFile().token.slice(1)}`]) {
-      const answer = await raw({
+      const response = await raw({
         method,
         path,
         headers: authorization === '' ? {} : { authorization },
       })
-      expect(answer, `${method} ${path}`).toMatchObject({
+      expect(response, `${method} ${path}`).toMatchObject({
         status: 401,
         type: 'application/problem+json',
       })
@@ -276,8 +276,8 @@ test('a foreign Origin or Host is 403 on every call and on the page, whatever th
       { host: `localhost.evil.example:${new URL(device.ready.api).port}` },
     ]
     for (const foreign of foreigners) {
-      const answer = await raw({ method, path, headers: authorized(foreign) })
-      expect(answer.status, `${method} ${path} ${JSON.stringify(foreign)}`).toBe(403)
+      const response = await raw({ method, path, headers: authorized(foreign) })
+      expect(response.status, `${method} ${path} ${JSON.stringify(foreign)}`).toBe(403)
     }
   }
 })
@@ -318,15 +318,15 @@ test('malformed bodies are refused with a title and a reason, and nothing is cha
   for (const [method, path] of writes) {
     for (const body of bodies) {
       const at = path.replace(unknownNote, id)
-      const answer = await raw({
+      const response = await raw({
         method,
         path: at,
         headers: authorized(json),
         body: Buffer.from(body, 'latin1'),
       })
-      expect(answer.status, `${method} ${at} ${body}: ${answer.body}`).toBe(400)
-      expect(answer.type).toBe('application/problem+json')
-      const problem = JSON.parse(answer.body)
+      expect(response.status, `${method} ${at} ${body}: ${response.body}`).toBe(400)
+      expect(response.type).toBe('application/problem+json')
+      const problem = JSON.parse(response.body)
       expect(problem.title.length).toBeGreaterThan(5)
       expect(problem.type).toBe('urn:quire:problem:malformed')
     }
@@ -358,13 +358,13 @@ test('another content type is 415', async () => {
     ['POST', '/v1/devices'],
     ['POST', '/v1/import'],
   ] as const) {
-    const answer = await raw({
+    const response = await raw({
       method,
       path,
       headers: authorized({ 'content-type': 'text/plain' }),
       body: '{}',
     })
-    expect(answer.status, path).toBe(415)
+    expect(response.status, path).toBe(415)
   }
 })
 
@@ -402,8 +402,8 @@ test('an unknown path is 404, and an unsupported method is 405 with the allowed 
 test('changes that do not fit the text are 422, and a revision that never was is refused', async () => {
   const { id } = await newNote('a🎈b')
   for (const changes of [[3], [5], [4, [1]], [[5]], [2, [1], 1], [2, [0, 'x'], 2]]) {
-    const answer = await device.call('PATCH', `/v1/notes/${id}`, { baseRev: 1, changes })
-    expect(answer.status, JSON.stringify(changes)).toBe(422)
+    const response = await device.call('PATCH', `/v1/notes/${id}`, { baseRev: 1, changes })
+    expect(response.status, JSON.stringify(changes)).toBe(422)
   }
   const future = await device.call('PATCH', `/v1/notes/${id}`, {
     baseRev: 9,
@@ -432,13 +432,13 @@ test('query parameters out of their range are 400', async () => {
 
 test('a body that is not a zip is rejected', async () => {
   const before = await device.call('GET', '/v1/notes')
-  const answer = await raw({
+  const response = await raw({
     method: 'POST',
     path: '/v1/import',
     headers: authorized({ 'content-type': 'application/zip' }),
     body: 'this is no zip',
   })
-  expect(answer.status).toBe(400)
+  expect(response.status).toBe(400)
   expect(await device.call('GET', '/v1/notes')).toEqual(before)
 })
 

@@ -18,13 +18,13 @@ const release = '64d3656'
 const picture = Buffer.from('the bytes of a picture')
 
 async function write(device, method, path, body?, status = [200, 201]) {
-  const answer = await device.call(
+  const response = await device.call(
     method,
     `${path}${path.includes('?') ? '&' : '?'}wait=${status[0] === 202 ? 0 : 30_000}`,
     body,
   )
-  expect(status, `${method} ${path}: ${JSON.stringify(answer.body)}`).toContain(answer.status)
-  return answer.body
+  expect(status, `${method} ${path}: ${JSON.stringify(response.body)}`).toContain(response.status)
+  return response.body
 }
 const writeOffline = (device, method, path, body?) => write(device, method, path, body, [202])
 const status = async (device) => (await device.call('GET', '/v1/status')).body

@@ -87,8 +87,8 @@ interface ListedNote {
 
 async function allNotes(at: number): Promise<ListedNote[]> {
   const device = group.device(at)
-  const answer = await device.call<{ notes: ListedNote[] }>('GET', '/v1/notes?limit=10000')
-  return answer.body.notes
+  const response = await device.call<{ notes: ListedNote[] }>('GET', '/v1/notes?limit=10000')
+  return response.body.notes
 }
 
 /** One hash over every note's id, rev and text, as this device has applied them. */
@@ -129,7 +129,7 @@ test('hundreds of real documents go in on one device and are the same on all thr
   ])
   expect(documents.size).toBeGreaterThan(200)
   const zip = await zipped(files)
-  const answer = await group.device(1).call<{
+  const response = await group.device(1).call<{
     imported: number
     unchanged: number
     refused: { path: string; reason: string }[]
@@ -141,12 +141,12 @@ test('hundreds of real documents go in on one device and are the same on all thr
       'content-type': 'application/zip',
     },
   })
-  expect(answer.status).toBe(200)
-  const refused = answer.body.refused.map(({ path }) => path)
+  expect(response.status).toBe(200)
+  const refused = response.body.refused.map(({ path }) => path)
   expect(refused).toContain('own/no-text.md')
-  const { attached } = answer.body.files
+  const { attached } = response.body.files
   expect(attached).toEqual(['own/a.png'])
-  expect(answer.body.imported).toBe(files.size - refused.length - attached.length)
+  expect(response.body.imported).toBe(files.size - refused.length - attached.length)
   await sameOn([0, 1, 2])
 })
 
@@ -161,7 +161,7 @@ test('the export from every device equals the import byte for byte', async () =>
 
 test('the same zip again changes nothing', async () => {
   const before = await hashOf(0)
-  const answer = await group
+  const response = await group
     .device(0)
     .call<{ imported: number; unchanged: number }>('POST', '/v1/import', undefined, {
       body: new Uint8Array(await zipped(documents)),
@@ -170,7 +170,7 @@ test('the same zip again changes nothing', async () => {
         'content-type': 'application/zip',
       },
     })
-  expect(answer.body).toMatchObject({ imported: 0, unchanged: documents.size })
+  expect(response.body).toMatchObject({ imported: 0, unchanged: documents.size })
   expect(await hashOf(0)).toBe(before)
 })
 

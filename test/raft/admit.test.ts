@@ -60,12 +60,12 @@ test.each([appendThread, applyThread])(
 
 test('[B6] the answer of a member that is not in the configuration is refused', () => {
   const member = leaderOf()
-  const answer = { to: 1n, term: 1, index: 1 }
-  expect(member.step(message('MsgAppResp', 9n, answer))).toMatchObject({
+  const response = { to: 1n, term: 1, index: 1 }
+  expect(member.step(message('MsgAppResp', 9n, response))).toMatchObject({
     ok: false,
     error: { kind: 'peer-not-found' },
   })
-  expect(member.step(message('MsgAppResp', 2n, answer))).toMatchObject({ ok: true })
+  expect(member.step(message('MsgAppResp', 2n, response))).toMatchObject({ ok: true })
 })
 
 describe('an invalid message is rejected with a reason and changes nothing', () => {

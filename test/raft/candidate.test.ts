@@ -126,9 +126,9 @@ test.each([false, true])(
       const member = candidate({ preVote: preVoting })
       const snapshot = type === 'MsgSnap' ? snapshotOf(0, 0) : null
       const term = Math.max(1, member.term)
-      const answers = member.hear(message(type, 3n, { to: 1n, term, snapshot }))
+      const responses = member.hear(message(type, 3n, { to: 1n, term, snapshot }))
       expect([member.role, member.term, member.lead]).toEqual(['follower', term, 3n])
-      expect(answers).toMatchObject([{ to: 3n }])
+      expect(responses).toMatchObject([{ to: 3n }])
     }
   },
 )

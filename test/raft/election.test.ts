@@ -17,9 +17,9 @@ function request(type: VoteRequestType, term: number, logTerm: number, index: nu
   return message(type, 2n, { to: 1n, term, logTerm, index })
 }
 
-function isGranted(answers: readonly Message[]): boolean | null {
-  const [answer] = answers
-  return answer === undefined ? null : !answer.reject
+function isGranted(responses: readonly Message[]): boolean | null {
+  const [response] = responses
+  return response === undefined ? null : !response.reject
 }
 
 // A log of entries 1/1 and 2/2 is asked by candidates whose log ends elsewhere; who it has voted
@@ -49,8 +49,8 @@ test.each<[number, number, NodeId, boolean]>([
 ])('[B10] a log that ends at term %i, index %i, after a vote for %i: %s', (...row) => {
   const [logTerm, index, vote, granted] = row
   const member = new Member({ entries: entriesOf(1, 1, 2), hardState: { term: 3, vote } })
-  const answers = member.hear(request('MsgVote', 3, logTerm, index))
-  expect(answers).toMatchObject([{ type: 'MsgVoteResp', to: 2n, term: 3, reject: !granted }])
+  const responses = member.hear(request('MsgVote', 3, logTerm, index))
+  expect(responses).toMatchObject([{ type: 'MsgVoteResp', to: 2n, term: 3, reject: !granted }])
   expect(member.vote).toBe(granted ? 2n : vote)
 })
 

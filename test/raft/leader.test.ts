@@ -19,7 +19,7 @@ function acknowledge(from: bigint, index: number): Message {
   return message('MsgAppResp', from, { to: 1n, term: 1, index })
 }
 
-function beatAnswer(from: bigint): Message {
+function heartbeatResponse(from: bigint): Message {
   return message('MsgHeartbeatResp', from, { to: 1n, term: 1 })
 }
 
@@ -39,7 +39,7 @@ describe('[B22] a leader that checks its quorum', () => {
   test('stays leader while one other of three responds in every election timeout', () => {
     const leader = leaderOf({ config: checking })
     for (let round = 0; round < 5; round++) {
-      leader.hear(round % 2 === 0 ? acknowledge(2n, 1) : beatAnswer(3n))
+      leader.hear(round % 2 === 0 ? acknowledge(2n, 1) : heartbeatResponse(3n))
       leader.tick(electionTick)
       expect(leader.role).toBe('leader')
     }
@@ -59,10 +59,10 @@ describe('[B22] a leader that checks its quorum', () => {
   test('needs both majorities of a joint configuration', () => {
     const confState = { ...votersAlone(1n, 2n, 3n), votersOutgoing: [1n, 4n, 5n] }
     const leader = leaderOf({ confState, config: checking })
-    for (const from of [2n, 4n]) leader.hear(beatAnswer(from))
+    for (const from of [2n, 4n]) leader.hear(heartbeatResponse(from))
     leader.tick(electionTick)
     expect(leader.role).toBe('leader')
-    for (const from of [2n, 3n]) leader.hear(beatAnswer(from))
+    for (const from of [2n, 3n]) leader.hear(heartbeatResponse(from))
     leader.tick(electionTick)
     expect(leader.role).toBe('follower')
   })
@@ -110,23 +110,23 @@ describe('[B34] the answer to a heartbeat', () => {
     const leader = leaderOf()
     leader.propose('more')
     for (let again = 0; again < 3; again++) {
-      const sent = appendsTo(2n, leader.hear(beatAnswer(2n)))
+      const sent = appendsTo(2n, leader.hear(heartbeatResponse(2n)))
       expect(sent).toHaveLength(1)
       expect(sent[0]).toMatchObject({ index: 0 })
     }
   })
 
   test('sends nothing to a peer that has everything', () => {
-    expect(settledLeader().hear(beatAnswer(2n))).toEqual([])
+    expect(settledLeader().hear(heartbeatResponse(2n))).toEqual([])
   })
 
   test('sends an empty append to a peer that has everything and is probed', () => {
     const leader = settledLeader()
     leader.node.reportUnreachable(2n)
-    const sent = appendsTo(2n, leader.hear(beatAnswer(2n)))
+    const sent = appendsTo(2n, leader.hear(heartbeatResponse(2n)))
     expect(sent.map(({ entries }) => entries.length)).toEqual([0])
     leader.hear(acknowledge(2n, 1))
-    expect(leader.hear(beatAnswer(2n))).toEqual([])
+    expect(leader.hear(heartbeatResponse(2n))).toEqual([])
   })
 })
 

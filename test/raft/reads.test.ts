@@ -31,7 +31,7 @@ function params(leader: Member, text: string): readonly Message[] {
   return leader.work().filter(({ type }) => type === 'MsgHeartbeat')
 }
 
-function answerTo(beat: Message | undefined): Message {
+function responseTo(beat: Message | undefined): Message {
   if (beat === undefined) throw new Error('a heartbeat is expected')
   const { to, from, term, context } = beat
   return message('MsgHeartbeatResp', to, { to: from, term, context })
@@ -53,7 +53,7 @@ describe('[B83] a read at a leader', () => {
     leader.propose('later')
     leader.hear(acknowledge(2n, 2))
     expect(leader.commit).toBe(2)
-    leader.hear(answerTo(beats[0]))
+    leader.hear(responseTo(beats[0]))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
@@ -67,7 +67,7 @@ describe('[B83] a read at a leader', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'theirs')]
     const beats = leader.hear(message('MsgReadIndex', 3n, { to: 1n, entries }))
-    const sent = leader.hear(answerTo(beats[0]))
+    const sent = leader.hear(responseTo(beats[0]))
     expect(sent).toMatchObject([{ type: 'MsgReadIndexResp', to: 3n, index: 1, term: 1, entries }])
     expect(readsOf(leader)).toEqual([])
   })
@@ -78,16 +78,16 @@ describe('[B83] a read at a leader', () => {
     leader.step(acknowledge(2n, 2))
     leader.step(message('MsgReadIndex', 3n, { to: 1n, entries: [entryOf(0, 0, 'theirs')] }))
     const beat = leader.node.peek().messages.find(({ type }) => type === 'MsgHeartbeat')
-    leader.step(answerTo(beat))
-    const answer = leader.node.peek().messages.find(({ type }) => type === 'MsgReadIndexResp')
-    expect([leader.node.basicStatus().applied, answer?.index]).toEqual([1, 2])
+    leader.step(responseTo(beat))
+    const response = leader.node.peek().messages.find(({ type }) => type === 'MsgReadIndexResp')
+    expect([leader.node.basicStatus().applied, response?.index]).toEqual([1, 2])
   })
 
   test('requested by the leader itself is answered locally', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'mine')]
     const [beat] = leader.hear(message('MsgReadIndex', 1n, { to: 1n, entries }))
-    leader.hear(answerTo(beat))
+    leader.hear(responseTo(beat))
     expect(readsOf(leader)).toEqual([[1, 'mine']])
   })
 
@@ -104,8 +104,8 @@ describe('[B83] a read at a leader', () => {
   test.each([0, 2])('a follower takes an answer with one entry, not one with %i', (count) => {
     const follower = new Member()
     const entries = Array.from({ length: count }, () => entryOf(0, 0, 'x'))
-    const answer = message('MsgReadIndexResp', 2n, { to: 1n, term: 1, index: 5, entries })
-    follower.hear(answer)
+    const response = message('MsgReadIndexResp', 2n, { to: 1n, term: 1, index: 5, entries })
+    follower.hear(response)
     expect(readsOf(follower)).toEqual([])
     const said = `1 invalid format of MsgReadIndexResp from 2, entries count: ${count}`
     expect(follower.logger.said(said)).toBe(true)
@@ -122,9 +122,9 @@ describe('[B84] before the first commit of its term', () => {
     const sent = leader.hear(acknowledge(2n, 2))
     const beats = sent.filter(({ type, to }) => type === 'MsgHeartbeat' && to === 2n)
     expect(beats).toHaveLength(2)
-    const answers = leader.hear(answerTo(beats[1]))
+    const responses = leader.hear(responseTo(beats[1]))
     expect(readsOf(leader)).toEqual([[2, 'a']])
-    expect(answers).toMatchObject([{ type: 'MsgReadIndexResp', to: 3n, index: 2 }])
+    expect(responses).toMatchObject([{ type: 'MsgReadIndexResp', to: 3n, index: 2 }])
     leader.propose('y')
     const later = leader.hear(acknowledge(2n, 3)) // a commit like any other
     expect(later.map(({ type }) => type)).not.toContain('MsgHeartbeat')
@@ -177,40 +177,40 @@ describe('[B85] confirmations', () => {
   test('cover all earlier reads, in order', () => {
     const leader = committedLeader()
     const rounds = ['a', 'b', 'c'].map((text) => params(leader, text))
-    leader.hear(answerTo(rounds[1]?.[0]))
+    leader.hear(responseTo(rounds[1]?.[0]))
     expect(readsOf(leader)).toEqual([
       [1, 'a'],
       [1, 'b'],
     ])
-    leader.hear(answerTo(rounds[0]?.[1])) // late, and known
+    leader.hear(responseTo(rounds[0]?.[1])) // late, and known
     expect(readsOf(leader)).toHaveLength(2)
-    leader.hear(answerTo(rounds[2]?.[1]))
+    leader.hear(responseTo(rounds[2]?.[1]))
     expect(readsOf(leader)).toHaveLength(3)
   })
 
   test('need a quorum: one other of three, two of five', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
     const [first, second] = params(leader, 'a')
-    leader.hear(answerTo(first))
-    leader.hear(answerTo(first))
+    leader.hear(responseTo(first))
+    leader.hear(responseTo(first))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(answerTo(second))
+    leader.hear(responseTo(second))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
   test('are not taken back by an older one that comes late', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
     const [older, newer] = [params(leader, 'a'), params(leader, 'b')]
-    for (const beat of [newer[0], older[0], newer[1]]) leader.hear(answerTo(beat))
+    for (const beat of [newer[0], older[0], newer[1]]) leader.hear(responseTo(beat))
     expect(readsOf(leader)).toHaveLength(2)
   })
 
   test('of learners count for nothing', () => {
     const leader = committedLeader({ confState: { ...votersAlone(1n, 2n), learners: [3n] } })
     const [fromVoter, fromLearner] = params(leader, 'a')
-    leader.hear(answerTo(fromLearner))
+    leader.hear(responseTo(fromLearner))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(answerTo(fromVoter))
+    leader.hear(responseTo(fromVoter))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
@@ -221,20 +221,20 @@ describe('[B85] confirmations', () => {
     leader.work()
     const beats = params(leader, 'a')
     const beatTo = (id: NodeId) => beats.find(({ to }) => to === id)
-    leader.hear(answerTo(beatTo(2n)))
-    leader.hear(answerTo(beatTo(3n)))
+    leader.hear(responseTo(beatTo(2n)))
+    leader.hear(responseTo(beatTo(3n)))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(answerTo(beatTo(5n)))
+    leader.hear(responseTo(beatTo(5n)))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
   test('of an older round prove nothing for the same request asked again', () => {
     const leader = committedLeader()
     const [first] = params(leader, 'same')
-    leader.hear(answerTo(first))
+    leader.hear(responseTo(first))
     expect(readsOf(leader)).toHaveLength(1)
     params(leader, 'same')
-    leader.hear(answerTo(first))
+    leader.hear(responseTo(first))
     expect(readsOf(leader)).toHaveLength(1)
   })
 
@@ -246,7 +246,7 @@ describe('[B85] confirmations', () => {
     leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
     leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 2 }))
     params(leader, 'same')
-    leader.hear(answerTo(old))
+    leader.hear(responseTo(old))
     expect([leader.role, readsOf(leader)]).toEqual(['leader', []])
   })
 
@@ -275,7 +275,7 @@ describe('[B85] confirmations', () => {
     const [beat] = params(leader, 'a')
     const again = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(again.map(({ context }) => context)).toEqual([beat?.context, beat?.context])
-    leader.hear(answerTo(again[0]))
+    leader.hear(responseTo(again[0]))
     expect(readsOf(leader)).toEqual([[1, 'a']])
     const idle = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(idle.map(({ context }) => context)).toEqual([null, null])
@@ -284,7 +284,7 @@ describe('[B85] confirmations', () => {
   test('may be complete because the quorum became smaller', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n) })
     const [beat] = params(leader, 'a')
-    leader.hear(answerTo(beat))
+    leader.hear(responseTo(beat))
     expect(readsOf(leader)).toEqual([])
     change(leader, 'ConfChangeRemoveNode', 4n)
     leader.work()
@@ -294,8 +294,8 @@ describe('[B85] confirmations', () => {
 
 test('[B86] a follower gives the context of a heartbeat back as it is', () => {
   for (const context of [null, new Uint8Array(0), bytes('whatever a leader likes')]) {
-    const [answer] = new Member().hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1, context }))
-    expect(answer).toMatchObject({ type: 'MsgHeartbeatResp', context })
+    const [response] = new Member().hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1, context }))
+    expect(response).toMatchObject({ type: 'MsgHeartbeatResp', context })
   }
 })
 
@@ -311,7 +311,7 @@ test('[B86] reads that wait for confirmation end with the leadership, postponed 
   leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
   const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 5, index: 3 }))
   const beat = sent.find(({ type }) => type === 'MsgHeartbeat')
-  leader.hear(answerTo(beat))
+  leader.hear(responseTo(beat))
   expect(readsOf(leader)).toEqual([[3, 'postponed']])
 })
 

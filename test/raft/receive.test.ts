@@ -13,18 +13,18 @@ function append(fields: Partial<Message>): Message {
 }
 
 /** The one answer, without what all answers share. */
-function answerTo(member: Member, heard: Message): Partial<Message> {
-  const [answer, ...more] = member.hear(heard)
-  if (answer === undefined || more.length > 0) throw new Error('one answer is expected')
-  expect(answer).toMatchObject({ type: 'MsgAppResp', to: 2n, from: 1n, term: 5 })
-  const { index, reject, rejectHint, logTerm } = answer
+function responseTo(member: Member, heard: Message): Partial<Message> {
+  const [response, ...more] = member.hear(heard)
+  if (response === undefined || more.length > 0) throw new Error('one answer is expected')
+  expect(response).toMatchObject({ type: 'MsgAppResp', to: 2n, from: 1n, term: 5 })
+  const { index, reject, rejectHint, logTerm } = response
   return reject ? { index, reject, rejectHint, logTerm } : { index, reject }
 }
 
 test('[B29] an append below the commit index is ignored and answered with the commit index', () => {
   const member = follower([1, 2, 3], 2)
   const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 4), commit: 3 })
-  expect(answerTo(member, heard)).toEqual({ index: 2, reject: false })
+  expect(responseTo(member, heard)).toEqual({ index: 2, reject: false })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
 })
 
@@ -34,29 +34,29 @@ test.each<[string, number, number]>([
 ])('[B29] an append behind an entry %s is refused', (_, index, logTerm) => {
   const member = follower([1, 2, 3])
   const heard = append({ index, logTerm, entries: entriesOf(index + 1, 5), commit: 9 })
-  expect(answerTo(member, heard)).toMatchObject({ index, reject: true })
+  expect(responseTo(member, heard)).toMatchObject({ index, reject: true })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 0])
 })
 
 test('[B29] a conflicting suffix gives way to the leader’s, and the answer names the last new entry', () => {
   const member = follower([1, 2, 2, 2])
   const heard = append({ index: 2, logTerm: 2, entries: entriesOf(3, 5), commit: 9 })
-  expect(answerTo(member, heard)).toEqual({ index: 3, reject: false })
+  expect(responseTo(member, heard)).toEqual({ index: 3, reject: false })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 5/3', 3])
 })
 
 test('[B29] the commit index follows no further than what the append proved to agree', () => {
   const member = follower([1, 2, 2, 2])
-  answerTo(member, append({ index: 2, logTerm: 2, commit: 4 }))
+  responseTo(member, append({ index: 2, logTerm: 2, commit: 4 }))
   expect(member.commit).toBe(2)
-  answerTo(member, append({ index: 4, logTerm: 2, commit: 1 }))
+  responseTo(member, append({ index: 4, logTerm: 2, commit: 1 }))
   expect(member.commit).toBe(2) // and never back
 })
 
 test('[B30] a short append that comes late cuts nothing off', () => {
   const member = follower([1, 2, 2, 2])
   const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 2) })
-  expect(answerTo(member, heard)).toEqual({ index: 2, reject: false })
+  expect(responseTo(member, heard)).toEqual({ index: 2, reject: false })
   expect(member.log).toBe('1/1 2/2 2/3 2/4')
 })
 
@@ -76,8 +76,8 @@ test.each<[readonly number[], number, number, number, number]>([
   '[B31] a log of terms %s refuses an append behind %i of term %i with a hint',
   (terms, ...row) => {
     const [index, logTerm, rejectHint, hintTerm] = row
-    const answer = answerTo(follower(terms), append({ index, logTerm }))
-    expect(answer).toEqual({ index, reject: true, rejectHint, logTerm: hintTerm })
+    const response = responseTo(follower(terms), append({ index, logTerm }))
+    expect(response).toEqual({ index, reject: true, rejectHint, logTerm: hintTerm })
   },
 )
 
@@ -87,7 +87,7 @@ test('[B31] where its log is compacted the follower says so with term 0', () => 
     entries: entriesOf(6, 4),
     hardState: { term: 5, commit: 5 },
   })
-  expect(answerTo(member, append({ index: 6, logTerm: 3 }))).toEqual({
+  expect(responseTo(member, append({ index: 6, logTerm: 3 }))).toEqual({
     index: 6,
     reject: true,
     rejectHint: 4,
@@ -126,7 +126,7 @@ test('[B69] an empty snapshot on another message type is ignored', () => {
     commit: 3,
     snapshot: empty,
   })
-  expect(answerTo(member, heard)).toEqual({ index: 3, reject: false })
+  expect(responseTo(member, heard)).toEqual({ index: 3, reject: false })
   expect([member.log, member.commit, member.storage.firstIndex()]).toEqual(['1/1 2/2 5/3', 3, 1])
   const beat = message('MsgHeartbeat', 2n, { to: 1n, term: 5, commit: 3, snapshot: empty })
   expect(member.hear(beat)).toMatchObject([{ type: 'MsgHeartbeatResp' }])

@@ -187,8 +187,8 @@ test('[B37] sending a heartbeat releases no append, and its response releases ex
   const beats = leader.tick(3)
   expect(beats.map(({ type }) => type)).toEqual(['MsgHeartbeat', 'MsgHeartbeat', 'MsgHeartbeat'])
   expect(appendsTo(leader.propose('a'), 2n)).toEqual([])
-  const answer = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
-  expect(appendsTo(leader.hear(answer), 2n)).toEqual(['1/1 1/2'])
+  const response = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
+  expect(appendsTo(leader.hear(response), 2n)).toEqual(['1/1 1/2'])
   expect(appendsTo(leader.propose('b'), 2n)).toEqual([])
 })
 
@@ -255,9 +255,9 @@ test.each<[string, MemberOptions['config'], readonly string[]]>([
 test('[B39] with the window full, each heartbeat’s answer lets one empty append go and nothing else', () => {
   const leader = replicating({ config: { maxInflightMsgs: 2 } })
   for (const text of ['a', 'b', 'c']) leader.propose(text)
-  const answer = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
+  const response = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
   for (let round = 0; round < 3; round++) {
-    const sent = leader.hear(answer)
+    const sent = leader.hear(response)
     expect(appendsTo(sent, 2n)).toEqual([''])
     expect(sent[0]).toMatchObject({ type: 'MsgApp', index: 3, logTerm: 1 })
     expect(appendsTo(leader.propose('more'), 2n)).toEqual([])

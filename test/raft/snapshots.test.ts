@@ -23,16 +23,16 @@ function progressOf(member: Member, id: NodeId): Progress {
 test('[B63] a snapshot at or before the commit index is not taken, and the commit index is the answer', () => {
   for (const index of [1, 2]) {
     const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 2 } })
-    const answers = member.hear(snapMessage(snapshotOf(9, index)))
-    expect(answers).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
+    const responses = member.hear(snapMessage(snapshotOf(9, index)))
+    expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
     expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
   }
 })
 
 test('[B63] of a snapshot that is all in the log, only the commit index is taken, and the log stays', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
-  const answers = member.hear(snapMessage(snapshotOf(2, 2)))
-  expect(answers).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
+  const responses = member.hear(snapMessage(snapshotOf(2, 2)))
+  expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
   expect(member.logger.said('fast-forwarded commit to snapshot [index: 2, term: 2]')).toBe(true)
 })
@@ -40,8 +40,8 @@ test('[B63] of a snapshot that is all in the log, only the commit index is taken
 test('[B63] any other snapshot replaces the log, and its index is the answer', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
   const snapshot = snapshotOf(4, 3, votersAlone(1n, 2n))
-  const answers = member.hear(snapMessage(snapshot))
-  expect(answers).toMatchObject([{ type: 'MsgAppResp', index: 3, reject: false }])
+  const responses = member.hear(snapMessage(snapshot))
+  expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 3, reject: false }])
   expect([member.log, member.commit, member.storage.firstIndex()]).toEqual(['', 3, 4])
   expect(member.storage.term(3)).toEqual({ ok: true, value: 4 })
   expect(member.node.basicStatus().applied).toBe(3)
@@ -73,8 +73,8 @@ test.each(memberships)(
 
 test('[B64] a snapshot of a group that this member is not in is left alone, with a warning', () => {
   const member = new Member({ hardState: { term: 3 } })
-  const answers = member.hear(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
-  expect(answers).toMatchObject([{ type: 'MsgAppResp', index: 0, reject: false }])
+  const responses = member.hear(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
+  expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 0, reject: false }])
   expect([member.commit, member.storage.lastIndex()]).toEqual([0, 0])
   expect(member.logger.said('attempted to restore snapshot but it is not in the ConfState')).toBe(
     true,
@@ -296,15 +296,15 @@ test('with asynchronous storage writes, entries applied during a snapshot do not
   const entries = entriesOf(1, 1, 1)
   const config = { asyncStorageWrites: true }
   const member = new Member({ entries, hardState: { term: 1, commit: 2 }, config })
-  const answersOf = (type: Message['type']) =>
+  const createCallHandlers = (type: Message['type']) =>
     member.node
       .ready()
       .messages.filter((each) => each.type === type)
       .flatMap(({ responses }) => responses)
-  const applied = answersOf('MsgStorageApply')
+  const applied = createCallHandlers('MsgStorageApply')
   member.step(snapMessage(snapshotOf(4, 7)))
-  const stored = answersOf('MsgStorageAppend')
-  for (const answer of [...stored, ...applied]) if (answer.to === 1n) member.step(answer)
+  const stored = createCallHandlers('MsgStorageAppend')
+  for (const response of [...stored, ...applied]) if (response.to === 1n) member.step(response)
   expect([applied.length, member.node.basicStatus().applied]).toEqual([1, 7])
 })
 

@@ -100,8 +100,8 @@ describe.each([{ checkQuorum: true }, { preVote: true }])('with %o', (config) =>
     (type) => {
       // The old leader must learn of the term. By then it may lead this one, where an index would count.
       const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 2 }, config })
-      const answer = member.hear(heard(type, 1))
-      expect(answer).toEqual([newMessage('MsgAppResp', { to: 2n, from: 1n, term: 2 })])
+      const response = member.hear(heard(type, 1))
+      expect(response).toEqual([newMessage('MsgAppResp', { to: 2n, from: 1n, term: 2 })])
     },
   )
 })
@@ -127,13 +127,13 @@ test('[B4] a leader that others can no longer hear is deposed by the member it l
   const leader = memberAs('leader', { config })
   leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 }))
   const beats = leader.tick().filter(({ to }) => to === 3n)
-  for (const beat of beats) for (const answer of stuck.hear(beat)) leader.hear(answer)
+  for (const beat of beats) for (const response of stuck.hear(beat)) leader.hear(response)
   expect([leader.role, leader.term]).toEqual(['follower', 5])
 })
 
 test('[B5] a pre-vote of an earlier term is refused, and told our term', () => {
-  const answer = memberAs('follower').hear(heard('MsgPreVote', 1, { index: 9, logTerm: 9 }))
-  expect(answer).toEqual([
+  const response = memberAs('follower').hear(heard('MsgPreVote', 1, { index: 9, logTerm: 9 }))
+  expect(response).toEqual([
     newMessage('MsgPreVoteResp', { to: 2n, from: 1n, term: 2, reject: true }),
   ])
 })

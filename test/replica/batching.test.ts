@@ -12,7 +12,7 @@ const entry = (index: number, bytes = 1) =>
 const between = { from: 1n, to: 2n, term: 2 }
 const append = (index: number, more: Partial<MessageFields> = {}) =>
   newMessage('MsgApp', { ...between, index, logTerm: 2, entries: [entry(index + 1)], ...more })
-const answer = (index: number, reject = false) =>
+const response = (index: number, reject = false) =>
   newMessage('MsgAppResp', { ...between, index, reject })
 
 test('consecutive appends to a member are merged, with the newest commit index', () => {
@@ -27,7 +27,7 @@ test('proposals are joined in their order, and of acknowledgements the highest i
   const proposal = (...sizes: number[]) =>
     newMessage('MsgProp', { ...between, entries: sizes.map((size) => entry(0, size)) })
   expect(batched([proposal(1), proposal(2)])).toEqual([proposal(1, 2)])
-  expect(batched([answer(4), answer(6)])).toEqual([answer(6)])
+  expect(batched([response(4), response(6)])).toEqual([response(6)])
 })
 
 test.each([
@@ -35,8 +35,8 @@ test.each([
   ['a repetition', [append(4), append(4)]],
   ['another term', [append(4), append(5, { term: 3 })]],
   ['another message between', [append(4), newMessage('MsgHeartbeat', between), append(5)]],
-  ['a refusal', [answer(4), answer(5, true), answer(6)]],
-  ['an acknowledgement of less', [answer(6), answer(4)]],
+  ['a refusal', [response(4), response(5, true), response(6)]],
+  ['an acknowledgement of less', [response(6), response(4)]],
 ])('%s prevents batching', (_what, sent) => {
   expect(batched(sent)).toEqual(sent)
 })
@@ -51,8 +51,8 @@ test('a batch ends at its limits', () => {
 
 test('an acknowledgement is repeated only once the first is forgotten, a refusal always', () => {
   const repetitions = new Repetitions()
-  const sent = [answer(4, true), answer(4, true), answer(4), answer(4), answer(5)]
+  const sent = [response(4, true), response(4, true), response(4), response(4), response(5)]
   expect(sent.map((each) => repetitions.isOne(each))).toEqual([false, false, false, true, false])
   repetitions.forget()
-  expect(repetitions.isOne(answer(5))).toBe(false)
+  expect(repetitions.isOne(response(5))).toBe(false)
 })

@@ -4,12 +4,12 @@ import { Reads, readRetryTicks } from '../../src-main/replica/reads.ts'
 function world(applied = 0) {
   const asked: Uint8Array[] = []
   const reads = new Reads(new Uint8Array([7]), applied, (context) => asked.push(context))
-  const answer = (round: number, index: number): void => {
+  const response = (round: number, index: number): void => {
     const context = asked[round]
     if (context === undefined) throw new Error(`round ${round} was never asked for`)
     reads.confirm(context, index)
   }
-  return { asked, reads, answer }
+  return { asked, reads, answer: response }
 }
 
 test('a read is answered when the confirmed index is applied, and not before', async () => {

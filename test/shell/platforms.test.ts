@@ -43,10 +43,10 @@ test('on macOS a dialog never blocks the device, with a minimised window or with
   minimised.minimize()
   for (const window of [null, minimised]) {
     const withdraw = new AbortController()
-    const answer = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
+    const response = showQuestion(notice('Title', 'Detail'), window, withdraw.signal)
     expect([stand.dialogs.length, stand.isBlocked]).toEqual([1, false])
     withdraw.abort()
-    expect(await answer).toBe('ok')
+    expect(await response).toBe('ok')
     expect(BrowserWindow.getAllWindows()).toEqual([minimised])
   }
 })

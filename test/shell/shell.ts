@@ -97,9 +97,9 @@ export class Shell {
   ): Promise<T> {
     const link = connect(this.#socket)
     link.end(JSON.stringify({ act: act.toString(), argument }))
-    const answer = JSON.parse(await text(link))
-    if (answer.error !== undefined) throw new Error(answer.error)
-    return answer.value
+    const response = JSON.parse(await text(link))
+    if (response.error !== undefined) throw new Error(response.error)
+    return response.value
   }
 
   /** Looks until the function answers something, while the app runs. */

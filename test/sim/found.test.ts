@@ -112,12 +112,12 @@ test('seed 901114: an edit of a text that the disk cannot give back is refused, 
   const usual = disk.fault
   disk.fault = (call) => (call.verb === 'read' ? { kind: 'fail', failure: 'broken' } : usual(call))
   const id = resting()?.id ?? ''
-  let answer = ''
+  let response = ''
   void process?.writes.edit(id, { pinned: true }, { ms: 0 }).then((outcome) => {
-    answer = outcome.ok ? outcome.value.state : outcome.error.kind
+    response = outcome.ok ? outcome.value.state : outcome.error.kind
   })
-  expect(await world.until(() => answer !== '', 5_000)).toBe(true)
-  expect(answer).toBe('stopped')
+  expect(await world.until(() => response !== '', 5_000)).toBe(true)
+  expect(response).toBe('stopped')
   await world.run(10)
   expect([world.crashes, world.violations]).toEqual([1, []])
 })

@@ -322,11 +322,11 @@ export class Links implements MemberNetwork {
       case 'ask':
         events
           .onRequest(id, frame.name, frame.body)
-          .then((answer) => this.#answer(id, frame.id, answer))
+          .then((response) => this.#respond(id, frame.id, response))
           .catch((error: unknown) => events.onBroken(error))
         return null
       case 'answer':
-        this.#requests.get(id)?.answered(frame.id, frame.answer)
+        this.#requests.get(id)?.resolve(frame.id, frame.answer)
         return null
       case 'bye':
         this.onRejected({ ...frame.bye, from: id }, from)
@@ -348,8 +348,8 @@ export class Links implements MemberNetwork {
     }
   }
 
-  #answer(to: DeviceId, id: number, answer: PeerResponse): void {
-    this.#put(to, { kind: 'answer', id, answer })
+  #respond(to: DeviceId, id: number, response: PeerResponse): void {
+    this.#put(to, { kind: 'answer', id, answer: response })
   }
 
   #message(id: DeviceId, bytes: Uint8Array): string | null {

@@ -77,7 +77,7 @@ function devices(...letters: string[]) {
       online,
       request: async (to, name, body) => {
         peerIds.push(`${self} ${name} ${to}`)
-        const answered = await peers[Number(to)]?.answer(String(self), name, body)
+        const answered = await peers[Number(to)]?.handle(String(self), name, body)
         if (answered === undefined) return fail({ kind: 'unreachable' })
         return answered.ok ? answered : fail({ kind: 'refused', refusal: answered.error })
       },
@@ -153,6 +153,6 @@ test('with three the one that differs is outvoted, and what was mended agrees ag
 
 test('a comparison request with parameters is rejected', async () => {
   const [peers] = devices('a').peers
-  expect(await peers?.answer('1', 'state/hashes', { index: 1 })).toMatchObject({ ok: false })
-  expect(await peers?.answer('1', 'state/differs', 7)).toMatchObject({ ok: false })
+  expect(await peers?.handle('1', 'state/hashes', { index: 1 })).toMatchObject({ ok: false })
+  expect(await peers?.handle('1', 'state/differs', 7)).toMatchObject({ ok: false })
 })

@@ -142,7 +142,7 @@ test('a snapshot is waited for while it is on its way, and once more after that'
 
 test('a leader whose own doubt ends in time sends its state, and refuses when it does not', async () => {
   const { clock, conditions, now, peers, took } = scene()
-  const sent = peers.answer('2', sendRequest, { above: 9 })
+  const sent = peers.handle('2', sendRequest, { above: 9 })
   await turns()
   expect(took()).toEqual([])
   now.canSend = true
@@ -150,7 +150,7 @@ test('a leader whose own doubt ends in time sends its state, and refuses when it
   expect(await sent).toEqual(ok(null))
   expect(took()).toEqual(['send to 2'])
   now.canSend = false
-  const refused = peers.answer('2', sendRequest, { above: 9 })
+  const refused = peers.handle('2', sendRequest, { above: 9 })
   clock.advance(aheadMs)
   expect(await refused).toMatchObject({ ok: false, error: { kind: 'not-now' } })
   expect(took()).toEqual([])

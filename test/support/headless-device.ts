@@ -15,7 +15,7 @@ export interface Ready {
   readonly open: string
 }
 
-export interface Answer<T = unknown> {
+export interface ApiResponse<T = unknown> {
   readonly status: number
   readonly body: T
 }
@@ -114,7 +114,7 @@ export class HeadlessDevice {
     path: string,
     body?: unknown,
     init: RequestInit = {},
-  ): Promise<Answer<T>> {
+  ): Promise<ApiResponse<T>> {
     const { api, token } = this.apiFile()
     const response = await this.#place.reach(api + path, {
       method,

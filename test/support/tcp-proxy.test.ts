@@ -36,8 +36,8 @@ async function dial(): Promise<Socket> {
 
 async function said(socket: Socket, words: string): Promise<string> {
   socket.write(words)
-  const [answer] = await once(socket, 'data')
-  return String(answer)
+  const [response] = await once(socket, 'data')
+  return String(response)
 }
 
 test('carries bytes both ways', async () => {

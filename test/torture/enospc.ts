@@ -108,11 +108,11 @@ async function readOnly(
 ): Promise<void> {
   tally.counts['read-only'] += 1
   const saving = journal.save({ ...model.hardState, term: model.hardState.term + 1 }, [])
-  const answer = await saving.then(
+  const response = await saving.then(
     () => 'it was acknowledged',
     (cause: unknown) => (cause instanceof DiskFailed ? cause.failure : String(cause)),
   )
-  if (answer !== 'read-only') tally.failures.add(`read-only: ${answer}`)
+  if (response !== 'read-only') tally.failures.add(`read-only: ${response}`)
   const copy = disk.copy()
   copy.isReadOnly = true
   const outcome = await open(copy, { segmentBytesMax: segmentBytes })
@@ -216,11 +216,11 @@ async function readOnlyMount(directory: string, model: Model, tally: Tally): Pro
     : JSON.stringify(outcome.error)
   if (outcome.ok) {
     const saving = outcome.value.journal.save(next, [])
-    const answer = await saving.then(
+    const response = await saving.then(
       () => 'acknowledged',
       (cause: unknown) => (cause instanceof DiskFailed ? cause.failure : String(cause)),
     )
-    if (answer !== 'read-only') wrong ??= answer
+    if (response !== 'read-only') wrong ??= response
   }
   await disk.close()
   remount('rw')

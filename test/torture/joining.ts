@@ -157,10 +157,10 @@ class Scene {
     const isGood = async (): Promise<boolean> => {
       if (note === null) {
         const path = '/v1/notes?wait=0'
-        const answer = await device.call<{ id: string; detail?: string }>('POST', path, { body })
-        said = answer.body.detail ?? ''
-        if (answer.status !== 201 && answer.status !== 202) return false // it changes groups just now
-        note = [answer.body.id, body]
+        const response = await device.call<{ id: string; detail?: string }>('POST', path, { body })
+        said = response.body.detail ?? ''
+        if (response.status !== 201 && response.status !== 202) return false // it changes groups just now
+        note = [response.body.id, body]
       }
       const { cluster, sentence } = await statusOf(device)
       said = sentence

@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Random } from '../../src-shared/base/random.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
-import type { Answer } from '../support/headless-device.ts'
+import type { ApiResponse } from '../support/headless-device.ts'
 import { type Chronicle, type Entry, marksIn, type Told } from './processes-chronicle.ts'
 import type { Box } from './processes-scene.ts'
 
 /** Above the longest `wait` that is asked for; a process that is stopped answers later. */
-const answerMsMax = 7_000
+const responseMsMax = 7_000
 const pauseMsMax = 120
 const notesAtOnce = 4
 
@@ -59,14 +59,14 @@ export class Person {
     const read = { action: { kind: 'read' }, name: this.#name } as const
     const text = this.#chronicle.begin(id, 'text', read)
     const title = this.#chronicle.begin(id, 'title', read)
-    const answer = await this.#call<NoteBody>('GET', `/v1/notes/${id}?read=linearizable`)
-    const isMissing = answer?.status === 404
-    if (answer?.status !== 200 && !isMissing) return false
-    this.#chronicle.end(text, 'applied', isMissing ? [] : marksIn(answer.body.body))
+    const response = await this.#call<NoteBody>('GET', `/v1/notes/${id}?read=linearizable`)
+    const isMissing = response?.status === 404
+    if (response?.status !== 200 && !isMissing) return false
+    this.#chronicle.end(text, 'applied', isMissing ? [] : marksIn(response.body.body))
     // With edits pending the title is the one that this device shows, not the group's.
     if (isMissing) this.#chronicle.end(title, 'applied', [])
-    else if (answer.body.pending === undefined)
-      this.#chronicle.end(title, 'applied', [answer.body.title])
+    else if (response.body.pending === undefined)
+      this.#chronicle.end(title, 'applied', [response.body.title])
     return true
   }
 
@@ -75,14 +75,15 @@ export class Person {
     const title = this.#chronicle.title()
     const text = this.#begins(null, mark)
     const naming = this.#renames(null, title)
-    const answer = await this.#call<NoteBody>('POST', `/v1/notes?wait=${this.#wait()}`, {
+    const response = await this.#call<NoteBody>('POST', `/v1/notes?wait=${this.#wait()}`, {
       title,
       body: `${mark}\n`,
     })
-    const told = toldBy(answer)
+    const told = toldBy(response)
     this.#chronicle.end(text, told)
     this.#chronicle.end(naming, told)
-    if (answer !== null && answer.status < 300) this.#chronicle.named(answer.body.id, text, naming)
+    if (response !== null && response.status < 300)
+      this.#chronicle.named(response.body.id, text, naming)
   }
 
   /** Puts in a line of its own: two who write in one line while they are apart may find both versions of it. */
@@ -98,15 +99,15 @@ export class Person {
     const whole = { baseRev: rev, body: `${body.slice(0, at)}${mark}\n${body.slice(at)}` }
     const change = { baseRev: rev, changes: replacing(body.length, at, at, `${mark}\n`) }
     const isWhole = this.#random.below(4) === 0
-    const answer = await this.#call(isWhole ? 'PUT' : 'PATCH', path, isWhole ? whole : change)
-    this.#chronicle.end(entry, toldBy(answer))
+    const response = await this.#call(isWhole ? 'PUT' : 'PATCH', path, isWhole ? whole : change)
+    this.#chronicle.end(entry, toldBy(response))
   }
 
   async #rename(id: string): Promise<void> {
     const title = this.#chronicle.title()
     const entry = this.#renames(id, title)
-    const answer = await this.#call('PATCH', `/v1/notes/${id}?wait=${this.#wait()}`, { title })
-    this.#chronicle.end(entry, toldBy(answer))
+    const response = await this.#call('PATCH', `/v1/notes/${id}?wait=${this.#wait()}`, { title })
+    this.#chronicle.end(entry, toldBy(response))
   }
 
   #begins(id: string | null, token: string): Entry {
@@ -124,16 +125,16 @@ export class Person {
   }
 
   /** Null: nobody answered. */
-  async #call<T>(method: string, path: string, body?: unknown): Promise<Answer<T> | null> {
+  async #call<T>(method: string, path: string, body?: unknown): Promise<ApiResponse<T> | null> {
     if (!this.#box.isUp) return null
-    const signal = AbortSignal.timeout(answerMsMax)
+    const signal = AbortSignal.timeout(responseMsMax)
     return this.#box.device.call<T>(method, path, body, { signal }).catch(() => null)
   }
 }
 
 /** Who was refused for a reason of his own has changed nothing; a device in trouble may do it later. */
-function toldBy(answer: Answer | null): Told {
-  if (answer === null || answer.status >= 500) return 'nothing'
-  if (answer.status === 202) return 'saved'
-  return answer.status < 300 ? 'applied' : 'refused'
+function toldBy(response: ApiResponse | null): Told {
+  if (response === null || response.status >= 500) return 'nothing'
+  if (response.status === 202) return 'saved'
+  return response.status < 300 ? 'applied' : 'refused'
 }

@@ -63,7 +63,7 @@ export async function makeSpecimen(shape: {
   }
 }
 
-export type Answer =
+export type OpenResult =
   | { readonly kind: 'refused' }
   | { readonly kind: 'recovered' }
   /** All of it came back, but not a word was said. */
@@ -74,7 +74,7 @@ export type Answer =
  * Opens a directory that somebody changed. There are two right answers: a refusal that says where
  * and what to do, or all that was there, with a word about what was found.
  */
-export async function answerOf(specimen: Specimen, disk: Disk): Promise<Answer> {
+export async function responseOf(specimen: Specimen, disk: Disk): Promise<OpenResult> {
   const outcome = await open(disk, { segmentBytesMax: specimen.segmentBytesMax })
   if (!outcome.ok) {
     const { file, offset, advice, message } = outcome.error

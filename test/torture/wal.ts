@@ -5,7 +5,7 @@ import { reserveName } from '../../src-main/journal/reserve.ts'
 import { parseSegmentName, segmentHeaderBytes } from '../../src-main/journal/segment.ts'
 import type { Random } from '../../src-shared/base/random.ts'
 import { seededRandom } from '../support/seeded-random.ts'
-import { answerOf, isCalledSound, makeSpecimen, type Specimen } from './specimen.ts'
+import { isCalledSound, makeSpecimen, responseOf, type Specimen } from './specimen.ts'
 import { Failures, type TortureOptions, type TortureResult } from './torture.ts'
 
 interface Tally {
@@ -198,18 +198,18 @@ async function attempt(specimen: Specimen, tally: Tally, damage: Damage): Promis
   const { kind, name, at, content } = damage
   const changed = specimen.disk.copy()
   changed.tamper(name, content)
-  const answer = await answerOf(specimen, changed)
+  const response = await responseOf(specimen, changed)
   tally.counts[kind] = (tally.counts[kind] ?? 0) + 1
   const examined = specimen.disk.copy()
   examined.tamper(name, content)
-  const isSound = answer.kind !== 'refused' && (await isCalledSound(examined))
+  const isSound = response.kind !== 'refused' && (await isCalledSound(examined))
   // A whole file that neither of the two snapshots needs may be missing: nothing is lost with it.
-  if (answer.kind === 'unnoticed' && content === null && isSound) {
+  if (response.kind === 'unnoticed' && content === null && isSound) {
     tally.counts.recovered = (tally.counts.recovered ?? 0) + 1
-  } else if (answer.kind === 'silent')
-    tally.failures.add(`${kind} of ${name} at ${at}: ${answer.why}`)
-  else if (answer.kind === 'unnoticed')
+  } else if (response.kind === 'silent')
+    tally.failures.add(`${kind} of ${name} at ${at}: ${response.why}`)
+  else if (response.kind === 'unnoticed')
     tally.failures.add(`${kind} of ${name} at ${at}: not a word`)
   else if (isSound) tally.failures.add(`${kind} of ${name} at ${at}: doctor calls it sound`)
-  else tally.counts[answer.kind] = (tally.counts[answer.kind] ?? 0) + 1
+  else tally.counts[response.kind] = (tally.counts[response.kind] ?? 0) + 1
 }

@@ -85,8 +85,8 @@ export async function perform(journal: Journal, model: Model, op: Op): Promise<v
   } else if (op.snapshot?.kind === 'installed') {
     work.push(install(journal, op.snapshot))
   }
-  const answers = await Promise.allSettled(work)
-  const failed = answers.find((answer) => answer.status === 'rejected')
+  const responses = await Promise.allSettled(work)
+  const failed = responses.find((response) => response.status === 'rejected')
   if (failed !== undefined) throw failed.reason
 }
 

@@ -9,9 +9,9 @@ export async function get(device: HeadlessDevice, path: string) {
 
 /** A write that must be accepted. */
 export async function send(device: HeadlessDevice, method: string, path: string, body?: unknown) {
-  const answer = await device.call(method, path, body)
-  if (answer.status > 202) throw new Error(`${method} ${path}: ${JSON.stringify(answer.body)}`)
-  return answer.body
+  const response = await device.call(method, path, body)
+  if (response.status > 202) throw new Error(`${method} ${path}: ${JSON.stringify(response.body)}`)
+  return response.body
 }
 
 export async function create(device: HeadlessDevice, note: object, query = ''): Promise<string> {

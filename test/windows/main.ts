@@ -21,10 +21,10 @@ const written = new Map<string, string>()
 const image = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), Buffer.alloc(300_000, 7)])
 
 async function write(device: HeadlessDevice, body: string): Promise<string> {
-  const answer = await device.call<{ id: string }>('POST', '/v1/notes?wait=60000', { body })
-  assert.equal(answer.status, 201, JSON.stringify(answer.body))
-  written.set(answer.body.id, body)
-  return answer.body.id
+  const response = await device.call<{ id: string }>('POST', '/v1/notes?wait=60000', { body })
+  assert.equal(response.status, 201, JSON.stringify(response.body))
+  written.set(response.body.id, body)
+  return response.body.id
 }
 
 async function expectAllNotes(device: HeadlessDevice): Promise<void> {

@@ -7,7 +7,7 @@ import type {
   NewNote,
   NoteEdit,
   NoteSummary,
-  SearchAnswer,
+  SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import type { Wish } from '../../../src-shared/notes/editing/wishes.ts'
 import { keptFields } from '../../../src-shared/notes/fields.ts'
@@ -86,7 +86,7 @@ export class NotesApi {
     return ok({ ...page.value, notes: await withInlineTags(links, page.value.notes) })
   }
 
-  async search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
+  async search(request: Calls['notes/search']['params']): Promise<SearchResult> {
     const { texts, view, links } = await this.#ports.member()
     if (request.within.kind === 'tag' || namesTag(request.query)) await links.index.read()
     await texts.wakeAll()

@@ -213,7 +213,7 @@ export class PairingApi {
     return this.state()
   }
 
-  /** Shows a code on a member, for a new device that cannot be reached; `answer` admits the device that entered it. */
+  /** Shows a code on a member, for a new device that cannot be reached; `respond` admits the device that entered it. */
   async host(): Promise<Outcome<PairingState, ApiError>> {
     const error = (await this.#ports.memberships.settled()).self.writeBlocker()
     if (error !== null) return fail(error)
@@ -221,8 +221,8 @@ export class PairingApi {
     return this.#listenFor(() => this.#hosting.open())
   }
 
-  async answer(isWelcome: boolean): Promise<PairingState> {
-    return this.#hosting.answer(isWelcome)
+  async respond(isWelcome: boolean): Promise<PairingState> {
+    return this.#hosting.respond(isWelcome)
   }
 
   /**
@@ -257,8 +257,8 @@ export class PairingApi {
   async #whyNotAdd(): Promise<ApiError | null> {
     const { memberships } = this.#ports
     const { entering } = memberships
-    const isAnswered = entering !== null && entering.member.self.leaderId !== null
-    if (this.#newcomer.state.state === 'joining' || isAnswered) return beingAdded
+    const hasResponded = entering !== null && entering.member.self.leaderId !== null
+    if (this.#newcomer.state.state === 'joining' || hasResponded) return beingAdded
     if (entering !== null) await memberships.abandonJoin()
     return null
   }

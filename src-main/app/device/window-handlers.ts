@@ -17,15 +17,15 @@ export class MalformedRequest extends Error {
 /** A window does not wait for the group: its answer comes once the command is saved here. */
 const saved = { ms: 0 } as const
 
-type Answers = {
+type CallHandlers = {
   readonly [N in CallName]: (
     request: Calls[N]['params'],
     window: WindowId,
-  ) => Promise<Calls[N]['answer']>
+  ) => Promise<Calls[N]['result']>
 }
 
 /** What the device does for each call. */
-function answersOf(device: Device): Answers {
+function createCallHandlers(device: Device): CallHandlers {
   return {
     'status/get': () => device.status(),
     'status/alive': async (_request, window) => {
@@ -177,7 +177,7 @@ function answersOf(device: Device): Answers {
     'pairing/open': () => device.pairing.open(),
     'pairing/close': () => device.pairing.close(),
     'pairing/host': () => device.pairing.host(),
-    'pairing/answer': ({ welcome }) => device.pairing.answer(welcome),
+    'pairing/answer': ({ welcome }) => device.pairing.respond(welcome),
   }
 }
 
@@ -189,14 +189,14 @@ const early: ReadonlySet<string> = new Set<CallName>([
 ])
 
 export type Handlers = {
-  readonly [N in CallName]: (request: unknown, window: WindowId) => Promise<Calls[N]['answer']>
+  readonly [N in CallName]: (request: unknown, window: WindowId) => Promise<Calls[N]['result']>
 }
 
 /** One handler per call: validates the request, then passes it to the device. */
 export function handlers(device: Device): Handlers {
-  const answers = answersOf(device)
+  const callHandlers = createCallHandlers(device)
   const gated = Object.entries(calls).map(([name, { params: schema, mayFail }]) => {
-    const answer = answers[name as CallName] as (
+    const handler = callHandlers[name as CallName] as (
       request: unknown,
       window: WindowId,
     ) => Promise<unknown>
@@ -206,7 +206,7 @@ export function handlers(device: Device): Handlers {
         const opening = early.has(name) ? null : device.whenOpen()
         if (opening !== null) await opening
         const parsed = schema.safeParse(request)
-        if (parsed.success) return answer(parsed.data, window)
+        if (parsed.success) return handler(parsed.data, window)
         const message = describeIssues(parsed.error)
         if (mayFail) return fail<ApiError>({ kind: 'malformed', message })
         throw new MalformedRequest(`${name}: ${message}`)

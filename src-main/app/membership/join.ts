@@ -13,7 +13,7 @@ import { isTransient } from '../../disk/durable.ts'
 import { createIdentity, openIdentity } from '../../identity/identity.ts'
 import type { KeptInvitation } from '../../pairing/invitation-file.ts'
 import { keepInvitation, readInvitation } from '../../pairing/invitation-file.ts'
-import { notAnswered, takenBack } from '../../pairing/join-messages.ts'
+import { noResponseMessage, takenBack } from '../../pairing/join-messages.ts'
 import { arrival, arrivedAt } from '../../pairing/join-progress.ts'
 import { bringAlong } from '../../pairing/migration/migrate-notes.ts'
 import type { Joining } from '../../pairing/pairing-member.ts'
@@ -40,7 +40,7 @@ export async function joinGroup(
     const { member, host, ended } = await begin(memberships, joining)
     const look = () => arrivedAt(member)
     const isOver = await arrival({ clock, over: ended, idleMs, look, tell: progressed })
-    return isOver ? ended : fail(notAnswered(host))
+    return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up
     return fail(

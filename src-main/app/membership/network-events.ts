@@ -44,7 +44,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.progress.hear(table)
       hearHours(member, table)
     },
-    onRequest: (from, name, body) => member.peers.answerPeer(from, name, body),
+    onRequest: (from, name, body) => member.peers.handleFromPeer(from, name, body),
     onHello: (from, { addresses, members, isJoining }) => {
       member.roster.heard(from, isJoining)
       member.conditions.check()

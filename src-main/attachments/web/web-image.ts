@@ -72,19 +72,19 @@ export async function webPicture(
       proxied === null
         ? sendDirectly(url, whyNot, limits)
         : sendByProxy(url, proxied, whyNot, limits)
-    const answer = await responseTo(sending, deadline).catch((error: Error) => error)
-    if (answer instanceof Error)
+    const response = await responseTo(sending, deadline).catch((error: Error) => error)
+    if (response instanceof Error)
       return fetchFailure(
         message('web-image.unreachable', 'Couldn’t reach {host}: {cause}.', {
           host,
-          cause: causeOf(answer),
+          cause: causeOf(response),
         }),
       )
-    const { statusCode = 0, headers } = answer
-    if (statusCode === 200) return judged(url, answer)
-    const server = proxied === null ? answer.socket.remoteAddress : proxied.addresses[0]
+    const { statusCode = 0, headers } = response
+    if (statusCode === 200) return judged(url, response)
+    const server = proxied === null ? response.socket.remoteAddress : proxied.addresses[0]
     wasPublic ||= server === undefined || options.scopeOf(server) === 'public'
-    answer.destroy()
+    response.destroy()
     const isMoved = statusCode >= 300 && statusCode < 400 && headers.location !== undefined
     if (!isMoved || left === 0)
       return fetchFailure(
@@ -179,8 +179,8 @@ async function responseTo(
 }
 
 /** Detects the type from the first bytes, as for every other file, and accepts only pictures. */
-async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPicture, ApiError>> {
-  const pieces: AsyncIterator<Buffer> = answer[Symbol.asyncIterator]()
+async function judged(url: URL, response: IncomingMessage): Promise<Outcome<WebPicture, ApiError>> {
+  const pieces: AsyncIterator<Buffer> = response[Symbol.asyncIterator]()
   let head = Buffer.alloc(0)
   try {
     while (head.length < kindBytes) {
@@ -198,11 +198,15 @@ async function judged(url: URL, answer: IncomingMessage): Promise<Outcome<WebPic
   }
   const type = typeOf(head.subarray(0, kindBytes))
   if (shownAs(type) !== 'picture') {
-    answer.destroy()
+    response.destroy()
     return fetchFailure(message('web-image.not-image', 'This link isn’t an image.'))
   }
   const name = decoded(url.pathname.slice(url.pathname.lastIndexOf('/') + 1)) || url.hostname
-  return ok({ type, name, bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, answer) })
+  return ok({
+    type,
+    name,
+    bytes: bounded(head, { [Symbol.asyncIterator]: () => pieces }, response),
+  })
 }
 
 async function* bounded(

@@ -4,13 +4,13 @@ import { type Command, CommandError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
   addDevice,
-  answer,
   confirmed,
   idOf,
   importFile,
   type Options,
   type Request,
   removeDevice,
+  response,
   setAddress,
   setVoters,
   showCode,
@@ -112,12 +112,12 @@ export const device: Command = {
     verb(
       'welcome',
       'accept the device that entered the invitation code',
-      change(({ api }) => answer(api, true)),
+      change(({ api }) => response(api, true)),
     ),
     verb(
       'turn-away',
       'decline the device that entered the invitation code',
-      change(({ api }) => answer(api, false)),
+      change(({ api }) => response(api, false)),
     ),
     verb(
       'reach <device> <address>',

@@ -1,14 +1,14 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { advance, mergesLong, noneApart } from '../../../src-shared/notes/editing/advance.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
-import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
+import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resend } from '../../../src-shared/notes/editing/sending.ts'
 import type { Applied } from '../../../src-shared/notes/replicated/apply-entry.ts'
 import type { AppliedChange } from '../../../src-shared/notes/replicated/note.ts'
 import { changedSinceSeen } from '../../../src-shared/notes/replicated/purging.ts'
 import type { LongMerges, Merging } from './long-merges.ts'
 import type { OpenNote } from './open-note.ts'
-import { answerWaiters, renumberWaiters, settleWaiters } from './open-note.ts'
+import { renumberWaiters, settleAppliedWaiters, settleWaiters } from './open-note.ts'
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
 
 /** Brings the open notes up to date with what the group has applied, and merges their pending edits with it. */
@@ -78,12 +78,12 @@ export class LogFollower {
     if (result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
     if (result.kind !== 'gap' && result.kind !== 'invalid') return
     if (result.kind === 'invalid' && result.reason === changedSinceSeen) return // see withoutOutdated
-    const answer = answered(open.document, command, result)
-    if (answer.rescued !== null) this.#notes.rescue(answer.rescued)
-    this.#notes.moved(open, answer.document)
-    if (answer.rejection === null) return
-    settleWaiters(open, { kind: 'refused', reason: answer.rejection })
-    this.#ports.gaveUp(command.noteId, answer.rejection)
+    const response = handleResult(open.document, command, result)
+    if (response.rescued !== null) this.#notes.rescue(response.rescued)
+    this.#notes.moved(open, response.document)
+    if (response.rejection === null) return
+    settleWaiters(open, { kind: 'refused', reason: response.rejection })
+    this.#ports.gaveUp(command.noteId, response.rejection)
   }
 
   #catchUp(open: OpenNote, heard: readonly AppliedChange[]): void {
@@ -101,7 +101,7 @@ export class LogFollower {
         }
         this.#advanced(open, advance(document, note, heard, merging.apartUpTo))
       }
-      answerWaiters(open)
+      settleAppliedWaiters(open)
       this.#notes.letGo(open)
     } else if (this.#ports.state().purged.has(noteId)) this.#notes.bury(open)
   }

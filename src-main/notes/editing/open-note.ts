@@ -101,7 +101,7 @@ export function lastSeqOf({ pending }: Document): number {
 }
 
 /** Settles the waiters whose commands are applied. */
-export function answerWaiters({ waiters, document }: OpenNote): void {
+export function settleAppliedWaiters({ waiters, document }: OpenNote): void {
   const { note, client, pending } = document
   if (waiters.size === 0 || note === null) return
   const last = note.seqs[client]

@@ -12,7 +12,7 @@ import {
 } from '../../../src-shared/notes/editing/cursors.ts'
 import type { Document } from '../../../src-shared/notes/editing/document.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import type { Answer, Peers } from '../../net/peer-requests.ts'
+import type { PeerReply, Peers } from '../../net/peer-requests.ts'
 
 export const presenceRequest = 'presence'
 /** Limits per message: windows, and cursors per window. */
@@ -25,7 +25,7 @@ export const presenceRenewMs = 5_000
 export const presenceExpireMs = 12_000
 /** Can be slow: a window maps remote cursors through edits by itself, so this update is only a correction. */
 export const presenceMovedMs = 250
-const answerMs = 5_000
+const responseTimeoutMs = 5_000
 
 const at = z.int().min(0).max(mergedBodyBytesMax)
 const schema = z.strictObject({
@@ -103,7 +103,7 @@ export class PresenceExchange {
     this.#speakSoon()
   }
 
-  #heardOf(from: DeviceId, said: z.infer<typeof schema>): Answer {
+  #heardOf(from: DeviceId, said: z.infer<typeof schema>): PeerReply {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
     const places = said.places.map(({ note, rev, cursors }) => ({
       note,
@@ -192,7 +192,7 @@ export class PresenceExchange {
       this.#owed.delete(id)
       this.#speaking.add(id)
       // A failure needs no retry: the renewal repeats the message before it expires.
-      void this.#ports.peers.request(id, presenceRequest, body, answerMs).then(() => {
+      void this.#ports.peers.request(id, presenceRequest, body, responseTimeoutMs).then(() => {
         this.#speaking.delete(id)
         if (this.#owed.has(id)) this.#schedule()
       })

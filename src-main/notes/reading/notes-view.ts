@@ -12,7 +12,7 @@ import type {
   Durability,
   FirstRow,
   NoteSummary,
-  SearchAnswer,
+  SearchResult,
 } from '../../../src-shared/ipc/contract.ts'
 import { type Document, draftOfDocument } from '../../../src-shared/notes/editing/document.ts'
 import { shownFields } from '../../../src-shared/notes/fields.ts'
@@ -179,7 +179,7 @@ export class NotesView {
   }
 
   /** All texts must be in memory, as for `page` with a query. */
-  search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
+  search(request: Calls['notes/search']['params']): Promise<SearchResult> {
     return search(this.searchIndex.candidates(), request, this.#ports.clock)
   }
 

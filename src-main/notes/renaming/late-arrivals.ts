@@ -48,7 +48,7 @@ interface Arrival {
 }
 
 /** A slower answer was probably held up on its way there, so it tells of the time of its arrival. */
-const promptAnswerMs = 200
+const promptResponseMs = 200
 
 /**
  * In format 1 the log knows nothing of renames, so the device that renamed moves what arrives later under the old name. A command
@@ -151,8 +151,8 @@ export class LateArrivals {
     const requestedAt = Date.parse(clock.wall())
     const isLinked = progress.isLinked(id)
     const index = isLinked ? await progress.applied(id) : progress.held(id)
-    const answered = Date.parse(clock.wall())
-    const at = answered - requestedAt <= promptAnswerMs ? requestedAt : answered
+    const respondedAt = Date.parse(clock.wall())
+    const at = respondedAt - requestedAt <= promptResponseMs ? requestedAt : respondedAt
     const known = new Map<string, string>()
     for (const job of unseen) {
       const key = keyOf(id, job.id)

@@ -6,11 +6,11 @@ import { hashesRequest } from '../../state/state-comparison.ts'
 import type { MemberProgress } from './late-arrivals.ts'
 
 /** A member that takes longer counts as offline meanwhile. */
-const answerMs = 4_000
+const responseTimeoutMs = 4_000
 /** A smaller difference between two clocks is the delay of the greeting that measured it. */
 const clockNoiseMs = 2_000
 
-const hashesAnswer = z.object({ hashes: z.array(z.object({ index: z.number() })) })
+const hashesResponseSchema = z.object({ hashes: z.array(z.object({ index: z.number() })) })
 
 interface Ports {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead'>
@@ -25,8 +25,8 @@ export function memberProgress({ network, peers, holdings }: Ports): MemberProgr
     held: (id) => holdings.held(id),
     // Every release answers this request, and its last hash is that of its applied index.
     applied: async (id) => {
-      const answer = await peers.request(id, hashesRequest, null, answerMs)
-      const read = answer.ok ? hashesAnswer.safeParse(answer.value) : null
+      const response = await peers.request(id, hashesRequest, null, responseTimeoutMs)
+      const read = response.ok ? hashesResponseSchema.safeParse(response.value) : null
       return read?.data?.hashes.at(-1)?.index ?? null
     },
     clockAheadMs: (id) => {

@@ -190,7 +190,7 @@ export class Writes {
     const fate = await waiting.fate(wait.ms)
     open.waiters.delete(waiting.waiter)
     documents.letGo(open)
-    return answerTo(document, fate)
+    return writeResult(document, fate)
   }
 
   #wait(
@@ -246,7 +246,7 @@ function standing(document: Document): Written {
   return { state: 'applied', id: noteId, rev: note?.rev ?? 0, index: note?.index ?? 0 }
 }
 
-function answerTo(document: Document, fate: Fate | null): Result {
+function writeResult(document: Document, fate: Fate | null): Result {
   const { noteId: id, note } = document
   if (fate === null) return ok({ state: 'saved', id, rev: note?.rev ?? 0 })
   switch (fate.kind) {

@@ -2,10 +2,10 @@ import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, errorResponse, json, queryOf, waitOf, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
-import { fileAnswer } from '../file-answer.ts'
+import { fileResponse } from '../file-response.ts'
 import { problemResponse } from '../problem.ts'
+import { badWait, errorResponse, json, queryOf, waitOf, yesOrNo } from '../responses.ts'
 
 /** Pictures and attachments by their addresses, which may hold slashes. */
 export function attachmentRoutes(app: Api, { files }: Device): void {
@@ -24,7 +24,7 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     if (address === null) return noAddress()
     const opened = await files.open(address)
     if (!opened.ok) return errorResponse(opened.error)
-    return fileAnswer(opened.value, c.req.raw.headers, 'saved')
+    return fileResponse(opened.value, c.req.raw.headers, 'saved')
   })
 
   app.put('/v1/files/*', async (c) => {

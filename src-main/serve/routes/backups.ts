@@ -2,10 +2,10 @@ import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { folderPath, notesToRestore } from '../../../src-shared/ipc/backup-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { errorResponse, json, outcome } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
+import { errorResponse, json, outcome } from '../responses.ts'
 
 const needsFullPath = 'the full path is needed'
 const fullPath = folderPath.refine(isAbsolute, needsFullPath)

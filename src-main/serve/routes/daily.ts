@@ -2,10 +2,18 @@ import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { daySchema, tasksLimitMax } from '../../../src-shared/ipc/daily-calls.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, errorResponse, json, queryOf, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
+import {
+  badWait,
+  errorResponse,
+  json,
+  queryOf,
+  waitOf,
+  wholeNumber,
+  written,
+} from '../responses.ts'
 import { noNote } from './notes.ts'
 
 const tasksLimitDefault = 1_000

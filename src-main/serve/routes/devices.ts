@@ -10,11 +10,11 @@ import {
   votersSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { errorResponse, json, outcome } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { metricsText, metricsType } from '../metrics.ts'
 import { problemResponse } from '../problem.ts'
+import { errorResponse, json, outcome } from '../responses.ts'
 
 /** Not strict: a script may pass on the newcomer's whole answer to POST /v1/pairing. */
 const addSchema = z
@@ -56,7 +56,7 @@ export function deviceRoutes(app: Api, device: Device): void {
   app.post('/v1/pairing/host', async () => outcome(await device.pairing.host(), 201))
   app.post('/v1/pairing/answer', async (c) => {
     const request = await readJson(c.env.incoming, welcomeSchema)
-    return request.ok ? json(await device.pairing.answer(request.value.welcome)) : request.error
+    return request.ok ? json(await device.pairing.respond(request.value.welcome)) : request.error
   })
   app.delete('/v1/pairing', async () => json(await device.pairing.close()))
 

@@ -9,10 +9,18 @@ import {
 import type { Device } from '../../app/device/open-device.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
 import type { Wait } from '../../requests/wait.ts'
-import { badWait, errorResponse, json, queryOf, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { problemResponse } from '../problem.ts'
+import {
+  badWait,
+  errorResponse,
+  json,
+  queryOf,
+  waitOf,
+  wholeNumber,
+  written,
+} from '../responses.ts'
 import { noNote } from './notes.ts'
 
 const resolveSchema = z.strictObject({ resolve: choiceSchema, places: conflictChoicesSchema })
@@ -104,12 +112,12 @@ interface Named {
 
 async function named(
   request: Named,
-  answer: (id: NoteId, rev: number, wait: Wait) => Promise<Response>,
+  handler: (id: NoteId, rev: number, wait: Wait) => Promise<Response>,
 ): Promise<Response> {
   const id = request.param('id')
   if (!isNoteId(id)) return noNote(id)
   const rev = wholeNumber(request.param('rev'))
   if (rev === null) return problemResponse('malformed', 'the revision: expected a number')
   const wait = waitOf(queryOf(request.url))
-  return wait === null ? badWait() : answer(id, rev, wait)
+  return wait === null ? badWait() : handler(id, rev, wait)
 }

@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { titleInputLengthMax } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, errorResponse, json, outcome, queryOf, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
+import { badWait, errorResponse, json, outcome, queryOf, waitOf } from '../responses.ts'
 import { noNote } from './notes.ts'
 
 const renameSchema = z.strictObject({ name: z.string().trim().min(1).max(titleInputLengthMax) })

@@ -1,9 +1,9 @@
 import { z } from 'zod'
 
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, errorResponse, json, queryOf, waitOf } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
+import { badWait, errorResponse, json, queryOf, waitOf } from '../responses.ts'
 
 /** The device checks the names. */
 const name = z.string().min(1)

@@ -15,6 +15,9 @@ import type { ListNotes, NoteDetail } from '../../notes/reading/note-list.ts'
 import { listLimitDefault, listLimitMax } from '../../notes/reading/note-list.ts'
 import type { EditNote } from '../../notes/writes/write-requests.ts'
 import type { Wait } from '../../requests/wait.ts'
+import type { Api } from '../api.ts'
+import { readJson } from '../body.ts'
+import { problemResponse } from '../problem.ts'
 import {
   badWait,
   errorResponse,
@@ -24,10 +27,7 @@ import {
   wholeNumber,
   written,
   yesOrNo,
-} from '../answer.ts'
-import type { Api } from '../api.ts'
-import { readJson } from '../body.ts'
-import { problemResponse } from '../problem.ts'
+} from '../responses.ts'
 import { shown as shownFile } from './attachments.ts'
 
 const title = z.string().max(titleInputLengthMax)

@@ -4,11 +4,11 @@ import { isNoteId } from '../../../src-shared/base/ids.ts'
 import { type NoteSummary, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { queryLengthMax } from '../../../src-shared/notes/query.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { badWait, json, queryOf, waitOf, wholeNumber, written } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { problemResponse } from '../problem.ts'
+import { badWait, json, queryOf, waitOf, wholeNumber, written } from '../responses.ts'
 import { noNote } from './notes.ts'
 
 const searchLimitDefault = 100

@@ -3,11 +3,11 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { chosenNotesSchema, sourceSchema } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../import/limits.ts'
-import { json, outcome, yesOrNo } from '../answer.ts'
 import type { Api } from '../api.ts'
 import { readJson } from '../body.ts'
 import type { Connections } from '../connections.ts'
 import { problemResponse } from '../problem.ts'
+import { json, outcome, yesOrNo } from '../responses.ts'
 import { streamed } from '../streamed.ts'
 
 const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i

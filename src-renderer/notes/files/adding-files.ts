@@ -138,15 +138,15 @@ export async function addFiles(
   try {
     const note = await session.ensureNote()
     for (const [index, file] of files.entries()) {
-      const answer = await store.add(note, file)
-      if (typeof answer === 'string') {
-        const name = answer.includes(file.name) ? [] : [`“${file.name}”`]
-        errors.set(answer, [...(errors.get(answer) ?? []), ...name])
+      const response = await store.add(note, file)
+      if (typeof response === 'string') {
+        const name = response.includes(file.name) ? [] : [`“${file.name}”`]
+        errors.set(response, [...(errors.get(response) ?? []), ...name])
         continue
       }
       session.change((state) => {
         const from = placeOf(state, id)
-        const insert = apart(state, from, separator + markdownFor(answer))
+        const insert = apart(state, from, separator + markdownFor(response))
         const effects = [
           end.of(id),
           ...waitFor(files.slice(index + 1), from + insert.trimEnd().length),

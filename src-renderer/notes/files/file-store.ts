@@ -158,7 +158,7 @@ async function send(
       const bytes = await base64Of(file.slice(from, from + importBatchBytes))
       if (bytes === null) return gone
       const isLast = from + importBatchBytes >= file.size
-      const answer = await bridge.call('files/add', {
+      const response = await bridge.call('files/add', {
         run,
         note,
         name: file.name,
@@ -166,8 +166,8 @@ async function send(
         bytes,
         isLast,
       })
-      if (!answer.ok) return errorText(answer.error)
-      if (answer.value !== null) return answer.value
+      if (!response.ok) return errorText(response.error)
+      if (response.value !== null) return response.value
     }
     return gone
   } catch (error) {

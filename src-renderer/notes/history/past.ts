@@ -33,7 +33,7 @@ export function createPast(bridge: WindowBridge): PastCalls {
     try {
       return await bridge.call(name, request)
     } catch {
-      return lost as Calls[N]['answer']
+      return lost as Calls[N]['result']
     }
   }
   return {

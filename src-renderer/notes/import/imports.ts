@@ -57,18 +57,18 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
   let undoable: ImportReport | null = null
 
   /** Null if the call failed, which is then shown, or if the run was cancelled meanwhile. */
-  async function answerOf<T>(
+  async function responseOf<T>(
     run: Run,
     call: Promise<Outcome<T, CallError>>,
     title = t('Nothing was imported'),
   ): Promise<{ value: T } | null> {
-    const answer = await call.catch((error: unknown) => inWords(error))
+    const response = await call.catch((error: unknown) => inWords(error))
     if (current !== run) return null
-    if (typeof answer !== 'string' && answer.ok) return answer
+    if (typeof response !== 'string' && response.ok) return response
     const { kind, message } =
-      typeof answer === 'string'
-        ? { kind: null, message: answer }
-        : { kind: answer.error.kind, message: errorText(answer.error) }
+      typeof response === 'string'
+        ? { kind: null, message: response }
+        : { kind: response.error.kind, message: errorText(response.error) }
     store.set(
       kind === 'to-confirm'
         ? { kind: 'asking', question: message }
@@ -111,7 +111,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     for await (const { parts, bytes } of batchesOf(files, unreadable)) {
       if (current !== run) return false
       if (
-        (await answerOf(run, bridge.call('imports/add', { run: run.run, isFirst, parts }))) === null
+        (await responseOf(run, bridge.call('imports/add', { run: run.run, isFirst, parts }))) ===
+        null
       )
         return false
       isFirst = false
@@ -127,20 +128,20 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       language: globalThis.navigator?.language ?? 'en',
       ...run.options,
     })
-    const answer = await answerOf(run, withProgress('reading', result))
-    return answer && { ...answer.value, refused: [...run.refused, ...answer.value.refused] }
+    const response = await responseOf(run, withProgress('reading', result))
+    return response && { ...response.value, refused: [...run.refused, ...response.value.refused] }
   }
 
   async function start(): Promise<void> {
     const run = current
     if (run === null) return
-    const answer = await answerOf(
+    const response = await responseOf(
       run,
       withProgress('importing', bridge.call('imports/start', { run: run.run })),
       t('Import stopped'),
     )
-    if (answer === null) return
-    const report = { ...answer.value, refused: [...run.refused, ...answer.value.refused] }
+    if (response === null) return
+    const report = { ...response.value, refused: [...run.refused, ...response.value.refused] }
     if (report.imported > 0) undoable = report
     store.set({ kind: 'done', report })
   }
@@ -195,14 +196,14 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       const run: Run = { run: id, refused: [], options: {} }
       current = run
       store.set({ kind: 'running', step: 'undoing', done: 0, total: 0 })
-      const answer = await answerOf(
+      const response = await responseOf(
         run,
         bridge.call('imports/undo', { id }),
         t('Couldn’t undo the import'),
       )
-      if (answer === null) return
+      if (response === null) return
       undoable = null
-      store.set({ kind: 'undone', undone: answer.value })
+      store.set({ kind: 'undone', undone: response.value })
     },
   }
 }

@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
-import { type SearchAnswer, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
+import { type SearchResult, searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery } from '../../../src-shared/notes/query.ts'
 import { unlessLost, type WindowBridge } from '../../bridge.ts'
 import { tryToStore } from '../../ui/storage.ts'
@@ -12,11 +12,11 @@ export interface BrowseState {
   readonly filter: Filter
   readonly query: string
   /** The latest search result; kept until the next one arrives. */
-  readonly found: SearchAnswer
+  readonly found: SearchResult
   /** The answer whose counts are shown. It lags while hits are being counted, so that the number does not jump twice. */
-  readonly counted: SearchAnswer
+  readonly counted: SearchResult
   /** The query that produced `found` under the current filter. */
-  readonly answered: string
+  readonly resultQuery: string
   /** The note in the active pane; null for a draft or if no note is open. */
   readonly current: NoteId | null
   /** Tells the active pane's draft from other drafts; 0: it shows none. */
@@ -45,8 +45,8 @@ export const searchHits = 50
 const countDelayMs = 90
 /** Delay before an active search is repeated after other notes changed. */
 const renewMs = 1_000
-const nothing: SearchAnswer = { hits: [], total: 0, elsewhere: 0, isComplete: true }
-const unanswered = { found: nothing, counted: nothing, answered: '' }
+const nothing: SearchResult = { hits: [], total: 0, elsewhere: 0, isComplete: true }
+const noResults = { found: nothing, counted: nothing, resultQuery: '' }
 const sortKey = 'quire.sort'
 
 export function createBrowseStore(bridge: WindowBridge): BrowseStore {
@@ -55,7 +55,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     sort: isSort(storedSort) ? storedSort : 'edited',
     filter: { kind: 'all' },
     query: '',
-    ...unanswered,
+    ...noResults,
     current: null,
     draft: 0,
   })
@@ -77,7 +77,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     if (now.query !== query || now.filter !== within || limit < limitMin) return
     const isCountDue = !isCounted && !found.isComplete
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
-    store.merge({ found, counted: isLagging ? now.counted : found, answered: query.trim() })
+    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query.trim() })
     if (isCountDue) countSoon(limit, countDelayMs)
   }
   const stopTimer = (): void => {
@@ -112,11 +112,11 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     limitMin = 0
     isDue = hasQuery(store.get().query)
     if (isDue) pending ??= searchWhileDue()
-    else store.merge(unanswered)
+    else store.merge(noResults)
   }
   const answer = async (): Promise<void> => {
-    const { query, answered } = store.get()
-    if (pending === null && answered !== query.trim()) restartSearch()
+    const { query, resultQuery } = store.get()
+    if (pending === null && resultQuery !== query.trim()) restartSearch()
     await pending
   }
   // Ignores changes to the open note: its row would vanish while the user edits the matching words.
@@ -130,7 +130,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     get: store.get,
     subscribe: store.subscribe,
     show: (filter) => {
-      store.merge({ filter, ...unanswered })
+      store.merge({ filter, ...noResults })
       restartSearch()
     },
     sortBy: (sort) => {
@@ -165,7 +165,7 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
   }
 }
 
-function isWhole({ query, answered, found }: BrowseState): boolean {
+function isWhole({ query, resultQuery, found }: BrowseState): boolean {
   if (!hasQuery(query)) return true
-  return answered === query.trim() && found.isComplete && found.hits.length === found.total
+  return resultQuery === query.trim() && found.isComplete && found.hits.length === found.total
 }

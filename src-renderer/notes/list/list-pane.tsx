@@ -1,7 +1,7 @@
 import { BookmarkPlus, Search, SquarePen, Trash2, X } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, type Ref, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
+import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, queryLengthMax } from '../../../src-shared/notes/query.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
@@ -103,7 +103,7 @@ function SearchField({ field }: { readonly field: Ref<HTMLInputElement> }) {
   )
 }
 
-function foundText({ total: count, isComplete }: SearchAnswer, filter: Filter): string {
+function foundText({ total: count, isComplete }: SearchResult, filter: Filter): string {
   if (filter.kind === 'all') {
     return isComplete
       ? t('{count, plural, one {# note} other {# notes}}', { count })
@@ -118,9 +118,9 @@ function foundText({ total: count, isComplete }: SearchAnswer, filter: Filter): 
 /** Shows the number of hits, and a button for the hits outside the current filter. */
 function FoundWhere() {
   const notes = useNotes()
-  const { query, answered, filter, counted } = useStore(notes.browse)
+  const { query, resultQuery, filter, counted } = useStore(notes.browse)
   useStore(notes.searches)
-  if (answered === '' || !hasQuery(query)) return null
+  if (resultQuery === '' || !hasQuery(query)) return null
   const { elsewhere } = counted
   return (
     <div className="found-where">

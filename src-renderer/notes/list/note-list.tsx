@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { SearchAnswer } from '../../../src-shared/ipc/contract.ts'
+import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { hasQuery, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
@@ -28,7 +28,7 @@ interface NoteListProps {
 export function NoteList({ onChosen }: NoteListProps) {
   const notes = useNotes()
   const { phase, first, byId } = useStore(notes.store)
-  const { filter, query, found, answered, current, draft, sort } = useStore(notes.browse)
+  const { filter, query, found, resultQuery, current, draft, sort } = useStore(notes.browse)
   const open = useStore(notes.presence.open)
   const picking = usePicking(onChosen)
   const { picked, click } = picking
@@ -71,7 +71,7 @@ export function NoteList({ onChosen }: NoteListProps) {
   if (phase === 'loading' && rows.length === 0) return <Loading />
   const isFresh = draft > 0 && current === null && query === '' && filter.kind !== 'trash'
   if (rows.length === 0 && !isFresh) {
-    const isSearching = query.trim() !== answered
+    const isSearching = query.trim() !== resultQuery
     return <Nothing {...{ filter, query, isSearching }} found={found} />
   }
   const move = (event: KeyboardEvent): void => {
@@ -217,7 +217,7 @@ interface NothingProps {
   readonly filter: Filter
   readonly query: string
   readonly isSearching: boolean
-  readonly found: SearchAnswer
+  readonly found: SearchResult
 }
 
 function Nothing({ filter, query, isSearching, found }: NothingProps) {
@@ -235,7 +235,7 @@ function Nothing({ filter, query, isSearching, found }: NothingProps) {
 function foundNothing(
   typed: string,
   filter: Filter,
-  found: SearchAnswer,
+  found: SearchResult,
 ): readonly [string, string] {
   const query = typed.trim()
   if (!found.isComplete) {

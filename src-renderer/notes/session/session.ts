@@ -64,7 +64,7 @@ export class NoteSession {
   #held: StepBatch[] = []
   #pushing = false
   /** How many of the first unconfirmed steps were sent with an unknown outcome. */
-  #unanswered = 0
+  #inDoubtCount = 0
   /** Time of the first edit after the current push began (ms), or null. */
   #typedSincePush: number | null = null
   /** Restored after a reload: the previous page or a duplicate tab may already have sent all the steps. */
@@ -105,7 +105,7 @@ export class NoteSession {
       for (const changes of edits) this.#state = this.#state.update({ changes }).state
       this.#offset = version
       this.#epoch = epoch
-      this.#unanswered = sent
+      this.#inDoubtCount = sent
       this.status.merge({ phase: 'open' })
     }
     this.#countUnsent()
@@ -136,7 +136,7 @@ export class NoteSession {
       version: this.version,
       text,
       steps,
-      sent: this.#unanswered,
+      sent: this.#inDoubtCount,
       title,
     }
   }
@@ -311,7 +311,7 @@ export class NoteSession {
     this.#hasOldEnds = hasOldEnds(opened.text)
     const { id } = opened.summary
     const missed = opened.epoch === this.#epoch ? await this.#missed(id) : null
-    if (this.#unanswered > 0 || this.#isRestored) {
+    if (this.#inDoubtCount > 0 || this.#isRestored) {
       // The text may include steps of ours that are not durable yet, so wait until they are.
       const kept = await this.#ports.call('notes/kept', { id })
       if (!kept.ok) return this.#onRejected(kept.error)
@@ -322,7 +322,7 @@ export class NoteSession {
     if (missed === null) this.#resyncByDiff(opened.version, known ?? textOf(opened.text))
     else {
       this.#take(missed.steps)
-      this.#unanswered = 0
+      this.#inDoubtCount = 0
     }
     this.status.merge({ isEarly: false, problem: null })
   }
@@ -336,14 +336,14 @@ export class NoteSession {
   #resyncByDiff(version: number, text: Text): void {
     const steps = sendableUpdates(this.#state)
     const maybeThere = this.#isRestored
-      ? pushEnds(this.#unanswered, steps.length)
-      : [this.#unanswered]
+      ? pushEnds(this.#inDoubtCount, steps.length)
+      : [this.#inDoubtCount]
     const edits = steps.map(({ changes }) => changes)
     const { arrived, changes } = resynchronise(this.#base, edits, maybeThere, text)
     if (arrived > 0) this.#dispatch(receiveUpdates(this.#state, steps.slice(0, arrived)))
     this.#receiveForeign(changes)
     this.#base = text
-    this.#unanswered = 0
+    this.#inDoubtCount = 0
     this.#offset = version - getSyncedVersion(this.#state)
   }
 
@@ -394,7 +394,7 @@ export class NoteSession {
   #mustHold(batch: StepBatch): boolean {
     if (this.#resuming || this.#held.length > 0 || this.#isOpening) return true
     const isForeign = batch.steps.some((step) => step.author !== this.#ports.author)
-    return isForeign ? this.#view?.composing === true : this.#unanswered > 0
+    return isForeign ? this.#view?.composing === true : this.#inDoubtCount > 0
   }
 
   #release(): void {
@@ -427,20 +427,20 @@ export class NoteSession {
     })
     const push: StepBatch = { id, version: this.version, steps }
     this.#pushing = true
-    this.#unanswered = steps.length
+    this.#inDoubtCount = steps.length
     this.#typedSincePush = null
     try {
-      const answer = await this.#ports.call('notes/push', push)
-      this.#unanswered = 0
-      if (answer.ok) this.status.merge({ since: this.#typedSincePush })
+      const response = await this.#ports.call('notes/push', push)
+      this.#inDoubtCount = 0
+      if (response.ok) this.status.merge({ since: this.#typedSincePush })
       this.#release()
-      if (answer.ok) {
+      if (response.ok) {
         this.status.merge({ problem: null })
         this.receive(push) // unless the event came first
-      } else if ('missed' in answer.error) {
-        this.receive(answer.error.missed)
+      } else if ('missed' in response.error) {
+        this.receive(response.error.missed)
       } else {
-        this.#onRejected(answer.error)
+        this.#onRejected(response.error)
       }
     } catch (error) {
       if (!(error instanceof LostConnection)) throw error // kept; the next connection resumes

@@ -14,7 +14,7 @@ import { withoutChoice } from './resolving.ts'
 import { resend } from './sending.ts'
 import { composeAll } from './text.ts'
 
-export interface Answered {
+export interface CommandOutcome {
   readonly document: Document
   /**
    * A new note for the text that could not be applied. Write it to the outbox before `document`. Its id is deterministic: if a
@@ -29,7 +29,11 @@ export interface Answered {
  * Handles the result of one of this device's commands. Only `gap` and `invalid` matter here: `advance` confirms applied commands
  * and maps stale ones.
  */
-export function answered(document: Document, command: NoteCommand, result: Result): Answered {
+export function handleResult(
+  document: Document,
+  command: NoteCommand,
+  result: Result,
+): CommandOutcome {
   const [first, second] = document.pending.commands
   // Every command after a lost one gets `gap`. React to one of them only, so that the queue is resent once.
   const isNext = second !== undefined && isSameForm(second, command)
@@ -42,7 +46,7 @@ export function answered(document: Document, command: NoteCommand, result: Resul
   return giveUp(document, first, result.reason)
 }
 
-function same(document: Document): Answered {
+function same(document: Document): CommandOutcome {
   return { document, rescued: null, rejection: null }
 }
 
@@ -56,7 +60,7 @@ function isSameForm(own: NoteCommand, other: NoteCommand): boolean {
  * The first command can never be applied. The group may have seen its seq, so a no-op replaces it. If it changes the text, all
  * later text changes depend on it, so the text on screen is rescued into a new note.
  */
-function giveUp(document: Document, first: NoteCommand, reason: string): Answered {
+function giveUp(document: Document, first: NoteCommand, reason: string): CommandOutcome {
   const { pending } = document
   if (first.kind === 'note.create') return { document, rescued: null, rejection: reason }
   if (first.kind !== 'note.change') {

@@ -27,10 +27,10 @@ export async function startRival(): Promise<Rival> {
     build: { outDir: built, emptyOutDir: true },
   })
   const pages = createServer(async (request, response) => {
-    const answer = await serveAsset(built, new URL(request.url ?? '/', 'http://host').pathname)
-    const headers = [...answer.headers].filter(([name]) => name !== 'content-security-policy')
-    response.writeHead(answer.status, Object.fromEntries(headers))
-    response.end(Buffer.from(await answer.arrayBuffer()))
+    const reply = await serveAsset(built, new URL(request.url ?? '/', 'http://host').pathname)
+    const headers = [...reply.headers].filter(([name]) => name !== 'content-security-policy')
+    response.writeHead(reply.status, Object.fromEntries(headers))
+    response.end(Buffer.from(await reply.arrayBuffer()))
   })
   await new Promise<void>((listening) => pages.listen(0, '127.0.0.1', listening))
   const page = `http://127.0.0.1:${(pages.address() as AddressInfo).port}/`

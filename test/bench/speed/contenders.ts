@@ -116,14 +116,14 @@ function params<T>(method: string, url: string, body: unknown, token?: string): 
     'content-length': text.length,
   }
   return new Promise((settle, reject) => {
-    const sent = request(url, { method, agent, headers }, (answer) => {
+    const sent = request(url, { method, agent, headers }, (response) => {
       let said = ''
-      answer.on('data', (part) => {
+      response.on('data', (part) => {
         said += part
       })
-      answer.on('end', () => {
-        if (answer.statusCode === 200 || answer.statusCode === 201) settle(JSON.parse(said))
-        else reject(new Error(`${method} ${url}: ${answer.statusCode} ${said}`))
+      response.on('end', () => {
+        if (response.statusCode === 200 || response.statusCode === 201) settle(JSON.parse(said))
+        else reject(new Error(`${method} ${url}: ${response.statusCode} ${said}`))
       })
     })
     sent.on('error', reject)

@@ -41,7 +41,7 @@ export interface FakeMain {
   setPresence(part: Partial<Presence>): void
   /** Answers instead of the usual ones. */
   readonly answers: {
-    [N in CallName]?: (request: Calls[N]['params']) => Promise<Calls[N]['answer']>
+    [N in CallName]?: (request: Calls[N]['params']) => Promise<Calls[N]['result']>
   }
   /** Consequences of removing, whoever it is. */
   consequences: Consequences
@@ -80,7 +80,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
   const sockets = new WebSocketServer({ noServer: true, handleProtocols: () => 'quire.window.v1' })
   const server = createServer((request, response) => {
     if (!isListening) request.socket.destroy()
-    else void answerPage(request, response, token)
+    else void servePage(request, response, token)
   })
   const main: FakeMain = {
     notes: new FakeNotes(tell),
@@ -135,7 +135,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
       window.on('close', () => windows.delete(window))
       window.on(
         'message',
-        (data) => void answerCall(main, window, opened.get(window)!, String(data)),
+        (data) => void handleCall(main, window, opened.get(window)!, String(data)),
       )
     })
   })
@@ -144,7 +144,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
   return Object.assign(main, { open: `http://127.0.0.1:${port}/#token=${token}` })
 }
 
-async function answerPage(request: IncomingMessage, response: ServerResponse, token: string) {
+async function servePage(request: IncomingMessage, response: ServerResponse, token: string) {
   const path = new URL(request.url ?? '/', 'http://localhost').pathname
   if (path.startsWith('/v1/')) {
     const isAllowed = request.headers.authorization === `Bearer ${token}`
@@ -153,23 +153,27 @@ async function answerPage(request: IncomingMessage, response: ServerResponse, to
     response.end(JSON.stringify(isAllowed ? body : { title: 'the token is wrong or missing' }))
     return
   }
-  const answer = await serveAsset(windowUnderTest, path)
-  response.writeHead(answer.status, Object.fromEntries(answer.headers))
-  response.end(Buffer.from(await answer.arrayBuffer()))
+  const reply = await serveAsset(windowUnderTest, path)
+  response.writeHead(reply.status, Object.fromEntries(reply.headers))
+  response.end(Buffer.from(await reply.arrayBuffer()))
 }
 
-async function answerCall(main: FakeMain, window: WebSocket, open: Set<string>, data: string) {
+async function handleCall(main: FakeMain, window: WebSocket, open: Set<string>, data: string) {
   const { id, call, ask } = JSON.parse(data) as { id: number; call: CallName; ask: never }
   main.heard.push({ call, ask })
   if (call === 'notes/open') open.add((ask as { id: string }).id)
   if (call === 'notes/close') open.delete((ask as { id: string }).id)
-  window.send(JSON.stringify({ id, answer: await answerOf(main, call, ask) }))
+  window.send(JSON.stringify({ id, answer: await responseOf(main, call, ask) }))
 }
 
 /** What the main process would say, whatever carries it. */
-export async function answerOf(main: FakeMain, call: CallName, request: unknown): Promise<unknown> {
+export async function responseOf(
+  main: FakeMain,
+  call: CallName,
+  request: unknown,
+): Promise<unknown> {
   const special = main.answers[call] as ((request: unknown) => Promise<unknown>) | undefined
-  const usual = usualAnswers(main)[call] as (request: unknown) => unknown
+  const usual = defaultHandlers(main)[call] as (request: unknown) => unknown
   return special === undefined ? usual(request) : await special(request)
 }
 
@@ -182,8 +186,8 @@ const closedPairing: PairingState = {
   progress: null,
 }
 
-function usualAnswers(main: FakeMain): {
-  [N in CallName]: (request: Calls[N]['params']) => Calls[N]['answer'] | Promise<Calls[N]['answer']>
+function defaultHandlers(main: FakeMain): {
+  [N in CallName]: (request: Calls[N]['params']) => Calls[N]['result'] | Promise<Calls[N]['result']>
 } {
   const { notes, state } = main
   const chosen = chosenFiles.get(main) ?? []

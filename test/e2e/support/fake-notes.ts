@@ -11,7 +11,7 @@ import type {
   NoteEdit,
   NoteSummary,
   OpenedNote,
-  SearchAnswer,
+  SearchResult,
   StepBatch,
 } from '../../../src-shared/ipc/contract.ts'
 import type { TextStep } from '../../../src-shared/notes/editing/document.ts'
@@ -164,7 +164,7 @@ export class FakeNotes {
     return ok(null)
   }
 
-  search(request: Calls['notes/search']['params']): Promise<SearchAnswer> {
+  search(request: Calls['notes/search']['params']): Promise<SearchResult> {
     const candidates = [...this.all.values()].map((note) => {
       const { title } = summaryOf(note)
       return {

@@ -51,10 +51,10 @@ export class Devices {
       },
       status: async () => {
         const token = new URL(ready.open).hash.replace('#token=', '')
-        const answer = await fetch(`${ready.api}/v1/status`, {
+        const response = await fetch(`${ready.api}/v1/status`, {
           headers: { authorization: `Bearer ${token}` },
         })
-        return (await answer.json()) as DeviceStatus
+        return (await response.json()) as DeviceStatus
       },
       kill: async () => {
         await end(own, 'SIGKILL')

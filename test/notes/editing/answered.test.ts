@@ -26,11 +26,11 @@ async function withOpenNote(): Promise<{ disk: LyingDisk; device: Device; id: st
 async function typing(device: Device, id: string) {
   const { version } = value(await device.windows.open(id, 'w'))
   const state = { isAnswered: false }
-  const answer = device.windows.push(
+  const response = device.windows.push(
     { id, version, steps: [{ author: 'w', changes: [[0, 'x']] }] },
     'w',
   )
-  const done = answer.then((answered) => {
+  const done = response.then((answered) => {
     state.isAnswered = true
     return answered
   })

@@ -65,10 +65,10 @@ test('beside an older member, every proposal of a purge waits until the device h
   state.members = new Map(
     [1, 2].map((reads) => [`${reads}`, { id: `${reads}`, removedAt: null, reads }]),
   )
-  const answers = [false, true]
+  const responses = [false, true]
   const gate = new ProposalGate({
     state: () => state,
-    catchUp: async () => answers.shift(),
+    catchUp: async () => responses.shift(),
     isRenaming: () => false,
   })
   const purge = { kind: 'note.purge', seen: 1 }

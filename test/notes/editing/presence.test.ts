@@ -52,7 +52,7 @@ function scene() {
       state.changes += 1
     },
   })
-  const hear = (body: unknown) => peers.answer('2', presenceRequest, body)
+  const hear = (body: unknown) => peers.handle('2', presenceRequest, body)
   const here = (at: number) => ({ id: noteId, version: 7, cursors: [caret(at)] })
   const answerAll = async () => {
     for (const { answer } of asked) answer()

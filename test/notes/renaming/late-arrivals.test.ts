@@ -46,11 +46,11 @@ function watching({ isLinked = true, aheadMs = 0 } = {}) {
     await turns()
     clock.advance(ms)
   }
-  const answer = async (applied) => {
+  const response = async (applied) => {
     other.answer(applied)
     await turns()
   }
-  return { other, moved, file, pass, answer }
+  return { other, moved, file, pass, answer: response }
 }
 
 test('a linked device that is slow to answer may use the old name again', async () => {

@@ -77,8 +77,8 @@ test('[B42] entries are limited by their size on the wire, and there is always o
   made.append(entries)
   const [first = 0, second = 0, third = 0] = entries.map(encodedEntrySize)
   const within = (sizeMax: number) => {
-    const answer = made.entries(1, 4, sizeMax)
-    return answer.ok ? answer.value.length : answer.error
+    const response = made.entries(1, 4, sizeMax)
+    return response.ok ? response.value.length : response.error
   }
   // Two bytes each for type, term and index; a tag, two bytes of length, 200 of data.
   expect(first).toBe(209)

@@ -18,8 +18,8 @@ test.each<[readonly number[], number, number, boolean]>([
   (terms, ...row) => {
     const [logTerm, index, granted] = row
     const member = new Member({ entries: entriesOf(1, ...terms), hardState: { term: 2 } })
-    const answer = member.hear(message('MsgVote', 2n, { to: 1n, term: 3, index, logTerm }))
-    expect(answer).toMatchObject([{ type: 'MsgVoteResp', reject: !granted }])
+    const response = member.hear(message('MsgVote', 2n, { to: 1n, term: 3, index, logTerm }))
+    expect(response).toMatchObject([{ type: 'MsgVoteResp', reject: !granted }])
     expect(member.vote).toBe(granted ? 2n : 0n)
   },
 )

@@ -18,9 +18,9 @@ export async function importVault(device: HeadlessDevice, vault: Vault | Buffer,
     'content-type': 'application/zip',
   }
   const path = `/v1/import?source=${encodeURIComponent(source)}`
-  const answer = await device.call('POST', path, undefined, { body, headers })
-  if (answer.status >= 300) throw new Error(`import: ${JSON.stringify(answer)}`)
-  return answer.body
+  const response = await device.call('POST', path, undefined, { body, headers })
+  if (response.status >= 300) throw new Error(`import: ${JSON.stringify(response)}`)
+  return response.body
 }
 
 /** The exported notes by path. */

@@ -6,7 +6,7 @@ import {
   openDocument,
 } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
-import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
+import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { type Wish, wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -90,7 +90,7 @@ export class Desk {
       if (note !== null)
         this.document = advance(this.document, note, change === null ? [] : [change])
       if (command.client === this.client) {
-        this.document = answered(this.document, command, result).document
+        this.document = handleResult(this.document, command, result).document
       }
       return result
     })

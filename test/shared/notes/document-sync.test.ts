@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { advance, replayedSectionsMax } from '../../../src-shared/notes/editing/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../../src-shared/notes/editing/document.ts'
 import { openDocument } from '../../../src-shared/notes/editing/opening.ts'
-import { answered, bury } from '../../../src-shared/notes/editing/rejected-commands.ts'
+import { bury, handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { missedSince, push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -268,17 +268,22 @@ test('an edit that can never be applied becomes a note of its own, and the queue
   const desk = settled(log).type('.', ' KEPT')
   const [sent] = desk.send()
   desk.wish({ kind: 'title', title: 'T' }).type(' KEPT', ' TOO')
-  const answer = answered(desk.document, sent as never, { kind: 'invalid', reason: 'too long' })
-  expect(answer.rejection).toBe('too long')
-  expect(answer.rescued?.commands).toMatchObject([{ kind: 'note.create', body: '. KEPT TOOhello' }])
-  expect(answer.document.text).toBe('.hello')
-  expect(answer.document.pending.commands.map((c) => [c.kind, c.seq])).toEqual([
+  const response = handleResult(desk.document, sent as never, {
+    kind: 'invalid',
+    reason: 'too long',
+  })
+  expect(response.rejection).toBe('too long')
+  expect(response.rescued?.commands).toMatchObject([
+    { kind: 'note.create', body: '. KEPT TOOhello' },
+  ])
+  expect(response.document.text).toBe('.hello')
+  expect(response.document.pending.commands.map((c) => [c.kind, c.seq])).toEqual([
     ['note.tags', 2],
     ['note.title', 3],
   ])
-  const shown = missedSince(answer.document, desk.document.version) ?? []
+  const shown = missedSince(response.document, desk.document.version) ?? []
   expect(shown.map((u) => u.changes).reduce(splice, desk.text)).toBe('.hello')
-  desk.document = answer.document
+  desk.document = response.document
   desk.settle()
   expect(log.note).toMatchObject({ title: 'T', body: '.hello' })
 })
@@ -287,11 +292,13 @@ test('a result for an outdated form of a command discards nothing', () => {
   const desk = settled(started()).type('.', 'x')
   const [sent] = desk.send()
   const other = { ...sent, base: 77 } as never
-  expect(answered(desk.document, other, { kind: 'invalid', reason: 'r' }).document).toBe(
+  expect(handleResult(desk.document, other, { kind: 'invalid', reason: 'r' }).document).toBe(
     desk.document,
   )
   for (const kind of ['stale', 'duplicate', 'removed', 'no-note', 'applied'] as const) {
-    expect(answered(desk.document, sent as never, { kind } as never).document).toBe(desk.document)
+    expect(handleResult(desk.document, sent as never, { kind } as never).document).toBe(
+      desk.document,
+    )
   }
 })
 

@@ -1,6 +1,6 @@
 /** Words that the old note cannot take become a note of their own. */
 import { expect, test } from 'vitest'
-import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
+import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { create, Log, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
@@ -8,8 +8,8 @@ test('a rejected creation stays in the queue, so its text is kept', () => {
   const desk = Desk.create(new Log(), one, 'words')
   const [sent] = desk.send()
   if (sent === undefined) throw new Error('it leaves')
-  const answer = answered(desk.document, sent, { kind: 'invalid', reason: 'r' })
-  expect(answer).toEqual({ document: desk.document, rescued: null, rejection: 'r' })
+  const response = handleResult(desk.document, sent, { kind: 'invalid', reason: 'r' })
+  expect(response).toEqual({ document: desk.document, rescued: null, rejection: 'r' })
 })
 
 test('a result for different text under the same number and time discards nothing', () => {
@@ -19,8 +19,8 @@ test('a result for different text under the same number and time discards nothin
   const [sent] = desk.send()
   if (sent?.kind !== 'note.change') throw new Error('it leaves')
   const other = { ...sent, changes: [5, [0, '?']] as const }
-  const answer = answered(desk.document, other, { kind: 'invalid', reason: 'r' })
-  expect(answer.document).toBe(desk.document)
+  const response = handleResult(desk.document, other, { kind: 'invalid', reason: 'r' })
+  expect(response.document).toBe(desk.document)
 })
 
 test('each rescue creates a new note with the tags and title of the old one', () => {
@@ -30,7 +30,10 @@ test('each rescue creates a new note with the tags and title of the old one', ()
   const ids = ['first', 'second'].map((words) => {
     const [sent] = desk.type('', words).send()
     if (sent === undefined) throw new Error('it leaves')
-    const { document, rescued } = answered(desk.document, sent, { kind: 'invalid', reason: 'r' })
+    const { document, rescued } = handleResult(desk.document, sent, {
+      kind: 'invalid',
+      reason: 'r',
+    })
     expect(rescued?.commands).toMatchObject([
       { kind: 'note.create', body: `${words}hello`, tags: ['x'], title: 'T' },
     ])

@@ -49,8 +49,8 @@ permissions.granted = (name, url) => {
   onRequest(
     null,
     name,
-    (answer) => {
-      isGranted = answer
+    (response) => {
+      isGranted = response
     },
     { requestingUrl: url },
   )
@@ -91,9 +91,9 @@ export const session = {
 }
 
 export const ipcMain = {
-  handle: (channel: string, answer: (event: object, ...asks: unknown[]) => unknown): void => {
+  handle: (channel: string, response: (event: object, ...asks: unknown[]) => unknown): void => {
     if (ipcHandlers.has(channel)) throw new Error(`a second handler for '${channel}'`)
-    ipcHandlers.set(channel, answer)
+    ipcHandlers.set(channel, response)
   },
 }
 
@@ -213,10 +213,10 @@ export const screen = {
 
 // As in Electron, the key ring is asked once in a process, and "available" says nothing about it. On Linux something always
 // seals: v11 is a secret service's key, v10 one that everybody knows. Elsewhere encrypting fails without a key.
-let firstAnswer: { readonly ring: number | null } | null = null
+let dialFirstAvailable: { readonly ring: number | null } | null = null
 function ring(): number | null {
-  firstAnswer ??= { ring: stand.ring }
-  return firstAnswer.ring
+  dialFirstAvailable ??= { ring: stand.ring }
+  return dialFirstAvailable.ring
 }
 export const safeStorage = {
   isAsyncEncryptionAvailable: async () => app.isReady(),

@@ -48,8 +48,8 @@ if (socket !== undefined) {
       const { act, argument } = JSON.parse(asked)
       // biome-ignore lint/security/noGlobalEval: it is the test's own function.
       const run = async () => ({ value: await globalThis.eval(`(${act})`)(electron, argument) })
-      const answer = await run().catch((error: Error) => ({ error: error.message }))
-      test.end(JSON.stringify(answer))
+      const response = await run().catch((error: Error) => ({ error: error.message }))
+      test.end(JSON.stringify(response))
     })
   }).listen(socket)
 }

@@ -11,10 +11,10 @@ import { app, isPrevented, needsReady, windows } from './life.ts'
 import { stand } from './stand.ts'
 
 type Handle = (request: Request) => Promise<Response> | Response
-type Answer = (event: object, ...asks: unknown[]) => unknown
+type IpcHandler = (event: object, ...asks: unknown[]) => unknown
 
 export const schemes = new Map<string, Handle>()
-export const ipcHandlers = new Map<string, Answer>()
+export const ipcHandlers = new Map<string, IpcHandler>()
 /** Whether the app's handlers grant a permission to its own page. */
 export const permissions = { granted: (_name: string, _origin: string): boolean => true }
 
@@ -47,11 +47,11 @@ export async function startBrowser(): Promise<void> {
       stand.say(`network ${asked}`)
       return route.abort()
     }
-    const answer = await handle(new Request(asked, { headers: route.request().headers() }))
-    const body = Buffer.from(await answer.arrayBuffer())
+    const response = await handle(new Request(asked, { headers: route.request().headers() }))
+    const body = Buffer.from(await response.arrayBuffer())
     await route.fulfill({
-      status: answer.status,
-      headers: Object.fromEntries([...answer.headers].map(([name, said]) => [name, known(said)])),
+      status: response.status,
+      headers: Object.fromEntries([...response.headers].map(([name, said]) => [name, known(said)])),
       body,
     })
   })
@@ -120,10 +120,10 @@ class WebContents extends EventEmitter {
     const before = this.page
     const page = await browser.newPage()
     await page.exposeBinding('asking', ({ frame }, channel: string, ...asked: unknown[]) => {
-      const answer = ipcHandlers.get(channel)
-      if (answer === undefined) throw new Error(`No handler registered for '${channel}'`)
+      const response = ipcHandlers.get(channel)
+      if (response === undefined) throw new Error(`No handler registered for '${channel}'`)
       const senderFrame = { url: inner(frame.url()), parent: frame.parentFrame() }
-      return answer({ sender: this, senderFrame }, ...asked)
+      return response({ sender: this, senderFrame }, ...asked)
     })
     await page.addInitScript(sandboxed(readFileSync(this.#preload, 'utf8')))
     await this.#permit(page)

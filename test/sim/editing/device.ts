@@ -3,7 +3,7 @@ import { type Document, draftOfDocument } from '../../../src-shared/notes/editin
 import { createDocument, openDocument } from '../../../src-shared/notes/editing/opening.ts'
 import type { PendingNote } from '../../../src-shared/notes/editing/pending.ts'
 import { textAfter } from '../../../src-shared/notes/editing/queue.ts'
-import { answered } from '../../../src-shared/notes/editing/rejected-commands.ts'
+import { handleResult } from '../../../src-shared/notes/editing/rejected-commands.ts'
 import { resolve } from '../../../src-shared/notes/editing/resolving.ts'
 import { markSent, proposals, resend } from '../../../src-shared/notes/editing/sending.ts'
 import { wish } from '../../../src-shared/notes/editing/wishes.ts'
@@ -171,7 +171,7 @@ export class Device {
     { isHeard, isApart }: { isHeard: boolean; isApart: boolean },
   ): void {
     const heard = new Map<string, AppliedChange[]>()
-    const answers: Extract<Applied, { kind: 'note' }>[] = []
+    const responses: Extract<Applied, { kind: 'note' }>[] = []
     for (const entry of entries) {
       if (entry.index !== this.applied + 1) throw new Error('a gap in the log')
       this.applied = entry.index
@@ -183,19 +183,19 @@ export class Device {
       const changes = heard.get(noteId) ?? []
       if (applied.change !== null && isHeard) changes.push(applied.change)
       heard.set(noteId, changes)
-      if (applied.command.client === this.id) answers.push(applied)
+      if (applied.command.client === this.id) responses.push(applied)
     }
     const apartUpTo = isApart ? Number.POSITIVE_INFINITY : noneApart
     for (const [noteId, changes] of heard) this.#advance(noteId, changes, apartUpTo)
-    for (const { command, result } of answers) {
+    for (const { command, result } of responses) {
       const document = this.documents.get(command.noteId)
       if (document === undefined) continue
-      const answer = answered(document, command, result)
-      if (answer.rejection !== null && answer.rejection !== reviewedAlready)
-        throw new Error(`given up: ${answer.rejection}`)
+      const response = handleResult(document, command, result)
+      if (response.rejection !== null && response.rejection !== reviewedAlready)
+        throw new Error(`given up: ${response.rejection}`)
       // Somebody was quicker with a review: what the choice had taken out is there again.
-      if (answer.rejection !== null) this.#merges.brought(document.text, answer.document.text)
-      this.documents.set(command.noteId, answer.document)
+      if (response.rejection !== null) this.#merges.brought(document.text, response.document.text)
+      this.documents.set(command.noteId, response.document)
     }
   }
 

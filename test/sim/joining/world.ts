@@ -348,10 +348,10 @@ export class JoiningWorld {
 
   /** Lets time pass until there is an answer; null: there was none in time, or it threw. */
   async ask<T>(asked: Promise<T> | undefined, ms: number): Promise<T | null> {
-    let [answer, isOver] = [null as T | null, asked === undefined]
+    let [response, isOver] = [null as T | null, asked === undefined]
     asked
       ?.then((given) => {
-        answer = given
+        response = given
       })
       .catch((error: unknown) => this.tell(`an ask threw: ${error}`))
       .finally(() => {
@@ -359,6 +359,6 @@ export class JoiningWorld {
       })
     const end = this.schedule.now + ms * usPerMs
     while (!isOver && this.schedule.now < end && (await this.step()));
-    return answer
+    return response
   }
 }

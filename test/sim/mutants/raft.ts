@@ -17,8 +17,8 @@ const votes: readonly Mutant[] = [
   {
     name: 'votes of an earlier term are counted',
     file: 'src-main/raft/step.ts',
-    from: 'if (message.term < raft.term) return answerStale(raft, message)',
-    to: "if (message.term < raft.term && message.type !== 'MsgVoteResp') return answerStale(raft, message)",
+    from: 'if (message.term < raft.term) return handleStaleMessage(raft, message)',
+    to: "if (message.term < raft.term && message.type !== 'MsgVoteResp') return handleStaleMessage(raft, message)",
     tests: ['test/sim/scenarios/elections.test.ts', 'test/raft/step.test.ts'],
   },
   {

@@ -34,12 +34,12 @@ async function threeOf(founders: number): Promise<{ world: World; leader: Member
 
 /** A person asks for it there, and time goes on meanwhile. */
 async function asked(world: World, asking: Promise<Outcome<null, ApiError>>): Promise<void> {
-  let answer: Outcome<null, ApiError> | null = null
+  let response: Outcome<null, ApiError> | null = null
   void asking.then((outcome) => {
-    answer = outcome
+    response = outcome
   })
-  await world.until(() => answer !== null, 20_000)
-  expect(answer, `${world.violations}`).toEqual({ ok: true, value: null })
+  await world.until(() => response !== null, 20_000)
+  expect(response, `${world.violations}`).toEqual({ ok: true, value: null })
 }
 
 function copiesOf(world: World, leader: Member): readonly Member[] {

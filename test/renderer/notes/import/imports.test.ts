@@ -20,16 +20,16 @@ const file = (path: string, bytes: number | string = 1): ChosenFile => ({
 })
 
 /** A device that answers as told, and records the calls. */
-function importsWith(answers: Record<string, (request: never) => unknown> = {}) {
+function importsWith(responses: Record<string, (request: never) => unknown> = {}) {
   const calls: [string, unknown][] = []
-  const usual: typeof answers = {
+  const usual: typeof responses = {
     'imports/preview': () => ok(preview),
     'imports/start': () => ok(report),
   }
   const call = async (name: string, request: never) => {
     if (name === 'imports/progress') return { done: 0, total: 0 }
     calls.push([name, request])
-    return (answers[name] ?? usual[name])?.(request) ?? ok(null)
+    return (responses[name] ?? usual[name])?.(request) ?? ok(null)
   }
   return {
     imports: createImports({ call: call as never }),

@@ -55,8 +55,8 @@ test('a page is never shown as the whole count, and the number changes once for 
   const { browse } = browsing()
   const shown = new Set<string>()
   browse.subscribe(() => {
-    const { answered, counted } = browse.get()
-    if (answered !== '') shown.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
+    const { resultQuery, counted } = browse.get()
+    if (resultQuery !== '') shown.add(`${counted.isComplete ? '' : 'at least '}${counted.total}`)
   })
   for (const query of ['m', 'mi']) {
     browse.search(query)

@@ -63,9 +63,9 @@ export class Authority {
     return new Promise((resolve, reject) => {
       this.waiting.push(() => {
         if (this.isCut) return reject(new LostConnection('cut'))
-        const answer = this.answer(name, request)
+        const response = this.answer(name, request)
         if (this.isMute) reject(new LostConnection('mute'))
-        else resolve(answer)
+        else resolve(response)
       })
     })
   }

@@ -1,7 +1,7 @@
 import { shownAs, unknownType } from '../../src-shared/files/media.ts'
 import type { FileApi, OpenedFile } from '../attachments/file-api.ts'
-import { errorResponse } from './answer.ts'
 import { problemResponse } from './problem.ts'
+import { errorResponse } from './responses.ts'
 import { streamed } from './streamed.ts'
 
 /** URL prefix of attachments for browser pages. The page's key follows, then the part that `shownFile` parses. */
@@ -24,14 +24,14 @@ export async function shownFile(files: FileApi, { url, headers }: Request): Prom
   }
   const opened = await files.content(name)
   if (opened === null) return problemResponse('no-such-file', 'the file is not on this device yet')
-  return fileAnswer(opened, headers, 'shown')
+  return fileResponse(opened, headers, 'shown')
 }
 
 /**
  * Serves a file or one range of it (RFC 9110 §14). The headers keep a browser from running the file as a page. `use`: 'shown'
  * for media embedded in a Quire page, 'saved' for a download.
  */
-export function fileAnswer(
+export function fileResponse(
   { facts, stream }: OpenedFile,
   requestHeaders: Headers,
   use: 'saved' | 'shown',
