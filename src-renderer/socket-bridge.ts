@@ -132,7 +132,7 @@ class Carrier implements SocketBridge {
         if (!(error instanceof LostConnection)) throw error // closed already: the next socket retries
       })
     }
-    socket.onmessage = (event) => this.#heard(event.data)
+    socket.onmessage = (event) => this.#onMessage(event.data)
     socket.onclose = () => void this.#closed(socket)
   }
 
@@ -196,7 +196,7 @@ class Carrier implements SocketBridge {
     return Math.round(ms * (0.75 + this.#ports.random() * 0.25))
   }
 
-  #heard(data: unknown): void {
+  #onMessage(data: unknown): void {
     const frame = parseFrame(data)
     if (frame === null) return
     if ('hear' in frame) {

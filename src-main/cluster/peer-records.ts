@@ -77,7 +77,7 @@ export class PeerRecords {
   }
 
   /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
-  heard({ commit, rows }: StatusTable): void {
+  record({ commit, rows }: StatusTable): void {
     for (const { id, match, boot } of rows) {
       const life = this.#lives.get(id)
       const acknowledged = Math.min(match, commit)

@@ -51,7 +51,7 @@ export class Roster {
   }
 
   /** Call on a member's hello. */
-  heard(id: DeviceId, isJoining: boolean): void {
+  onHello(id: DeviceId, isJoining: boolean): void {
     if (isJoining) this.#joining.add(id)
     else this.#joining.delete(id)
   }

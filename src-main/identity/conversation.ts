@@ -13,7 +13,7 @@ export class Conversation {
   readonly link: PairingLink
   readonly #clock: Clock
   readonly #unread: PairingMessage[] = []
-  #waiting: ((heard: Outcome<PairingMessage, Silence>) => void) | null = null
+  #waiting: ((received: Outcome<PairingMessage, Silence>) => void) | null = null
   #over: Silence | null = null
   #closed: () => void = () => undefined
   /** Resolves when the link is gone. */
@@ -26,7 +26,7 @@ export class Conversation {
       this.#closed = settle
     })
     link.listen({
-      message: (bytes) => this.#heard(bytes),
+      message: (bytes) => this.#onMessage(bytes),
       closed: () => {
         this.#end('gone')
         this.#closed()
@@ -49,19 +49,19 @@ export class Conversation {
     if (message !== undefined) return ok(message)
     if (this.#over !== null) return fail(this.#over)
     let stopClock = () => {}
-    const heard = await new Promise<Outcome<PairingMessage, Silence>>((settle) => {
+    const received = await new Promise<Outcome<PairingMessage, Silence>>((settle) => {
       this.#waiting = settle
       stopClock = this.#clock.after(ms, () => this.#end('timed-out'))
     })
     stopClock()
-    return heard
+    return received
   }
 
   close(): void {
     this.link.close()
   }
 
-  #heard(bytes: Uint8Array): void {
+  #onMessage(bytes: Uint8Array): void {
     if (this.#over !== null) return
     const message = decodePairing(bytes)
     if (message === null || this.#unread.length >= unreadMax) return this.#end('malformed')
@@ -75,9 +75,9 @@ export class Conversation {
     if (why !== 'gone') this.link.close()
   }
 
-  #deliver(heard: Outcome<PairingMessage, Silence>): void {
+  #deliver(received: Outcome<PairingMessage, Silence>): void {
     const waiting = this.#waiting
     this.#waiting = null
-    waiting?.(heard)
+    waiting?.(received)
   }
 }

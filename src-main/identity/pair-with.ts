@@ -92,13 +92,16 @@ async function prove(
     },
     requestJoin: async (request) => {
       talk.say({ kind: 'ask-in', ...request })
-      const heard = await talk.next(joinRequestTimeoutMs)
-      if (heard.ok && (heard.value.kind === 'invitation' || heard.value.kind === 'linked')) {
-        return ok(heard.value)
+      const received = await talk.next(joinRequestTimeoutMs)
+      if (
+        received.ok &&
+        (received.value.kind === 'invitation' || received.value.kind === 'linked')
+      ) {
+        return ok(received.value)
       }
       talk.close()
-      if (!heard.ok) return reject(...silence(heard.error))
-      const { value } = heard
+      if (!received.ok) return reject(...silence(received.error))
+      const { value } = received
       if (value.kind !== 'refused') return reject('malformed', notOurs)
       return fail({ kind: value.refused, message: value.message, triesLeft: null })
     },
@@ -116,10 +119,10 @@ export async function invited(
   invitation: Invitation,
 ): Promise<Outcome<null, PairingError>> {
   talk.say({ kind: 'invitation', invitation })
-  const heard = await talk.next(joiningMs)
+  const received = await talk.next(joiningMs)
   talk.close()
-  if (!heard.ok || heard.value.kind !== 'refused') return ok(null)
-  const { refused, message, triesLeft } = heard.value
+  if (!received.ok || received.value.kind !== 'refused') return ok(null)
+  const { refused, message, triesLeft } = received.value
   return fail({ kind: refused, message, triesLeft })
 }
 
@@ -130,9 +133,9 @@ async function expectReply<K extends PairingMessage['kind']>(
   kind: K,
   ms: number,
 ): Promise<Outcome<Reply<K>, PairingError>> {
-  const heard = await talk.next(ms)
-  if (!heard.ok) return reject(...silence(heard.error))
-  const response = heard.value
+  const received = await talk.next(ms)
+  if (!received.ok) return reject(...silence(received.error))
+  const response = received.value
   if (response.kind === kind) return ok(response as Reply<K>)
   if (response.kind !== 'refused') return reject('malformed', notOurs)
   return fail({ kind: response.refused, message: response.message, triesLeft: response.triesLeft })

@@ -152,10 +152,10 @@ function session(bonjour: Bonjour): MulticastSession {
       browser?.removeAllListeners()
       const query = bonjour.find({ type: serviceType })
       browser = query
-      let heard = 0
+      let received = 0
       const seen = (service: Service) => {
-        heard += 1
-        if (heard > seenPerQuestionMax) query.stop()
+        received += 1
+        if (received > seenPerQuestionMax) query.stop()
         else handlers.seen(readService(service))
       }
       query.on('up', seen)

@@ -129,7 +129,7 @@ export class Discovery {
   }
 
   /** Whether we have received one of our own announcements since the start. */
-  get hearsItself(): boolean {
+  get receivesOwnPackets(): boolean {
     return this.#ownSources.size > 0
   }
 
@@ -190,7 +190,7 @@ export class Discovery {
   }
 
   #seen(seen: Seen): void {
-    if (seen.instance === this.#instance) return this.#heardOurselves(seen.source)
+    if (seen.instance === this.#instance) return this.#onOwnAnnouncement(seen.source)
     const read = readSeen(seen, this.#ownSources.has(seen.source))
     if (read === null) return
     const key = `${seen.source} ${seen.instance}`
@@ -223,14 +223,14 @@ export class Discovery {
     const [first, ...others] = sorted
     assert(first !== undefined, 'a device that is listed was heard from somewhere')
     if (others.length === 0) return first
-    const heard = sorted.flatMap(({ addresses }) => addresses.slice(0, 1))
+    const nearby = sorted.flatMap(({ addresses }) => addresses.slice(0, 1))
     const said = sorted.flatMap(({ addresses }) => addresses.slice(1))
     const isSix = (text: string) => Number(text.startsWith('['))
-    const all = [...heard.sort((a, b) => isSix(a) - isSix(b)), ...said]
+    const all = [...nearby.sort((a, b) => isSix(a) - isSix(b)), ...said]
     return { ...first, addresses: [...new Set(all)] }
   }
 
-  #heardOurselves(source: string): void {
+  #onOwnAnnouncement(source: string): void {
     if (this.#ownSources.size >= ownSourcesMax) this.#ownSources.clear()
     this.#ownSources.add(source)
   }

@@ -21,7 +21,7 @@ export function greet(link: PeerLink, clock: Clock, greeted: Greeted): void {
   }
   const stopClock = clock.after(helloMs, () => link.terminate('no hello in time'))
   link.listen({
-    heard: () => undefined,
+    onActivity: () => undefined,
     closed: (reason) => fail(reason),
     frame: (frame) => {
       if (isOver) return

@@ -10,7 +10,7 @@ const closeCode = 4000
 export interface LinkHandlers {
   frame(frame: PeerFrame): void
   /** A frame, ping or pong has arrived. */
-  heard(): void
+  onActivity(): void
   /** The peer has answered `mark`, so all earlier frames have arrived. */
   marked?(mark: number): void
   /** Called once, as the last event. */
@@ -48,12 +48,12 @@ export class PeerLink {
     this.#stream = options.stream
     this.#socket.on('message', (data, isBinary) => this.#receive(data, isBinary))
     this.#socket.on('pong', (data) => {
-      this.#handlers?.heard()
+      this.#handlers?.onActivity()
       if (data.length > 0) this.#handlers?.marked?.(Number(data.toString('latin1')))
     })
-    // Not by the library, which would answer first: `heard` may find that another process owns the directory by now.
+    // Not by the library, which would answer first: `onActivity` may find that another process owns the directory by now.
     this.#socket.on('ping', (data) => {
-      this.#handlers?.heard()
+      this.#handlers?.onActivity()
       if (this.isOpen) this.#socket.pong(data)
     })
     this.#socket.on('error', (error: NodeJS.ErrnoException) =>
@@ -127,7 +127,7 @@ export class PeerLink {
 
   #receive(data: RawData, isBinary: boolean): void {
     if (this.#isDeaf) return
-    this.#handlers?.heard()
+    this.#handlers?.onActivity()
     if (!isBinary) return this.reject('a text message')
     const decoded = decodeFrame(data as Buffer)
     if (!decoded.ok) return this.reject(decoded.error)

@@ -51,7 +51,7 @@ export class PeerMember {
   readonly #trip: RoundTrip
   #isPumpPlanned = false
   #isPresent = false
-  #heardAt = 0
+  #lastReceivedAt = 0
   /** Time of our first send since we last received anything from the peer. */
   #awaitingReplySince: number | null = null
   #pingedAt: number | null = null
@@ -102,7 +102,7 @@ export class PeerMember {
     this.#paces.set(link, pace)
     const parts = new FrameParts()
     link.listen({
-      heard: () => this.#heard(),
+      onActivity: () => this.#onActivity(),
       marked: (mark) => {
         if (mark < 0) return this.#trip.onPong(mark)
         pace.arrived(mark)
@@ -118,7 +118,7 @@ export class PeerMember {
       }
     }
     if (older.length >= linksPerPeerMax) older[0]?.terminate('too many links')
-    this.#heard()
+    this.#onActivity()
     this.#handlers.relinked(this)
     this.#measure()
     this.#plan()
@@ -140,10 +140,10 @@ export class PeerMember {
     if (!this.hasLink) return
     this.#measure(slowdown)
     const now = this.#clock.now()
-    if (now - this.#heardAt >= silentMs) return this.terminate('silent')
+    if (now - this.#lastReceivedAt >= silentMs) return this.terminate('silent')
     const unanswered = this.#awaitingReplySince === null ? 0 : now - this.#awaitingReplySince
     if (this.#pingedAt === null) {
-      if (now - this.#heardAt < pingMs && unanswered < noResponseMs) return
+      if (now - this.#lastReceivedAt < pingMs && unanswered < noResponseMs) return
       this.doubt()
     } else if (now - this.#pingedAt >= suspectMs - noResponseMs) this.#show(false)
   }
@@ -196,8 +196,8 @@ export class PeerMember {
     else if (whole.value !== null) this.#handlers.frame(this, whole.value, link)
   }
 
-  #heard(): void {
-    this.#heardAt = this.#clock.now()
+  #onActivity(): void {
+    this.#lastReceivedAt = this.#clock.now()
     this.#awaitingReplySince = null
     this.#pingedAt = null
     if (!this.#isPresent) this.#show(true)

@@ -52,7 +52,7 @@ export interface Inviting {
   readonly code: string
   readonly bring: boolean
   /** The newcomer's name, if discovery currently sees it. */
-  readonly heard: string | null
+  readonly discoveredName: string | null
 }
 
 /** Without a leader a join cannot progress; the user is told so after this time. */
@@ -81,8 +81,8 @@ export async function invite(
   const { pin } = credential
   const paired = await pairWith({ address, code, pin, dial, check: codeCheck(random), clock })
   if (!paired.ok) {
-    const isWalled = request.heard !== null && paired.error.kind === 'unreachable'
-    return fail(isWalled ? walledOff(request.heard) : toApiError(paired.error))
+    const isWalled = request.discoveredName !== null && paired.error.kind === 'unreachable'
+    return fail(isWalled ? walledOff(request.discoveredName) : toApiError(paired.error))
   }
   const { newcomer } = paired.value
   const { present } = newcomer
@@ -142,7 +142,7 @@ export async function letIn(
     return added
   }
   const response = sendInvitation(ports, paired, bring)
-  const reply = await heardFrom(member, paired.newcomer, response)
+  const reply = await waitForJoiner(member, paired.newcomer, response)
   return reply.ok ? ok({ deviceId: id }) : reply
 }
 
@@ -244,7 +244,7 @@ function sendInvitation(
 }
 
 /** Resolves when the newcomer has answered as a member, or the group has taken its addition back. */
-async function heardFrom(
+async function waitForJoiner(
   member: PairingMember,
   { id, name }: PairedNewcomer['newcomer'],
   response: InvitationReply,

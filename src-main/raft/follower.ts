@@ -10,15 +10,15 @@ import type { Follower } from './role.ts'
 export function stepFollower(raft: Raft, role: Follower, message: Message): Stepped {
   switch (message.type) {
     case 'MsgApp':
-      hearLeader(raft, role, message)
+      recordLeaderContact(raft, role, message)
       receiveAppend(raft, message)
       return taken
     case 'MsgHeartbeat':
-      hearLeader(raft, role, message)
+      recordLeaderContact(raft, role, message)
       receiveHeartbeat(raft, message)
       return taken
     case 'MsgSnap':
-      hearLeader(raft, role, message)
+      recordLeaderContact(raft, role, message)
       receiveSnapshot(raft, message)
       return taken
     case 'MsgProp':
@@ -45,7 +45,7 @@ export function stepFollower(raft: Raft, role: Follower, message: Message): Step
   }
 }
 
-function hearLeader(raft: Raft, role: Follower, { from }: Message): void {
+function recordLeaderContact(raft: Raft, role: Follower, { from }: Message): void {
   raft.electionElapsed = 0
   role.leader = from
 }

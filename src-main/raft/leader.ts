@@ -60,13 +60,13 @@ function stepPeer(raft: Raft, role: Leader, message: Message): void {
     case 'MsgAppResp':
       progress.recentActive = true
       if (message.reject) handleAppendRejection(raft, progress, message)
-      else hearAcknowledgement(raft, role, progress, message)
+      else handleAppendAck(raft, role, progress, message)
       return
     case 'MsgHeartbeatResp':
       handleHeartbeatResponse(raft, role, progress, message)
       return
     case 'MsgSnapStatus':
-      hearSnapshotStatus(raft, progress, message)
+      handleSnapshotStatus(raft, progress, message)
       return
     case 'MsgUnreachable':
       // The appends in flight are probably lost, so probe again.
@@ -106,7 +106,7 @@ function handleAppendRejection(
   sendAppend(raft, from, progress)
 }
 
-function hearAcknowledgement(
+function handleAppendAck(
   raft: Raft,
   role: Leader,
   progress: Progress,
@@ -167,7 +167,7 @@ function handleHeartbeatResponse(
   releaseReads(raft, role)
 }
 
-function hearSnapshotStatus(
+function handleSnapshotStatus(
   raft: Raft,
   progress: Progress,
   { from, reject }: MessageOf<'MsgSnapStatus'>,

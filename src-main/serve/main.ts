@@ -87,7 +87,7 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   })
   apiFile.changed()
   await apiFile.settled()
-  device.hear(() => apiFile.changed(), ['device'])
+  device.subscribe(() => apiFile.changed(), ['device'])
   const end = once(async () => {
     await server.close()
     const { outbox, members } = await device.status()
@@ -111,7 +111,7 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   }
   if (onReady === undefined) process.stdout.write(`${JSON.stringify(ready)}\n`)
   else onReady(`${server.url}/#token=${token}`)
-  device.hear(keepMemorySmall(systemClock), ['applied'])
+  device.subscribe(keepMemorySmall(systemClock), ['applied'])
 }
 
 function keyLockedText(dataDir: string): string {

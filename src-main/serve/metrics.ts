@@ -39,7 +39,7 @@ function metricsOf(status: Status, { residentBytes, cpuSeconds }: ProcessFigures
   const { device, cluster, outbox, notes, trouble, version } = status
   const present = status.members.filter(({ removed }) => !removed)
   const known = present.filter(({ matchIndex }) => matchIndex !== null)
-  const heard = present.filter(({ online }) => online !== null)
+  const online = present.filter(({ online }) => online !== null)
   return [
     gauge('quire_info', 'Always 1; who this is.', [
       { labels: { version, device: device.id, cluster: cluster.id }, value: 1 },
@@ -65,7 +65,7 @@ function metricsOf(status: Status, { residentBytes, cpuSeconds }: ProcessFigures
     gauge(
       'quire_member_online',
       '1 for each member that is here.',
-      heard.map(({ id, online }) => ({ labels: { member: id }, value: Number(online) })),
+      online.map(({ id, online }) => ({ labels: { member: id }, value: Number(online) })),
     ),
     gauge(
       'quire_member_match_index',

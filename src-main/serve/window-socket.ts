@@ -105,7 +105,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     if (page.bufferedAmount > windowBytesWaitingMax) return page.close(1013, 'not reading')
     page.send(JSON.stringify(frame))
   }
-  const unhear = device.hear((event) => {
+  const unsubscribe = device.subscribe((event) => {
     if (isFor(event, window)) send({ hear: event.name, event: event.event })
   })
   const ping = setInterval(() => {
@@ -140,7 +140,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
   page.on('error', (error) => log.warn(`serve: ${window}: ${error.message}`))
   page.on('close', () => {
     clearInterval(ping)
-    unhear()
+    unsubscribe()
     device.windowGone(window)
   })
 }

@@ -84,7 +84,7 @@ export class DesktopApp {
       left: (contentsId, unconfirmed) => this.#handingOver.left(contentsId, unconfirmed),
       erased: () => forgetPages(),
     })
-    device.hear((event) => {
+    device.subscribe((event) => {
       for (const { webContents } of this.#windows.all) tell(webContents, event)
       if (event.name === 'status') this.#tray.say(event.event)
     })
@@ -153,7 +153,7 @@ export class DesktopApp {
       const left = await this.#handingOver.of(windows)
       if (left === null) return true
       const question = new AbortController()
-      this.#handingOver.heardLate = () => question.abort()
+      this.#handingOver.onLateReply = () => question.abort()
       const choice = await showQuestion(lossQuestion(left), windows[0], question.signal)
       if (choice !== 'wait' && !question.signal.aborted) return choice === 'lose'
     }

@@ -13,7 +13,7 @@ const stuck = (): Unconfirmed => ({ notes: 1, why: t('The window isn’t respond
 export class HandingOver {
   readonly #waiting = new Map<number, (unconfirmed: Unconfirmed) => void>()
   /** Called when a page replies after its timeout. */
-  heardLate: () => void = () => undefined
+  onLateReply: () => void = () => undefined
 
   async of(windows: readonly BrowserWindow[]): Promise<Unconfirmed> {
     const responses = await Promise.all(
@@ -26,7 +26,7 @@ export class HandingOver {
 
   left(contentsId: number, unconfirmed: Unconfirmed): void {
     const waiting = this.#waiting.get(contentsId)
-    if (waiting === undefined) this.heardLate()
+    if (waiting === undefined) this.onLateReply()
     else waiting(unconfirmed)
   }
 

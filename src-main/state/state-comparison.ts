@@ -105,10 +105,10 @@ export class StateComparison {
     this.#isUnderWay = true
     const peerIds = peers.online()
     const responses = await Promise.all(peerIds.map((id) => this.#fetchHashes(id)))
-    const heard = responses.filter((response) => response !== null)
-    const verdict = judgeHashes({ id: selfId, hashes: hashes() }, heard)
+    const received = responses.filter((response) => response !== null)
+    const verdict = judgeHashes({ id: selfId, hashes: hashes() }, received)
     const isSettled = verdict.kind === 'agreed' || verdict.kind === 'confirmed'
-    const isWhole = isSettled && heard.length === peerIds.length
+    const isWhole = isSettled && received.length === peerIds.length
     this.#ticksLeft = isWhole ? compareEveryTicks : compareAgainTicks
     this.#isUnderWay = false
     this.#isFirstDone = true

@@ -74,8 +74,9 @@ export type HashesVerdict =
 export function judgeHashes(own: HashesOf, responses: readonly HashesOf[]): HashesVerdict {
   let best: { index: number; heard: readonly HashesOf[] } | null = null
   for (const { index } of own.hashes) {
-    const heard = responses.filter(({ hashes }) => hashAt(hashes, index) !== null)
-    if (heard.length > 0 && heard.length >= (best?.heard.length ?? 0)) best = { index, heard }
+    const received = responses.filter(({ hashes }) => hashAt(hashes, index) !== null)
+    if (received.length > 0 && received.length >= (best?.heard.length ?? 0))
+      best = { index, heard: received }
   }
   if (best === null) return { kind: 'alone' }
   const { index, heard } = best

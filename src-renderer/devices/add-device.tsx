@@ -65,8 +65,8 @@ interface PickDeviceProps {
 }
 
 function PickDevice({ blocked, purpose }: PickDeviceProps) {
-  const heard = useStore(useDevices()).nearby
-  const nearby = heard.filter(({ state }) => purpose === 'add' || state === 'waiting')
+  const discovered = useStore(useDevices()).nearby
+  const nearby = discovered.filter(({ state }) => purpose === 'add' || state === 'waiting')
   const [target, setTarget] = useState<Target | null>(null)
   return (
     <>

@@ -25,24 +25,24 @@ function events() {
 
 test('note lists and statuses are not computed without a subscriber', () => {
   const { clock, asked, made } = events()
-  const heard: DeviceEvent[] = []
-  made.hear((event) => heard.push(event), ['device'])
+  const received: DeviceEvent[] = []
+  made.subscribe((event) => received.push(event), ['device'])
   made.notes(['1', '2'])
   made.status()
   made.tell({ name: 'device', event: { id: '7' } })
   clock.advance(1_000)
   expect(asked).toEqual([])
-  expect(heard).toEqual([{ name: 'device', event: { id: '7' } }])
+  expect(received).toEqual([{ name: 'device', event: { id: '7' } }])
 })
 
 test('a subscriber without a filter gets every event until it unsubscribes', () => {
   const { clock, asked, made } = events()
-  const heard: DeviceEvent[] = []
-  const stop = made.hear((event) => heard.push(event))
+  const received: DeviceEvent[] = []
+  const stop = made.subscribe((event) => received.push(event))
   made.notes(['1', '2'])
   clock.advance(1_000)
   expect(asked).toEqual(['1', '2'])
-  expect(heard).toEqual([{ name: 'notes', event: { changed: [], gone: ['1', '2'] } }])
+  expect(received).toEqual([{ name: 'notes', event: { changed: [], gone: ['1', '2'] } }])
   stop()
   made.notes(['3'])
   clock.advance(1_000)
@@ -51,7 +51,7 @@ test('a subscriber without a filter gets every event until it unsubscribes', () 
 
 test('rapid changes of a note emit one event at once, then throttled ones, ending with the final state', () => {
   const { clock, asked, made } = events()
-  made.hear(() => undefined, ['notes'])
+  made.subscribe(() => undefined, ['notes'])
   for (let key = 0; key < 4; key++) {
     made.notes([`${key}`])
     clock.advance(listGapMs / 5)

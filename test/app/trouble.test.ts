@@ -169,7 +169,7 @@ test('text typed while the pairing code is shown is carried into the group', asy
   const { code, address } = value(await b.pairing.open())
   const request = { ref: null, address, code: code ?? '', bring: false }
   let typed: Promise<unknown> = Promise.resolve()
-  b.hear((event) => {
+  b.subscribe((event) => {
     if (event.name !== 'pairing' || event.event.state !== 'joining') return
     typed = b.notes.putText(id, { body: 'quick', baseRev: null }, now).then(value)
   })

@@ -96,10 +96,10 @@ async function bareMs(bytes: Uint8Array): Promise<number> {
   await once(server, 'listening')
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })
   sockets.on('connection', (socket) => {
-    let heard = 0
+    let received = 0
     socket.on('message', (data: Buffer) => {
-      heard += data.length
-      if (heard === bytes.length) socket.send('done')
+      received += data.length
+      if (received === bytes.length) socket.send('done')
     })
   })
   const { port } = server.address() as AddressInfo

@@ -138,7 +138,7 @@ test('windows stay open while their device joins, and go on under the group', as
   const { id } = applied(await b.notes.create({ body: 'typed' }, wait))
   const opened = value(await b.windows.open(id, 'w'))
   const steps: unknown[] = []
-  b.hear((event) => event.name === 'note' && steps.push(event))
+  b.subscribe((event) => event.name === 'note' && steps.push(event))
   await house.pair(a, b, true)
   expect(b.windows.pull(id, opened.version)).toEqual({ id, version: opened.version, steps: [] })
   const push = { id, version: opened.version, steps: [{ author: 'w1', changes: [5, [0, '!']] }] }

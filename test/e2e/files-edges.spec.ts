@@ -119,7 +119,7 @@ test('a plain text among dropped pictures is imported, and the pictures are link
   await bring(page, 'drop', { names: ['a.png', 'list.txt'] })
   await expect.poll(body).toContain('![](a.png)')
   await expect
-    .poll(() => JSON.stringify(main.heard.filter(({ call }) => call.includes('import'))))
+    .poll(() => JSON.stringify(main.received.filter(({ call }) => call.includes('import'))))
     .toContain('list.txt')
 })
 
@@ -165,7 +165,7 @@ test('the notice of an addition that was cut off can be dismissed', async ({ pag
   await expect(page.locator('.trouble')).toContainText('OK')
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.locator('.trouble')).toHaveCount(0)
-  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
+  expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'loss' })
   main.setStatus({ loss: 'Adding “b.png” was cut off.' })
   await expect(page.locator('.trouble')).toContainText('b.png')
 })

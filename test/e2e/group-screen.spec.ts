@@ -73,12 +73,14 @@ test('with five devices the screen explains who votes, and the user can change i
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await expect(page.getByText('Desktop votes because it is always on')).toBeVisible()
   await page.getByRole('button', { name: 'Make Pi in the cupboard a voting device' }).click()
-  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
+  await expect.poll(() => main.received).toContainEqual({ call: 'devices/vote', ask: { id: '44' } })
   const asleep = page.getByRole('button', { name: 'Make Old laptop a voting device' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
   const most = page.getByLabel('Number of voting devices')
   await most.selectOption('5')
-  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/voters', ask: { most: 5 } })
+  await expect
+    .poll(() => main.received)
+    .toContainEqual({ call: 'devices/voters', ask: { most: 5 } })
   await expect(most).toHaveValue('5')
   // Who cannot be asked now is not asked.
   main.setStatus({ cluster: { ...groups.fiveDevices.cluster, leaderId: null } })
@@ -96,7 +98,7 @@ test('the unencrypted-key warning yields to errors and stays away once dismissed
   await expect(page.getByText('no key ring')).toBeVisible()
   await page.getByRole('button', { name: 'OK', exact: true }).click()
   await expect(page.getByText('no key ring')).toBeHidden()
-  expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'caution' })
+  expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'caution' })
 })
 
 test('a device that is being added shows how much of the notes is here', async ({ page }) => {
@@ -158,7 +160,7 @@ test('a removed device behind a firewall types the code of a member, and brings 
   await page.keyboard.type('123456')
   await page.keyboard.press('Enter')
   const request = { address: '127.0.0.1:47111', code: '123456', bring: true }
-  await expect.poll(() => main.heard).toContainEqual({ call: 'devices/add', ask: request })
+  await expect.poll(() => main.received).toContainEqual({ call: 'devices/add', ask: request })
 })
 
 test('without a majority the actions that need one are greyed and say why', async ({ page }) => {

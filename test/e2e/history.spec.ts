@@ -25,7 +25,7 @@ test.afterEach(async () => {
 })
 
 const versions = (page: Page) => page.getByRole('listbox', { name: 'Versions' })
-const asked = (call: string) => main.heard.filter((each) => each.call === call)
+const asked = (call: string) => main.received.filter((each) => each.call === call)
 
 async function openHistory(page: Page): Promise<void> {
   await page.goto(main.open)

@@ -14,7 +14,7 @@ test('the window says which notes were not deleted, until that is dismissed', as
     )
     await page.getByRole('button', { name: 'OK', exact: true }).click()
     await expect(page.locator('.trouble')).toHaveCount(0)
-    expect(main.heard).toContainEqual({ call: 'status/dismiss', ask: 'keptNotes' })
+    expect(main.received).toContainEqual({ call: 'status/dismiss', ask: 'keptNotes' })
   } finally {
     await main.close()
   }

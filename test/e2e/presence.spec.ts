@@ -62,7 +62,7 @@ test('the window reports its note and its cursor position in the confirmed text'
   await text(page).click()
   await page.keyboard.press('Control+End')
   await page.keyboard.type('!')
-  const tellings = () => main.heard.filter(({ call }) => call === 'presence/tell')
+  const tellings = () => main.received.filter(({ call }) => call === 'presence/tell')
   const length = () => [...main.notes.all.values()][0]?.text.length
   const told = () => tellings().at(-1)?.ask
   await expect.poll(length).toBe(8)
@@ -86,7 +86,9 @@ test('one setting turns off both sending and showing cursors', async ({ page }) 
   await page.getByRole('button', { name: 'Settings' }).click()
   await page.getByRole('tab', { name: 'Editor' }).click()
   await page.getByLabel('Share open notes and cursors').click()
-  await expect.poll(() => main.heard).toContainEqual({ call: 'presence/turn', ask: { on: false } })
+  await expect
+    .poll(() => main.received)
+    .toContainEqual({ call: 'presence/turn', ask: { on: false } })
   await expect(caret(page)).toHaveCount(0)
 })
 

@@ -213,7 +213,7 @@ test('a change of language keeps what was typed and returns to Settings, but wai
 test('the desktop app shows its options as the shell reports them, and learns of changed shortcuts', async ({
   page,
 }) => {
-  const heard: unknown[] = []
+  const received: unknown[] = []
   const options = {
     keepsRunning: null,
     atLogin: false,
@@ -225,7 +225,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     responseOf(main, name, request),
   )
   await page.exposeFunction('tell', (...call: unknown[]) => {
-    heard.push(call)
+    received.push(call)
     // The quick note's keys are taken by another app.
     if (call[1] === 'atLogin') options.atLogin = call[2] === true
     return options
@@ -250,10 +250,10 @@ test('the desktop app shows its options as the shell reports them, and learns of
   await page.getByLabel('Start at login').click()
   await expect(page.getByLabel('Start at login')).toBeChecked()
   await expect(page.getByLabel('Quick note shortcut')).not.toBeChecked()
-  const last = (name: string) => heard.findLast((call) => (call as unknown[])[0] === name)
+  const last = (name: string) => received.findLast((call) => (call as unknown[])[0] === name)
   expect(last('setLanguage')).toEqual(['setLanguage', 'system'])
   expect(last('setShortcuts')).toEqual(['setShortcuts', { 'note.new': 'F2' }])
-  expect(heard).toContainEqual(['pauseShortcuts', true])
+  expect(received).toContainEqual(['pauseShortcuts', true])
   expect(last('pauseShortcuts')).toEqual(['pauseShortcuts', false])
 })
 

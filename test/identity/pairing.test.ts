@@ -434,13 +434,13 @@ test('a silent connection is closed and leaves no timer', async () => {
 test('of a flood of codes the joiner checks only three', async () => {
   const { window, code, joins } = scene()
   const { share } = check.typed(wrong(code), { ...linkPair()[0], typedPin, shownPin })
-  const heard = new Map<string, number>()
+  const received = new Map<string, number>()
   for (let attempt = 0; attempt < 1_000; attempt++) {
     const [near, far] = linkPair()
     near.listen({
       message: (bytes) => {
         const { kind, refused = '' } = JSON.parse(new TextDecoder().decode(bytes))
-        heard.set(`${kind} ${refused}`, (heard.get(`${kind} ${refused}`) ?? 0) + 1)
+        received.set(`${kind} ${refused}`, (received.get(`${kind} ${refused}`) ?? 0) + 1)
       },
       closed: () => undefined,
     })
@@ -449,7 +449,7 @@ test('of a flood of codes the joiner checks only three', async () => {
     near.send(encodePairing({ kind: 'proof', proof: new Uint8Array(32).fill(attempt & 255) }))
     await settle()
   }
-  expect([...heard]).toEqual([
+  expect([...received]).toEqual([
     ['share ', triesMax],
     ['refused wrong-code', triesMax],
     ['refused burnt', 1_000 - triesMax],

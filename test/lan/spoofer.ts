@@ -13,7 +13,7 @@ const forged = 20_000
 const perPacket = 10
 
 const [address = ''] = process.argv.slice(2)
-const heard = new Set<string>()
+const received = new Set<string>()
 const socket = createSocket({ type: 'udp4', reuseAddr: true })
 socket.on('message', (packet, from) => {
   if (from.address === address) return
@@ -21,7 +21,7 @@ socket.on('message', (packet, from) => {
   for (const [, name] of packet
     .toString('latin1')
     .matchAll(/(?<![0-9a-f])([0-9a-f]{16})(?![0-9a-f])/g)) {
-    if (name !== undefined) heard.add(name)
+    if (name !== undefined) received.add(name)
   }
 })
 await new Promise<void>((settle) => socket.bind(port, '0.0.0.0', settle))
@@ -36,7 +36,7 @@ function madeUp(at: number): string {
 }
 
 async function slander(): Promise<void> {
-  for (const name of heard) {
+  for (const name of received) {
     await say(encodeAnswers([pointer(name, 0)]))
     await say(encodeAnswers(serviceOf(name, { address, port: 6666, ttl: 120 })))
   }
@@ -52,7 +52,7 @@ for (let at = 0; at < forged; at += perPacket) {
   await say(encodeAnswers(answers))
   if (at % 1_000 === 0) await wait(10)
 }
-process.stdout.write(`${JSON.stringify({ slandered: heard.size, forged })}\n`)
+process.stdout.write(`${JSON.stringify({ slandered: received.size, forged })}\n`)
 for (;;) {
   await slander()
   await wait(100)

@@ -181,7 +181,7 @@ test('the window gets backlinks, mentions, names, the graph, tasks and tags, and
   const calls = handlers(device)
   const call = (name, request) => calls[name](request, 'window')
   const events = []
-  device.hear(({ event }) => events.push(event), ['links'])
+  device.subscribe(({ event }) => events.push(event), ['links'])
   const movies = await create(device, { body: '---\naliases: [Films]\n---\n# Movies\n#fun/screen' })
   const template = await create(device, { title: 'Movie Genre Template', tags: ['Fun'] })
   const diary = await create(device, {

@@ -41,12 +41,12 @@ async function scene(): Promise<{ clock: HandClock; a: Device }> {
 async function greeted(a: Device, options: object = {}): Promise<RawPeer> {
   const peer = await rawPeer(a.address, options)
   peer.say({ kind: 'hello', hello: hello('2') })
-  await until(() => peer.heard.some(({ kind }) => kind === 'hello'))
+  await until(() => peer.received.some(({ kind }) => kind === 'hello'))
   return peer
 }
 
 function said(peer: RawPeer): string | undefined {
-  const bye = peer.heard.find(
+  const bye = peer.received.find(
     (frame): frame is Extract<PeerFrame, { kind: 'bye' }> => frame.kind === 'bye',
   )
   return bye?.bye.reason
@@ -163,7 +163,7 @@ test('members do not count against the limit of unauthenticated connections', as
   for (let id = 2; id <= 12; id++) {
     const peer = await rawPeer(a.address, {}, memberProtocol, String(id))
     peer.say({ kind: 'hello', hello: hello(String(id)) })
-    await until(() => peer.heard.length > 0)
+    await until(() => peer.received.length > 0)
   }
   expect(a.table.filter(({ id }) => a.network.isOnline(id))).toHaveLength(11)
 })
@@ -182,8 +182,8 @@ test('[N1] any frame before the hello closes the connection unread', async () =>
     await until(() => peer.closed !== null)
     expect(said(peer)).toBe('malformed')
   }
-  expect(a.heard.messages).toEqual([])
-  expect(a.heard.hellos).toEqual([])
+  expect(a.received.messages).toEqual([])
+  expect(a.received.hellos).toEqual([])
 })
 
 test('[24] [N1] another cluster and an unknown device are rejected without learning our identity', async () => {
@@ -196,7 +196,7 @@ test('[24] [N1] another cluster and an unknown device are rejected without learn
     const peer = await rawPeer(a.address)
     peer.say({ kind: 'hello', hello: words })
     await until(() => peer.closed !== null)
-    expect(peer.heard).toEqual([
+    expect(peer.received).toEqual([
       { kind: 'bye', bye: { reason, from: null, index: null, by: null } },
     ])
     expect(a.log.lines.some((line) => line.includes(reason))).toBe(true)
@@ -221,7 +221,7 @@ test('[24] [N2] a member that forges a sender or recipient is disconnected and l
     expect(said(peer)).toBe('malformed')
     await until(() => !a.network.isOnline('2'))
   }
-  expect(a.heard.messages).toEqual([])
+  expect(a.received.messages).toEqual([])
   expect(a.log.lines.filter((line) => line.startsWith('warn net: 2 sent'))).toHaveLength(
     lies.length,
   )
@@ -260,7 +260,7 @@ test('a frame of 1 MiB is read, one byte more closes with 1009', async () => {
     return frame
   }
   peer.socket.send(request(frameBytesMax))
-  await until(() => peer.heard.some(({ kind }) => kind === 'answer'))
+  await until(() => peer.received.some(({ kind }) => kind === 'answer'))
   peer.socket.send(request(frameBytesMax + 1))
   await until(() => peer.closed !== null)
   expect(peer.closed).toBe(1009)
@@ -289,7 +289,7 @@ test('[N4] of two links the side with the lower id keeps the newest, and says so
   await until(() => older.closed !== null)
   expect(said(older)).toBe('superseded')
   expect(newer.closed).toBe(null)
-  expect(a.heard.presence).toEqual([{ id: '2', online: true }])
+  expect(a.received.presence).toEqual([{ id: '2', online: true }])
 })
 
 test('[N4] the side with the higher id lets the other choose a link, and holds at most two', async () => {
@@ -307,10 +307,10 @@ test('[N4] the side with the higher id lets the other choose a link, and holds a
   expect(linksPerPeerMax).toBe(2)
   // It speaks on the newest and listens to both.
   c.network.send(heartbeat('3', '2'))
-  await until(() => third.heard.some(({ kind }) => kind === 'raft'))
+  await until(() => third.received.some(({ kind }) => kind === 'raft'))
   second.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '3')) })
-  await until(() => c.heard.messages.length === 1)
-  expect(c.heard.presence).toEqual([{ id: '2', online: true }])
+  await until(() => c.received.messages.length === 1)
+  expect(c.received.presence).toEqual([{ id: '2', online: true }])
 })
 
 test('[51] a silent link is suspected, alternatives are dialled, and it is closed after half a minute', async () => {
@@ -346,7 +346,7 @@ test('a quiet peer that answers pings stays', async () => {
   const peer = await greeted(a)
   await pass(clock, 120_000, 1_000)
   expect(peer.closed).toBe(null)
-  expect(a.heard.presence).toEqual([{ id: '2', online: true }])
+  expect(a.received.presence).toEqual([{ id: '2', online: true }])
 })
 
 test('[51] after a sleep every link is taken for dead', async () => {
@@ -362,7 +362,7 @@ test('a response to an unknown request is dropped', async () => {
   const peer = await greeted(a)
   peer.say({ kind: 'answer', id: 77, answer: { ok: true, value: 1 } })
   peer.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
-  await until(() => a.heard.messages.length === 1)
+  await until(() => a.received.messages.length === 1)
   expect(peer.closed).toBe(null)
 })
 
@@ -375,7 +375,7 @@ test('a flood of requests gets busy responses while the first ones are still han
   }
   const peer = await greeted(a)
   for (let id = 1; id <= 100; id++) peer.say({ kind: 'ask', id, name: 'n', body: null })
-  await until(() => peer.heard.filter(({ kind }) => kind === 'answer').length === 36)
+  await until(() => peer.received.filter(({ kind }) => kind === 'answer').length === 36)
   expect(asked).toBe(64)
 })
 
@@ -385,13 +385,13 @@ test('a flooding member is paused for a while and then read again', async () => 
   const beat: PeerFrame = { kind: 'raft', message: encodeMessage(heartbeat('2', '1')) }
   const flood = 4 * framesAtOnceMax
   for (let at = 0; at < flood; at++) peer.say(beat)
-  await until(() => a.heard.messages.length >= framesAtOnceMax)
+  await until(() => a.received.messages.length >= framesAtOnceMax)
   await quiet()
-  const heard = a.heard.messages.length
+  const received = a.received.messages.length
   // What had been read together with the last one is still looked at.
-  expect(heard).toBeLessThan(2 * framesAtOnceMax)
+  expect(received).toBeLessThan(2 * framesAtOnceMax)
   await pass(clock, 2_000)
-  await until(() => a.heard.messages.length === flood)
+  await until(() => a.received.messages.length === flood)
   expect(peer.closed).toBe(null)
 })
 

@@ -45,7 +45,7 @@ async function openListener(id: string, clock: HandClock): Promise<PeerListener>
 }
 
 function byeOf(peer: RawPeer) {
-  const bye = peer.heard.find((frame): frame is Extract<PeerFrame, { kind: 'bye' }> => {
+  const bye = peer.received.find((frame): frame is Extract<PeerFrame, { kind: 'bye' }> => {
     return frame.kind === 'bye'
   })
   return bye?.bye
@@ -65,24 +65,24 @@ test('[N10] a key that no member has is refused before a frame, and nothing of i
   await expect(rawPeer(a.address, {}, memberProtocol, '9')).rejects.toThrow('403')
   expect(await upgradeStatus(a.address, {}, '2')).toBe(101)
   expect(a.log.lines.some((line) => line.includes('its key is no member’s'))).toBe(true)
-  expect(a.heard.hellos).toEqual([])
+  expect(a.received.hellos).toEqual([])
 })
 
 test('[N9] without a certificate an upgrade is answered with nothing', async () => {
   const { a } = await scene()
   const [host = '', port] = a.address.split(':')
   const socket = connect({ host, port: Number(port), rejectUnauthorized: false })
-  let heard = 0
+  let received = 0
   socket.on('data', (data) => {
-    heard += data.length
+    received += data.length
   })
   socket.on('error', () => undefined)
   socket.write(
     `GET / HTTP/1.1\r\nHost: ${a.address}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: ${memberProtocol}\r\n\r\n`,
   )
   await once(socket, 'close').catch(() => undefined)
-  expect(heard).toBe(0)
-  expect(a.heard.hellos).toEqual([])
+  expect(received).toBe(0)
+  expect(a.received.hellos).toEqual([])
 })
 
 test('[N11] a member that claims another’s id is rejected without learning our identity', async () => {
@@ -90,7 +90,7 @@ test('[N11] a member that claims another’s id is rejected without learning our
   const peer = await responseTo(a, '3', { kind: 'hello', hello: hello('2') })
   expect(byeOf(peer)).toMatchObject({ reason: 'wrong-key', from: null })
   expect(a.network.isOnline('2') || a.network.isOnline('3')).toBe(false)
-  expect(a.heard.hellos).toEqual([])
+  expect(a.received.hellos).toEqual([])
 })
 
 test('[N11] a valid key with an unknown id, or with our own, is rejected', async () => {
@@ -99,7 +99,7 @@ test('[N11] a valid key with an unknown id, or with our own, is rejected', async
   expect(byeOf(nobody)).toMatchObject({ reason: 'unknown-member', from: null })
   const us = await responseTo(a, '2', { kind: 'hello', hello: hello('1') })
   expect(byeOf(us)).toMatchObject({ reason: 'clone', from: null })
-  expect(a.heard.hellos).toEqual([])
+  expect(a.received.hellos).toEqual([])
 })
 
 test('[N11] a replayed hello is rejected under another key', async () => {
@@ -111,14 +111,14 @@ test('[N11] a replayed hello is rejected under another key', async () => {
   const replayed = await responseTo(a, '3', words)
   expect(byeOf(replayed)?.reason).toBe('wrong-key')
   expect(a.network.isOnline('2')).toBe(true)
-  expect(a.heard.hellos).toHaveLength(1)
+  expect(a.received.hellos).toHaveLength(1)
 })
 
 test('[N10] a removed member’s key is told of its removal and nothing else', async () => {
   const { a } = await scene()
   a.table = [member('1'), member('2', { removedAt: 77, removedBy: '3' }), member('3')]
   const peer = await responseTo(a, '2', { kind: 'hello', hello: hello('2') })
-  expect(peer.heard).toHaveLength(1)
+  expect(peer.received).toHaveLength(1)
   expect(byeOf(peer)).toEqual({ reason: 'removed', from: '1', index: 77, by: '3' })
 })
 
@@ -131,7 +131,7 @@ test('a member whose record has no key is rejected', async () => {
 test('[N10] nothing is sent to a host with another key at a member’s old address', async () => {
   const { clock, a } = await scene()
   const stranger = await openListener('9', clock)
-  const heard: string[] = []
+  const received: string[] = []
   let calls = 0
   stranger.admitMembers({
     knows: () => true,
@@ -139,8 +139,8 @@ test('[N10] nothing is sent to a host with another key at a member’s old addre
     take: ({ link }: { link: PeerLink }) => {
       calls += 1
       link.listen({
-        frame: ({ kind }) => heard.push(kind),
-        heard: () => undefined,
+        frame: ({ kind }) => received.push(kind),
+        onActivity: () => undefined,
         closed: () => undefined,
       })
     },
@@ -149,7 +149,7 @@ test('[N10] nothing is sent to a host with another key at a member’s old addre
   await until(() => calls > 0)
   await pass(clock, 2_000)
   await quiet()
-  expect(heard).toEqual([])
+  expect(received).toEqual([])
 })
 
 test('a handshake that comes byte by byte is cut off like one that never comes', async () => {

@@ -23,7 +23,7 @@ export interface Device {
   /** What its member table says; replace and call `network.membersChanged()`. */
   table: MemberRecord[]
   readonly log: ReturnType<typeof keptLog>
-  readonly heard: {
+  readonly received: {
     readonly messages: Message[]
     readonly statuses: { from: string; table: StatusTable }[]
     readonly hellos: { from: string; hello: Hello }[]
@@ -63,7 +63,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
   })
   const listening = await listener.start(channel)
   if (!listening.ok) throw new Error(listening.error.message)
-  const heard: Device['heard'] = {
+  const received: Device['received'] = {
     messages: [],
     statuses: [],
     hellos: [],
@@ -76,21 +76,21 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     receivers: [],
   }
   const events: NetworkEvents = {
-    onMessage: (message) => heard.messages.push(message),
-    onUnreachable: (lost) => heard.unreachable.push(lost),
-    onStatus: (from, table) => heard.statuses.push({ from, table }),
+    onMessage: (message) => received.messages.push(message),
+    onUnreachable: (lost) => received.unreachable.push(lost),
+    onStatus: (from, table) => received.statuses.push({ from, table }),
     onRequest: (from, name, body) => made.onRequest(from, name, body),
-    onHello: (from, hello) => heard.hellos.push({ from, hello }),
-    onPresence: (of, online) => heard.presence.push({ id: of, online }),
-    onRejected: (bye, known) => heard.refused.push({ bye, known }),
-    onDisowned: (of) => heard.disowned.push(of),
+    onHello: (from, hello) => received.hellos.push({ from, hello }),
+    onPresence: (of, online) => received.presence.push({ id: of, online }),
+    onRejected: (bye, known) => received.refused.push({ bye, known }),
+    onDisowned: (of) => received.disowned.push(of),
     receiveSnapshot: async () => {
       const receiver = new ByteReceiver()
-      heard.receivers.push(receiver)
+      received.receivers.push(receiver)
       return receiver
     },
-    onSnapshot: (message, staged) => heard.snapshots.push({ message, staged }),
-    onBroken: (error) => heard.broken.push(error),
+    onSnapshot: (message, staged) => received.snapshots.push({ message, staged }),
+    onBroken: (error) => received.broken.push(error),
   }
   const made: Device = {
     id,
@@ -98,7 +98,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
     address: `127.0.0.1:${listener.port}`,
     table: [member(id)],
     log,
-    heard,
+    received,
     onRequest: async () => fail({ kind: 'unknown-ask', message: 'No such question.' }),
     network: new PeerNetwork({
       self: {

@@ -33,8 +33,11 @@ async function pair(): Promise<{ clock: HandClock; a: Device; b: Device }> {
 
 test('two members find each other by their addresses and introduce themselves', async () => {
   const { a, b } = await pair()
-  expect(a.heard.hellos.at(-1)).toMatchObject({ from: '2', hello: { id: '2', name: 'device 2' } })
-  expect(b.heard.hellos.at(-1)?.hello.members).toEqual(a.table)
+  expect(a.received.hellos.at(-1)).toMatchObject({
+    from: '2',
+    hello: { id: '2', name: 'device 2' },
+  })
+  expect(b.received.hellos.at(-1)?.hello.members).toEqual(a.table)
   expect(a.network.addressesOf('2')).toEqual([b.address])
 })
 
@@ -48,11 +51,11 @@ test('messages arrive in order, and only where they were sent', async () => {
   const [a, b, c] = devices as [Device, Device, Device]
   await start(a, b, c)
   for (let term = 1; term <= 500; term++) a.network.send(heartbeat('1', '2', term))
-  await until(() => b.heard.messages.length === 500)
-  expect(b.heard.messages.map(({ term }) => term)).toEqual(
+  await until(() => b.received.messages.length === 500)
+  expect(b.received.messages.map(({ term }) => term)).toEqual(
     Array.from({ length: 500 }, (_, at) => at + 1),
   )
-  expect(c.heard.messages).toEqual([])
+  expect(c.received.messages).toEqual([])
 })
 
 test('[N4] simultaneous dials leave one link and lose no message', async () => {
@@ -66,13 +69,13 @@ test('[N4] simultaneous dials leave one link and lose no message', async () => {
       b.network.send(heartbeat('2', '1', term))
       if (term % 10 === 0) await quiet(3)
     }
-    await until(() => a.heard.messages.length === 50 && b.heard.messages.length === 50)
+    await until(() => a.received.messages.length === 50 && b.received.messages.length === 50)
     await quiet()
-    const online = [...a.heard.presence, ...b.heard.presence].filter(({ online }) => !online)
+    const online = [...a.received.presence, ...b.received.presence].filter(({ online }) => !online)
     expect(online).toEqual([])
     await pass(clock, 60_000, 1_000)
     // Once a link stands nobody dials: it is the same one a minute later.
-    expect(a.heard.hellos.length + b.heard.hellos.length).toBeLessThanOrEqual(4)
+    expect(a.received.hellos.length + b.received.hellos.length).toBeLessThanOrEqual(4)
     await closeAll()
   }
 })
@@ -85,16 +88,16 @@ test('a message to a member that is away is reported, not kept', async () => {
   a.network.send(heartbeat('1', '2'))
   a.network.send(heartbeat('1', '2'))
   a.network.send(heartbeat('1', '9'))
-  expect(a.heard.unreachable).toEqual([])
+  expect(a.received.unreachable).toEqual([])
   await quiet(1)
-  expect(a.heard.unreachable).toEqual(['2', '9'])
+  expect(a.received.unreachable).toEqual(['2', '9'])
 })
 
 test('a member that stops is gone at once, and found again when it is back with a higher boot counter', async () => {
   const { clock, a, b } = await pair()
   await kill(b)
   await until(() => !a.network.isOnline('2'))
-  expect(a.heard.presence.at(-1)).toEqual({ id: '2', online: false })
+  expect(a.received.presence.at(-1)).toEqual({ id: '2', online: false })
   expect(a.network.lastSeen('2')).toMatch(/^2030-/)
   const again = await device('2', {
     clock,
@@ -141,10 +144,10 @@ test('address hints for connected members do not disturb their links', async () 
   a.table = [...a.table, absent]
   a.network.membersChanged()
   a.network.hint(b.address)
-  const before = b.heard.hellos.length
+  const before = b.received.hellos.length
   await pass(clock, 30_000, 500)
-  expect(b.heard.hellos.length).toBe(before)
-  expect(b.heard.presence).toEqual([{ id: '1', online: true }])
+  expect(b.received.hellos.length).toBe(before)
+  expect(b.received.presence).toEqual([{ id: '1', online: true }])
 })
 
 test('a member added to the table is dialled at once', async () => {
@@ -166,16 +169,16 @@ test('[N3] a removed member is told so with index and remover, and cut off in th
   a.network.membersChanged()
   expect(a.network.isOnline('2')).toBe(false)
   b.network.send(heartbeat('2', '1'))
-  await until(() => b.heard.refused.length > 0)
-  expect(b.heard.refused[0]).toEqual({
+  await until(() => b.received.refused.length > 0)
+  expect(b.received.refused[0]).toEqual({
     bye: { reason: 'removed', from: '1', index: 55, by: '1' },
     known: true,
   })
   await pass(clock, 10_000)
-  expect(a.heard.messages).toEqual([])
+  expect(a.received.messages).toEqual([])
   expect(a.network.isOnline('2')).toBe(false)
   // It tries again, and hears it again, before anybody listens to it.
-  expect(b.heard.refused.length).toBeGreaterThan(1)
+  expect(b.received.refused.length).toBeGreaterThan(1)
 })
 
 test('[N5] a member whose log ends before its acknowledged index is rejected, also by a restarted peer', async () => {
@@ -186,10 +189,13 @@ test('[N5] a member whose log ends before its acknowledged index is rejected, al
   acquaint(a, b)
   b.network.start()
   a.network.start()
-  await until(() => b.heard.refused.length > 0)
-  expect(b.heard.refused[0]).toMatchObject({ bye: { reason: 'forgetful', from: '1' }, known: true })
+  await until(() => b.received.refused.length > 0)
+  expect(b.received.refused[0]).toMatchObject({
+    bye: { reason: 'forgetful', from: '1' },
+    known: true,
+  })
   expect(a.network.isOnline('2')).toBe(false)
-  expect(new Set(a.heard.disowned)).toEqual(new Set(['2']))
+  expect(new Set(a.received.disowned)).toEqual(new Set(['2']))
 })
 
 test('[N5] a clone is refused while the other runs, and after it', async () => {
@@ -197,8 +203,11 @@ test('[N5] a clone is refused while the other runs, and after it', async () => {
   const clone = await device('2', { clock, boot: 1, seed: 99 })
   clone.table = [...a.table]
   clone.network.start()
-  await until(() => a.heard.disowned.length > 0 && clone.heard.refused.length > 0)
-  expect(clone.heard.refused[0]).toMatchObject({ bye: { reason: 'clone', from: '1' }, known: true })
+  await until(() => a.received.disowned.length > 0 && clone.received.refused.length > 0)
+  expect(clone.received.refused[0]).toMatchObject({
+    bye: { reason: 'clone', from: '1' },
+    known: true,
+  })
   expect(a.network.isOnline('2')).toBe(true)
   await kill(b)
   await until(() => !a.network.isOnline('2'))
@@ -214,9 +223,9 @@ test('a second process with our own identity is refused, and we stay a member', 
   a.network.start()
   twin.table = [member('1'), member('2', { addresses: [a.address] })]
   twin.network.start()
-  await until(() => twin.heard.refused.length > 0)
-  expect(twin.heard.refused[0]?.bye.reason).toBe('clone')
-  expect(a.heard.disowned).toEqual([])
+  await until(() => twin.received.refused.length > 0)
+  expect(twin.received.refused[0]?.bye.reason).toBe('clone')
+  expect(a.received.disowned).toEqual([])
 })
 
 test('a device of another cluster learns only that it is in another cluster', async () => {
@@ -226,11 +235,11 @@ test('a device of another cluster learns only that it is in another cluster', as
   acquaint(a, foreign)
   a.network.start()
   foreign.network.start()
-  await until(() => foreign.heard.refused.length > 0 || a.heard.refused.length > 0)
-  const { bye } = [...foreign.heard.refused, ...a.heard.refused][0] ?? {}
+  await until(() => foreign.received.refused.length > 0 || a.received.refused.length > 0)
+  const { bye } = [...foreign.received.refused, ...a.received.refused][0] ?? {}
   expect(bye).toEqual({ reason: 'foreign-cluster', from: null, index: null, by: null })
-  expect(a.heard.hellos).toEqual([])
-  expect(foreign.heard.hellos).toEqual([])
+  expect(a.received.hellos).toEqual([])
+  expect(foreign.received.hellos).toEqual([])
 })
 
 test('requests are answered, rejected, timed out, and failed when the peer is lost', async () => {
@@ -301,15 +310,15 @@ test('an exception in a handler is reported as a bug, not sent as a response', a
     throw new Error('a bug')
   }
   void a.network.request('2', 'n', null, 1_000)
-  await until(() => b.heard.broken.length === 1)
+  await until(() => b.received.broken.length === 1)
 })
 
 test('the leader’s table reaches every connected member', async () => {
   const { a, b } = await pair()
   const table = { term: 4, commit: 9, rows: [{ id: '1', match: 9, online: true, boot: null }] }
   a.network.broadcastStatus(table)
-  await until(() => b.heard.statuses.length === 1)
-  expect(b.heard.statuses).toEqual([{ from: '1', table }])
+  await until(() => b.received.statuses.length === 1)
+  expect(b.received.statuses).toEqual([{ from: '1', table }])
 })
 
 test('a snapshot arrives beside its message', async () => {
@@ -318,10 +327,10 @@ test('a snapshot arrives beside its message', async () => {
   const { reader, closed } = byteReader(bytes)
   const settled: boolean[] = []
   a.network.sendSnapshot(snapshotMessage('1', '2'), reader, (arrived) => settled.push(arrived))
-  await until(() => settled.length === 1 && b.heard.snapshots.length === 1)
+  await until(() => settled.length === 1 && b.received.snapshots.length === 1)
   expect(settled).toEqual([true])
-  expect(Buffer.compare(b.heard.receivers[0]?.bytes ?? new Uint8Array(0), bytes)).toBe(0)
-  expect(b.heard.snapshots[0]?.message).toEqual(snapshotMessage('1', '2'))
+  expect(Buffer.compare(b.received.receivers[0]?.bytes ?? new Uint8Array(0), bytes)).toBe(0)
+  expect(b.received.snapshots[0]?.message).toEqual(snapshotMessage('1', '2'))
   expect(closed()).toBe(1)
 })
 
@@ -331,15 +340,15 @@ test('a snapshot survives a broken link: it goes on where it stood', async () =>
   const { reader, reads } = byteReader(bytes)
   const settled: boolean[] = []
   a.network.sendSnapshot(snapshotMessage('1', '2'), reader, (arrived) => settled.push(arrived))
-  await until(() => (b.heard.receivers[0]?.bytes.length ?? 0) > 5 * snapshotChunkBytes)
+  await until(() => (b.received.receivers[0]?.bytes.length ?? 0) > 5 * snapshotChunkBytes)
   const before = reads.length
   b.network.wake()
   await until(() => !a.network.isOnline('2'))
   await pass(clock, 3_000)
   await until(() => settled.length === 1)
   expect(settled).toEqual([true])
-  expect(b.heard.receivers).toHaveLength(1)
-  expect(Buffer.compare(b.heard.receivers[0]?.bytes ?? new Uint8Array(0), bytes)).toBe(0)
+  expect(b.received.receivers).toHaveLength(1)
+  expect(Buffer.compare(b.received.receivers[0]?.bytes ?? new Uint8Array(0), bytes)).toBe(0)
   expect(reads.slice(before).filter((offset) => offset === 0)).toEqual([])
 })
 
@@ -362,10 +371,10 @@ test('heartbeats overtake a snapshot in transit', async () => {
   const { reader } = byteReader(pattern(size))
   const settled: boolean[] = []
   a.network.sendSnapshot(snapshotMessage('1', '2'), reader, (arrived) => settled.push(arrived))
-  await until(() => (b.heard.receivers[0]?.bytes.length ?? 0) > 0)
+  await until(() => (b.received.receivers[0]?.bytes.length ?? 0) > 0)
   a.network.send(heartbeat('1', '2'))
-  await until(() => b.heard.messages.length === 1)
-  expect(b.heard.receivers[0]?.bytes.length).toBeLessThan(size / 2)
+  await until(() => b.received.messages.length === 1)
+  expect(b.received.receivers[0]?.bytes.length).toBeLessThan(size / 2)
   await until(() => settled.length === 1)
 })
 
@@ -377,7 +386,7 @@ test('a peer that is not read from costs bounded memory: what does not fit is re
   const append = newMessage('MsgApp', { from: 1n, to: 2n, term: 1, entries })
   for (let at = 0; at < 40; at++) a.network.send(append)
   await quiet(1)
-  expect(a.heard.unreachable).toEqual(['2'])
+  expect(a.received.unreachable).toEqual(['2'])
   expect(appendQueueMax).toBeGreaterThan(40)
 })
 
@@ -388,8 +397,8 @@ test('a message above the frame limit is reported and not sent', async () => {
   ]
   a.network.send(newMessage('MsgApp', { from: 1n, to: 2n, term: 1, entries }))
   await quiet()
-  expect(a.heard.unreachable).toEqual(['2'])
-  expect(b.heard.messages).toEqual([])
+  expect(a.received.unreachable).toEqual(['2'])
+  expect(b.received.messages).toEqual([])
   expect(a.network.isOnline('2')).toBe(true)
 })
 

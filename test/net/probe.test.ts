@@ -30,8 +30,8 @@ test('probing a running member succeeds and sends it nothing else', async () => 
   const a = await members()
   expect(await tried(a.address)).toBe('answers')
   await quiet()
-  expect(a.heard.hellos).toEqual([])
-  expect(a.heard.refused).toEqual([])
+  expect(a.received.hellos).toEqual([])
+  expect(a.received.refused).toEqual([])
 })
 
 test('a different device at the address is distinguished from the expected one', async () => {

@@ -17,14 +17,14 @@ function keyOf(id: string) {
 /** A WebSocket that says what the test wants, well-behaved or not. */
 export class RawPeer {
   readonly socket: WebSocket
-  readonly heard: PeerFrame[] = []
+  readonly received: PeerFrame[] = []
   closed: number | null = null
 
   constructor(socket: WebSocket) {
     this.socket = socket
     socket.on('message', (data) => {
       const decoded = decodeFrame(data as Buffer)
-      if (decoded.ok) this.heard.push(decoded.value)
+      if (decoded.ok) this.received.push(decoded.value)
     })
     socket.on('close', (code) => {
       this.closed = code

@@ -55,14 +55,14 @@ const ownKey = { key: client.keyPem, cert: client.certificatePem }
 /** All that a caller is told, application bytes only, until it is hung up on. */
 async function told(port: number, options: ConnectionOptions, says: string): Promise<string> {
   const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false, ...options })
-  let heard = ''
+  let received = ''
   socket.on('data', (data) => {
-    heard += data.toString('latin1')
+    received += data.toString('latin1')
   })
   socket.on('error', () => undefined)
   socket.on('secureConnect', () => socket.write(says))
   await once(socket, 'close').catch(() => undefined)
-  return heard
+  return received
 }
 
 const get = 'GET / HTTP/1.1\r\nHost: 127.0.0.1:1\r\nConnection: close\r\n\r\n'
@@ -131,14 +131,14 @@ test('only TLS 1.3 is spoken', async () => {
 test('plain bytes get no plain bytes of ours back', async () => {
   const { port } = await serving()
   const socket = connectPlainly({ host: '127.0.0.1', port })
-  let heard = ''
+  let received = ''
   socket.on('data', (data) => {
-    heard += data.toString('latin1')
+    received += data.toString('latin1')
   })
   socket.write(get)
   await once(socket, 'close')
-  expect(heard).not.toContain('HTTP')
-  expect(heard).not.toContain('secret')
+  expect(received).not.toContain('HTTP')
+  expect(received).not.toContain('secret')
 })
 
 test('TLS sessions cannot be resumed', async () => {

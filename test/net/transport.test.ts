@@ -17,9 +17,9 @@ transportContract('peers over loopback', async (): Promise<TransportGroup> => {
   }
   return {
     transport: (id) => at(id).network,
-    received: (id) => at(id).heard.messages,
+    received: (id) => at(id).received.messages,
     snapshots: (id) => {
-      const { receivers } = at(id).heard
+      const { receivers } = at(id).received
       return receivers.filter(({ isFinished }) => isFinished).map(({ bytes }) => bytes)
     },
     settled: async (holds) => {

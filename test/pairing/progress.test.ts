@@ -30,7 +30,7 @@ test('a joining device reports its download progress, and then that it has joine
   const own = await house.newDir()
   const newcomer = await house.start('New', own, { disk: new SlowDisk(own) })
   const seen: PairingState[] = []
-  newcomer.hear((event) => {
+  newcomer.subscribe((event) => {
     if (event.name === 'pairing') seen.push(event.event)
   })
   await house.pair(full, newcomer)

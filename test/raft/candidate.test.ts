@@ -21,34 +21,34 @@ function preVote(from: bigint, reject = false): Message {
 
 test('[B14] a majority of votes makes a leader, in one round', () => {
   const member = candidate()
-  member.hear(vote(2n))
+  member.receive(vote(2n))
   expect(member.role).toBe('candidate')
-  member.hear(vote(3n))
+  member.receive(vote(3n))
   expect([member.role, member.term]).toEqual(['leader', 1])
 })
 
 test('[B14] only the first vote of each member counts', () => {
   const member = candidate()
-  for (let again = 0; again < 4; again++) member.hear(vote(2n))
+  for (let again = 0; again < 4; again++) member.receive(vote(2n))
   expect(member.role).toBe('candidate')
-  member.hear(vote(3n, true))
-  member.hear(vote(3n))
+  member.receive(vote(3n, true))
+  member.receive(vote(3n))
   expect(member.role).toBe('candidate')
-  member.hear(vote(2n, true))
-  member.hear(vote(4n))
+  member.receive(vote(2n, true))
+  member.receive(vote(4n))
   expect(member.role).toBe('leader')
 })
 
 test('[B14] a majority of refusals makes a follower of the same term', () => {
   const member = candidate()
-  for (const from of [2n, 3n, 4n]) member.hear(vote(from, true))
+  for (const from of [2n, 3n, 4n]) member.receive(vote(from, true))
   expect([member.role, member.term, member.vote]).toEqual(['follower', 1, 1n])
 })
 
 test('[B14] a majority of rejections returns a pre-candidate to follower in its term', () => {
   const member = candidate({ preVote: true })
   const refusals = [2n, 3n, 4n].map((from) => ({ ...preVote(from, true), term: 0 }) as Message)
-  for (const rejection of refusals) member.hear(rejection)
+  for (const rejection of refusals) member.receive(rejection)
   expect([member.role, member.term, member.vote]).toEqual(['follower', 0, 0n])
 })
 
@@ -99,7 +99,7 @@ test('a pre-vote round does not postpone the next election', () => {
 test('[B15] a late vote does not count as a pre-vote', () => {
   const member = new Member({ hardState: { term: 1 }, config: { preVote: true } })
   member.campaign()
-  member.hear(vote(2n)) // asked for in term 1, before it began to ask beforehand
+  member.receive(vote(2n)) // asked for in term 1, before it began to ask beforehand
   expect([member.role, member.term]).toEqual(['pre-candidate', 1])
 })
 
@@ -126,7 +126,7 @@ test.each([false, true])(
       const member = candidate({ preVote: preVoting })
       const snapshot = type === 'MsgSnap' ? snapshotOf(0, 0) : null
       const term = Math.max(1, member.term)
-      const responses = member.hear(message(type, 3n, { to: 1n, term, snapshot }))
+      const responses = member.receive(message(type, 3n, { to: 1n, term, snapshot }))
       expect([member.role, member.term, member.lead]).toEqual(['follower', term, 3n])
       expect(responses).toMatchObject([{ to: 3n }])
     }
@@ -139,7 +139,7 @@ test.each([false, true])(
     const member = new Member({ hardState: { term: 1 }, config: { preVote: preVoting } })
     member.campaign()
     member.tick(electionTick - 1)
-    member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: member.term }))
+    member.receive(message('MsgHeartbeat', 3n, { to: 1n, term: member.term }))
     member.tick(electionTick - 1)
     expect(member.role).toBe('follower')
     member.tick()
@@ -151,7 +151,7 @@ test('[B17] a candidate that steps down adopts the leader’s log', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
   member.campaign()
   const entries = entriesOf(2, 2)
-  member.hear(message('MsgApp', 3n, { to: 1n, term: 2, index: 1, logTerm: 1, entries }))
+  member.receive(message('MsgApp', 3n, { to: 1n, term: 2, index: 1, logTerm: 1, entries }))
   expect([member.role, member.log]).toEqual(['follower', '1/1 2/2'])
 })
 
@@ -163,7 +163,7 @@ test('[B35] a candidate drops proposals', () => {
 
 test('[B82] a candidate ignores a request to take over leadership', () => {
   const member = candidate()
-  member.hear(message('MsgTimeoutNow', 2n, { to: 1n, term: 1 }))
+  member.receive(message('MsgTimeoutNow', 2n, { to: 1n, term: 1 }))
   expect([member.role, member.term]).toEqual(['candidate', 1])
   expect(member.logger.said('1 [term 1 state StateCandidate] ignored MsgTimeoutNow from 2')).toBe(
     true,
@@ -178,6 +178,6 @@ test('[B84] a candidate ignores read requests', () => {
 
 test('votes of members that are no voters do not count', () => {
   const member = candidate({}, { ...votersAlone(1n, 2n, 3n), learners: [4n] })
-  member.hear(vote(4n))
+  member.receive(vote(4n))
   expect(member.role).toBe('candidate')
 })

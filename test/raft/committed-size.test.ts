@@ -123,13 +123,13 @@ test('[B48] before a campaign, what is not applied is searched for changes a pag
 test('[B48] confirmed reads are released', () => {
   const leader = new Member({ confState: votersAlone(1n, 2n) })
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   for (const byte of [1, 2, 3]) leader.node.readIndex(Uint8Array.of(byte))
   const beats = leader.work().filter(({ type }) => type === 'MsgHeartbeat')
   const context = beats.at(-1)?.context ?? null
   expect(context).not.toBeNull()
-  leader.hear(message('MsgHeartbeatResp', 2n, { to: 1n, term: 1, context }))
+  leader.receive(message('MsgHeartbeatResp', 2n, { to: 1n, term: 1, context }))
   expect(leader.reads.map(({ requestContext }) => requestContext[0])).toEqual([1, 2, 3])
   // With nothing left to confirm, heartbeats carry no context any more.
   expect(leader.tick()).toMatchObject([{ type: 'MsgHeartbeat', context: null }])

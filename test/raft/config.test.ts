@@ -76,8 +76,8 @@ test('[B25] omitted limits default to none or to the message size', () => {
 test('[B25] a message of size 0 holds one entry, and so does a Ready', () => {
   const config = { maxSizePerMsg: 0 }
   const leader = leaderOf({ confState: votersAlone(1n, 2n), config })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
-  const sent = leader.hear(message('MsgProp', 1n, { entries: entriesOf(0, 0, 0, 0) }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  const sent = leader.receive(message('MsgProp', 1n, { entries: entriesOf(0, 0, 0, 0) }))
   const sizes = sent.filter(({ type }) => type === 'MsgApp').map(({ entries }) => entries.length)
   expect(sizes).toEqual([1])
   leader.node.step(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 4 }))

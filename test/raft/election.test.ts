@@ -49,7 +49,7 @@ test.each<[number, number, NodeId, boolean]>([
 ])('[B10] a log that ends at term %i, index %i, after a vote for %i: %s', (...row) => {
   const [logTerm, index, vote, granted] = row
   const member = new Member({ entries: entriesOf(1, 1, 2), hardState: { term: 3, vote } })
-  const responses = member.hear(request('MsgVote', 3, logTerm, index))
+  const responses = member.receive(request('MsgVote', 3, logTerm, index))
   expect(responses).toMatchObject([{ type: 'MsgVoteResp', to: 2n, term: 3, reject: !granted }])
   expect(member.vote).toBe(granted ? 2n : vote)
 })
@@ -57,18 +57,18 @@ test.each<[number, number, NodeId, boolean]>([
 test('[B10] a known leader of the same term blocks a fresh vote, but not one given before', () => {
   const follower = (vote: NodeId) => {
     const member = new Member({ hardState: { term: 3, vote } })
-    member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: 3 }))
+    member.receive(message('MsgHeartbeat', 3n, { to: 1n, term: 3 }))
     return member
   }
-  expect(isGranted(follower(0n).hear(request('MsgVote', 3, 9, 9)))).toBe(false)
-  expect(isGranted(follower(2n).hear(request('MsgVote', 3, 9, 9)))).toBe(true)
+  expect(isGranted(follower(0n).receive(request('MsgVote', 3, 9, 9)))).toBe(false)
+  expect(isGranted(follower(2n).receive(request('MsgVote', 3, 9, 9)))).toBe(true)
 })
 
 test('[B10] a pre-vote for a future term is granted regardless of vote and leader', () => {
   const member = new Member({ hardState: { term: 3, vote: 3n } })
-  member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: 3 }))
-  expect(isGranted(member.hear(request('MsgPreVote', 4, 9, 9)))).toBe(true)
-  expect(isGranted(member.hear(request('MsgPreVote', 3, 9, 9)))).toBe(false)
+  member.receive(message('MsgHeartbeat', 3n, { to: 1n, term: 3 }))
+  expect(isGranted(member.receive(request('MsgPreVote', 4, 9, 9)))).toBe(true)
+  expect(isGranted(member.receive(request('MsgPreVote', 3, 9, 9)))).toBe(false)
 })
 
 test.each(['follower', 'pre-candidate', 'candidate', 'leader'] as const)(
@@ -100,7 +100,7 @@ test.each<[VoteRequestType, boolean, string]>([
   const member = new Member({ hardState: { term: 1 } })
   member.tick(electionTick - 1)
   const term = type === 'MsgVote' ? 1 : 2
-  expect(isGranted(member.hear(request(type, term, 0, 0)))).toBe(true)
+  expect(isGranted(member.receive(request(type, term, 0, 0)))).toBe(true)
   expect(member.vote).toBe(isReal ? 2n : 0n)
   member.tick()
   expect(member.role).toBe(role)
@@ -109,22 +109,22 @@ test.each<[VoteRequestType, boolean, string]>([
 test('[B12] a refused vote puts off nothing', () => {
   const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 1 } })
   member.tick(electionTick - 1)
-  expect(isGranted(member.hear(request('MsgVote', 1, 0, 0)))).toBe(false)
-  expect(isGranted(member.hear(request('MsgPreVote', 2, 0, 0)))).toBe(false)
+  expect(isGranted(member.receive(request('MsgVote', 1, 0, 0)))).toBe(false)
+  expect(isGranted(member.receive(request('MsgPreVote', 2, 0, 0)))).toBe(false)
   member.tick()
   expect(member.role).toBe('candidate')
 })
 
 test('[B13] a pre-vote is given in the term that was asked about, a refusal carries our own', () => {
   const member = new Member({ hardState: { term: 3 }, entries: entriesOf(1, 3) })
-  expect(member.hear(request('MsgPreVote', 7, 3, 1))).toMatchObject([{ term: 7, reject: false }])
-  expect(member.hear(request('MsgPreVote', 7, 2, 9))).toMatchObject([{ term: 3, reject: true }])
-  expect(member.hear(request('MsgVote', 8, 2, 9))).toMatchObject([{ term: 8, reject: true }])
+  expect(member.receive(request('MsgPreVote', 7, 3, 1))).toMatchObject([{ term: 7, reject: false }])
+  expect(member.receive(request('MsgPreVote', 7, 2, 9))).toMatchObject([{ term: 3, reject: true }])
+  expect(member.receive(request('MsgVote', 8, 2, 9))).toMatchObject([{ term: 8, reject: true }])
 })
 
 test('a member at term 0 rejects a shorter log without responding', () => {
   const member = new Member({ after: { term: 1, index: 5 } })
-  expect([member.term, member.hear(request('MsgPreVote', 1, 0, 0))]).toEqual([0, []])
+  expect([member.term, member.receive(request('MsgPreVote', 1, 0, 0))]).toEqual([0, []])
 })
 
 test('[B19] a leader that is told to campaign goes on leading', () => {
@@ -199,7 +199,7 @@ describe('[B24] while the lease of a leader lasts', () => {
   const config = { checkQuorum: true }
   const follower = (ticks: number) => {
     const member = new Member({ config })
-    member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: 1 }))
+    member.receive(message('MsgHeartbeat', 3n, { to: 1n, term: 1 }))
     // Its own election is far off, so that only the lease decides.
     member.node.pinElectionTimeout(electionTick * 9)
     member.tick(ticks)
@@ -208,7 +208,7 @@ describe('[B24] while the lease of a leader lasts', () => {
 
   test.each(['MsgVote', 'MsgPreVote'] as const)('a %s is ignored', (type) => {
     const member = follower(electionTick - 1)
-    expect(member.hear(request(type, 9, 9, 9))).toEqual([])
+    expect(member.receive(request(type, 9, 9, 9))).toEqual([])
     expect([member.term, member.lead]).toEqual([1, 3n])
     expect(member.logger.said('lease is not expired (remaining ticks: 1)')).toBe(true)
   })
@@ -216,33 +216,33 @@ describe('[B24] while the lease of a leader lasts', () => {
   test.each(['MsgVote', 'MsgPreVote'] as const)(
     'a %s is answered one tick after the lease ends',
     (type) => {
-      expect(isGranted(follower(electionTick).hear(request(type, 9, 9, 9)))).toBe(true)
+      expect(isGranted(follower(electionTick).receive(request(type, 9, 9, 9)))).toBe(true)
     },
   )
 
   test('a leader with an active quorum ignores vote requests', () => {
     const leader = leaderOf({ config })
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
-    expect(leader.hear(request('MsgVote', 9, 9, 9))).toEqual([])
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    expect(leader.receive(request('MsgVote', 9, 9, 9))).toEqual([])
     expect([leader.role, leader.term]).toEqual(['leader', 1])
   })
 
   test('a vote for a candidate that is told to take over is given all the same', () => {
     const told = { ...request('MsgVote', 9, 9, 9), context: transferContext }
-    expect(isGranted(follower(0).hear(told as Message))).toBe(true)
+    expect(isGranted(follower(0).receive(told as Message))).toBe(true)
     const other = { ...told, context: new TextEncoder().encode('CampaignTransfex') }
-    expect(follower(0).hear(other as Message)).toEqual([])
+    expect(follower(0).receive(other as Message)).toEqual([])
   })
 
   test('right after a start, with no leader known, votes are given', () => {
-    expect(isGranted(new Member({ config }).hear(request('MsgVote', 9, 9, 9)))).toBe(true)
+    expect(isGranted(new Member({ config }).receive(request('MsgVote', 9, 9, 9)))).toBe(true)
   })
 })
 
 test('[B10] a transfer target still needs an up-to-date log to get votes', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2), hardState: { term: 2 } })
   const told = { ...request('MsgVote', 3, 1, 9), context: transferContext }
-  expect(isGranted(member.hear(told as Message))).toBe(false)
+  expect(isGranted(member.receive(told as Message))).toBe(false)
 })
 
 test('the transfer context is the value that all members expect', () => {

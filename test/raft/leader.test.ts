@@ -30,8 +30,8 @@ function appendsTo(id: bigint, sent: readonly Message[]): readonly Message[] {
 /** Its log is all on everybody’s disk. */
 function settledLeader(config = {}): Member {
   const leader = leaderOf({ config })
-  for (const from of [2n, 3n]) leader.hear(acknowledge(from, 1))
-  for (const from of [2n, 3n]) leader.hear(acknowledge(from, 1))
+  for (const from of [2n, 3n]) leader.receive(acknowledge(from, 1))
+  for (const from of [2n, 3n]) leader.receive(acknowledge(from, 1))
   return leader
 }
 
@@ -39,7 +39,7 @@ describe('[B22] a leader that checks its quorum', () => {
   test('stays leader while one other of three responds in every election timeout', () => {
     const leader = leaderOf({ config: checking })
     for (let round = 0; round < 5; round++) {
-      leader.hear(round % 2 === 0 ? acknowledge(2n, 1) : heartbeatResponse(3n))
+      leader.receive(round % 2 === 0 ? acknowledge(2n, 1) : heartbeatResponse(3n))
       leader.tick(electionTick)
       expect(leader.role).toBe('leader')
     }
@@ -47,7 +47,7 @@ describe('[B22] a leader that checks its quorum', () => {
 
   test('steps down when nobody has responded since the last check', () => {
     const leader = leaderOf({ config: checking })
-    leader.hear(acknowledge(2n, 1))
+    leader.receive(acknowledge(2n, 1))
     leader.tick(electionTick)
     expect(leader.role).toBe('leader')
     leader.tick(electionTick - 1)
@@ -59,10 +59,10 @@ describe('[B22] a leader that checks its quorum', () => {
   test('needs both majorities of a joint configuration', () => {
     const confState = { ...votersAlone(1n, 2n, 3n), votersOutgoing: [1n, 4n, 5n] }
     const leader = leaderOf({ confState, config: checking })
-    for (const from of [2n, 4n]) leader.hear(heartbeatResponse(from))
+    for (const from of [2n, 4n]) leader.receive(heartbeatResponse(from))
     leader.tick(electionTick)
     expect(leader.role).toBe('leader')
-    for (const from of [2n, 3n]) leader.hear(heartbeatResponse(from))
+    for (const from of [2n, 3n]) leader.receive(heartbeatResponse(from))
     leader.tick(electionTick)
     expect(leader.role).toBe('follower')
   })
@@ -75,8 +75,8 @@ describe('[B22] a leader that checks its quorum', () => {
 
   test('counts only responses as activity', () => {
     const leader = leaderOf({ config: checking })
-    leader.hear(message('MsgReadIndex', 2n, { to: 1n, entries: [entryOf(0, 0, 'x')] }))
-    leader.hear(message('MsgTransferLeader', 3n, { to: 1n, term: 1 }))
+    leader.receive(message('MsgReadIndex', 2n, { to: 1n, entries: [entryOf(0, 0, 'x')] }))
+    leader.receive(message('MsgTransferLeader', 3n, { to: 1n, term: 1 }))
     leader.tick(electionTick)
     expect(leader.role).toBe('follower')
   })
@@ -110,30 +110,30 @@ describe('[B34] the answer to a heartbeat', () => {
     const leader = leaderOf()
     leader.propose('more')
     for (let again = 0; again < 3; again++) {
-      const sent = appendsTo(2n, leader.hear(heartbeatResponse(2n)))
+      const sent = appendsTo(2n, leader.receive(heartbeatResponse(2n)))
       expect(sent).toHaveLength(1)
       expect(sent[0]).toMatchObject({ index: 0 })
     }
   })
 
   test('sends nothing to a peer that has everything', () => {
-    expect(settledLeader().hear(heartbeatResponse(2n))).toEqual([])
+    expect(settledLeader().receive(heartbeatResponse(2n))).toEqual([])
   })
 
   test('sends an empty append to a peer that has everything and is probed', () => {
     const leader = settledLeader()
     leader.node.reportUnreachable(2n)
-    const sent = appendsTo(2n, leader.hear(heartbeatResponse(2n)))
+    const sent = appendsTo(2n, leader.receive(heartbeatResponse(2n)))
     expect(sent.map(({ entries }) => entries.length)).toEqual([0])
-    leader.hear(acknowledge(2n, 1))
-    expect(leader.hear(heartbeatResponse(2n))).toEqual([])
+    leader.receive(acknowledge(2n, 1))
+    expect(leader.receive(heartbeatResponse(2n))).toEqual([])
   })
 })
 
 describe('[B35] proposals', () => {
   test('are passed on by a follower to its leader', () => {
     const follower = new NewMember()
-    follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     const sent = follower.propose('mine')
     expect(sent).toMatchObject([{ type: 'MsgProp', to: 2n, from: 1n, term: 0 }])
     expect(sent[0]?.entries).toEqual([entryOf(0, 0, 'mine')])
@@ -146,7 +146,7 @@ describe('[B35] proposals', () => {
 
   test('are dropped by a follower that must not pass them on', () => {
     const follower = new NewMember({ config: { disableProposalForwarding: true } })
-    follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     expect(follower.node.propose(Uint8Array.of(1))).toMatchObject({ ok: false })
     expect(follower.work()).toEqual([])
   })
@@ -181,30 +181,30 @@ describe('[B35] proposals', () => {
 describe('[B36] the commit index', () => {
   test('is sent on at once to a peer that can use it', () => {
     const leader = leaderOf()
-    leader.hear(acknowledge(2n, 1))
-    const sent = leader.hear(acknowledge(3n, 1))
+    leader.receive(acknowledge(2n, 1))
+    const sent = leader.receive(acknowledge(3n, 1))
     expect(appendsTo(3n, sent)).toMatchObject([{ commit: 1, entries: [] }])
   })
 
   test('is not sent again to a peer that was told', () => {
     const leader = settledLeader()
     leader.propose('x')
-    leader.hear(acknowledge(2n, 2)) // commits; both are told
-    expect(leader.hear(acknowledge(3n, 2))).toEqual([])
+    leader.receive(acknowledge(2n, 2)) // commits; both are told
+    expect(leader.receive(acknowledge(3n, 2))).toEqual([])
   })
 
   test('is known to a peer by its heartbeat too', () => {
     const leader = leaderOf()
-    leader.hear(acknowledge(2n, 1))
-    leader.hear(acknowledge(3n, 1))
+    leader.receive(acknowledge(2n, 1))
+    leader.receive(acknowledge(3n, 1))
     leader.propose('x')
-    leader.hear(acknowledge(3n, 2))
+    leader.receive(acknowledge(3n, 2))
     const beats = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(beats.map(({ to, commit }) => [to, commit])).toEqual([
       [2n, 1],
       [3n, 2],
     ])
     // Member 2 could commit 2 by now, and the heartbeat did not say so.
-    expect(appendsTo(2n, leader.hear(acknowledge(2n, 2)))).toMatchObject([{ commit: 2 }])
+    expect(appendsTo(2n, leader.receive(acknowledge(2n, 2)))).toMatchObject([{ commit: 2 }])
   })
 })

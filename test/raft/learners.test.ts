@@ -13,18 +13,18 @@ test('[B77] a learner does not campaign, whatever asks it to', () => {
   const member = learner()
   expect(member.tick(5 * electionTick)).toEqual([])
   expect(member.campaign()).toEqual([])
-  expect(member.hear(message('MsgTimeoutNow', 1n, { to: 3n, term: 1 }))).toEqual([])
+  expect(member.receive(message('MsgTimeoutNow', 1n, { to: 3n, term: 1 }))).toEqual([])
   expect([member.role, member.term]).toEqual(['follower', 1])
 })
 
 test('[B77] a learner answers votes: it may be a voter by now and not know', () => {
   const request = { to: 3n, term: 2, index: 9, logTerm: 1 }
   const member = learner()
-  expect(member.hear(message('MsgVote', 2n, request))).toMatchObject([
+  expect(member.receive(message('MsgVote', 2n, request))).toMatchObject([
     { type: 'MsgVoteResp', reject: false, term: 2 },
   ])
   expect(member.vote).toBe(2n)
-  expect(learner().hear(message('MsgPreVote', 2n, request))).toMatchObject([
+  expect(learner().receive(message('MsgPreVote', 2n, request))).toMatchObject([
     { type: 'MsgPreVoteResp', reject: false, term: 2 },
   ])
 })
@@ -51,23 +51,23 @@ test('[B77] a learner gets a snapshot when the log is gone', () => {
 
 test('[B77] a learner counts in no quorum for commits, votes or activity', () => {
   const leader = leaderOf({ confState: withLearner, config: { checkQuorum: true } })
-  leader.hear(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
   expect(leader.commit).toBe(0)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   expect(leader.commit).toBe(1)
   for (let timeout = 0; timeout < 2; timeout++) {
-    leader.hear(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1 }))
+    leader.receive(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1 }))
     leader.tick(electionTick)
   }
   expect(leader.role).toBe('follower')
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 3n, { to: 1n, term: leader.term }))
+  leader.receive(message('MsgVoteResp', 3n, { to: 1n, term: leader.term }))
   expect(leader.role).toBe('candidate')
 })
 
 test('[B77] leadership is not handed to a learner', () => {
   const leader = leaderOf({ confState: withLearner })
-  leader.hear(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
   leader.node.transferLeader(3n)
   expect(leader.work()).toEqual([])
   expect(leader.node.basicStatus().leadTransferee).toBe(0n)
@@ -86,8 +86,8 @@ test('[B77] a learner’s read is confirmed by the voters and answered', () => {
 test('[B77] a learner that is promoted campaigns like any voter', () => {
   const member = learner()
   const promoted = snapshotOf(1, 4, votersAlone(1n, 2n, 3n))
-  member.hear(message('MsgSnap', 1n, { to: 3n, term: 1, snapshot: promoted }))
-  member.hear(
+  member.receive(message('MsgSnap', 1n, { to: 3n, term: 1, snapshot: promoted }))
+  member.receive(
     message('MsgApp', 1n, { to: 3n, term: 1, index: 4, logTerm: 1, entries: entriesOf(5, 1) }),
   )
   member.tick(electionTick)

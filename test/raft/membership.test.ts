@@ -64,7 +64,7 @@ describe('[B70] a proposed change', () => {
     expect(leader.logger.said('possible unapplied conf change at index 2 (applied to 0)')).toBe(
       true,
     )
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
     leader.node.proposeConfChange(v1('ConfChangeAddNode', 4n))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryConfChange', index: 5 })
@@ -72,7 +72,7 @@ describe('[B70] a proposed change', () => {
 
   test('waits for the one before it to be applied; its place is taken by an empty entry', () => {
     const leader = alone(votersAlone(1n, 2n))
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(auto, add(3n)))
     leader.node.proposeConfChange(changeOf(auto, add(4n)))
     leader.work()
@@ -122,16 +122,16 @@ describe('[B70] a proposed change', () => {
 
   test('of an earlier leadership holds up none of the next', () => {
     const leader = alone(votersAlone(1n, 2n))
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(auto, add(3n)))
     leader.work()
     // Another leader takes its place, without the change, and hands over again.
     const entries = entriesOf(2, 2)
-    leader.hear(
+    leader.receive(
       message('MsgApp', 2n, { to: 1n, term: 2, index: 1, logTerm: 1, entries, commit: 2 }),
     )
     leader.campaign()
-    leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+    leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
     leader.node.proposeConfChange(changeOf(auto, add(3n)))
     leader.work()
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryConfChangeV2', index: 4 })
@@ -154,16 +154,16 @@ describe('[B71] a joint configuration that leaves by itself', () => {
 
   test('waits while leadership is handed over, and is asked for again', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n) })
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.proposeConfChange(changeOf(implicit, remove(3n)))
     leader.work()
     leader.node.transferLeader(3n)
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
     expect(leader.logger.said('not initiating automatic transition')).toBe(true)
     expect(leader.storage.lastIndex()).toBe(2)
     leader.tick(electionTick) // the transfer is given up
     leader.propose('another apply')
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 3 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 3 }))
     expect(lastEntry(leader)).toMatchObject({ type: 'EntryConfChangeV2', index: 4, data: null })
   })
 
@@ -175,9 +175,9 @@ describe('[B71] a joint configuration that leaves by itself', () => {
       config: { maxCommittedSizePerReady: 1 },
     })
     next.campaign()
-    for (const from of [2n, 3n]) next.hear(message('MsgVoteResp', from, { to: 1n, term: 2 }))
+    for (const from of [2n, 3n]) next.receive(message('MsgVoteResp', from, { to: 1n, term: 2 }))
     for (const from of [2n, 3n])
-      next.hear(message('MsgAppResp', from, { to: 1n, term: 2, index: 4 }))
+      next.receive(message('MsgAppResp', from, { to: 1n, term: 2, index: 4 }))
     expect([next.applied.length, next.log]).toEqual([4, '1/1 1/2 1/3 2/4 2/5'])
   })
 
@@ -185,9 +185,9 @@ describe('[B71] a joint configuration that leaves by itself', () => {
     const confState = { ...votersAlone(1n, 2n), votersOutgoing: [1n, 3n], autoLeave: true }
     const next = new Member({ confState })
     next.campaign()
-    for (const from of [2n, 3n]) next.hear(message('MsgVoteResp', from, { to: 1n, term: 1 }))
+    for (const from of [2n, 3n]) next.receive(message('MsgVoteResp', from, { to: 1n, term: 1 }))
     for (const from of [2n, 3n])
-      next.hear(message('MsgAppResp', from, { to: 1n, term: 1, index: 1 }))
+      next.receive(message('MsgAppResp', from, { to: 1n, term: 1, index: 1 }))
     expect(lastEntry(next)).toMatchObject({ type: 'EntryConfChangeV2', index: 2, data: null })
   })
 })
@@ -258,7 +258,7 @@ test('[B74] a member that is promoted campaigns, one that is demoted does not', 
   member.campaign()
   expect(member.role).toBe('candidate')
   member.node.applyConfChange(v1('ConfChangeAddLearnerNode', 1n))
-  member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+  member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
   member.campaign()
   expect(member.role).toBe('follower')
 })
@@ -266,7 +266,7 @@ test('[B74] a member that is promoted campaigns, one that is demoted does not', 
 describe('[B75] a change that is applied', () => {
   test('may commit entries that the smaller quorum already has, and announces that at once', () => {
     const leader = leaderOf()
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.propose('x')
     expect(leader.commit).toBe(1)
     // Of voters 1 and 2, both have entry 1; of 1 alone, entry 2.
@@ -281,9 +281,9 @@ describe('[B75] a change that is applied', () => {
   test('announces the new commit index to the remaining members', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n, 4n) })
     for (const from of [2n, 3n])
-      leader.hear(message('MsgAppResp', from, { to: 1n, term: 1, index: 1 }))
+      leader.receive(message('MsgAppResp', from, { to: 1n, term: 1, index: 1 }))
     leader.propose('x')
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
     expect(leader.commit).toBe(1)
     leader.node.applyConfChange(v1('ConfChangeRemoveNode', 4n))
     const told = leader.work().filter(({ type, commit }) => type === 'MsgApp' && commit === 2)
@@ -292,7 +292,7 @@ describe('[B75] a change that is applied', () => {
 
   test('has new members probed at once, and nobody sent an empty message', () => {
     const leader = leaderOf({ confState: votersAlone(1n, 2n) })
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.work()
     leader.node.applyConfChange(v1('ConfChangeAddNode', 3n))
     const sent = leader.work()

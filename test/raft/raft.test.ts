@@ -50,14 +50,14 @@ test.each(['MsgProp', 'MsgReadIndex'] as const)(
     group.elect(1n)
     // Member 2 still believes in member 1 when the read arrives, which follows member 3 by then.
     const follower = group.member(2n)
-    const [toOld] = follower.hear(message(type, 0n, { entries: [entryOf(0, 0, 'x')] }))
+    const [toOld] = follower.receive(message(type, 0n, { entries: [entryOf(0, 0, 'x')] }))
     expect(toOld).toMatchObject({ type, to: 1n, from: 2n, term: 0 })
     group.cut(2n, 1n)
     group.cut(2n, 3n)
     group.elect(3n)
     const old = group.member(1n)
     expect([old.role, old.lead]).toEqual(['follower', 3n])
-    const [toNew] = toOld === undefined ? [] : old.hear(toOld)
+    const [toNew] = toOld === undefined ? [] : old.receive(toOld)
     expect(toNew).toMatchObject({ type, to: 3n, from: 2n, term: 0 })
     expect(toNew?.entries).toEqual([entryOf(0, 0, 'x')])
   },

@@ -91,14 +91,14 @@ describe('[B60] the status', () => {
   test('includes peer progress only on the leader', () => {
     const leader = leaderOf()
     expect([...leader.node.status().progress.keys()]).toEqual([1n, 2n, 3n])
-    leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
+    leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
     expect(leader.node.status().progress.size).toBe(0)
   })
 
   test('is a copy', () => {
     const leader = leaderOf()
     const before = leader.node.status()
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     expect(before.progress.get(2n)).toMatchObject({ match: 0, state: 'probe' })
     const after = leader.node.status().progress.get(2n)
     expect(after).toMatchObject({ match: 1, state: 'replicate' })

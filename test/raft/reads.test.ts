@@ -19,7 +19,7 @@ function acknowledge(from: NodeId, index: number): Message {
 /** A leader in term 1 that has committed its first entry. */
 function committedLeader(options: MemberOptions = {}): Member {
   const leader = leaderOf(options)
-  for (const id of leader.confState.voters) if (id !== 1n) leader.hear(acknowledge(id, 1))
+  for (const id of leader.confState.voters) if (id !== 1n) leader.receive(acknowledge(id, 1))
   expect(leader.commit).toBe(1)
   leader.work()
   return leader
@@ -51,9 +51,9 @@ describe('[B83] a read at a leader', () => {
     expect(beats.map(({ to }) => to)).toEqual([2n, 3n])
     expect(readsOf(leader)).toEqual([])
     leader.propose('later')
-    leader.hear(acknowledge(2n, 2))
+    leader.receive(acknowledge(2n, 2))
     expect(leader.commit).toBe(2)
-    leader.hear(responseTo(beats[0]))
+    leader.receive(responseTo(beats[0]))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
@@ -66,8 +66,8 @@ describe('[B83] a read at a leader', () => {
   test('for another member is answered with a message carrying the request’s entries', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'theirs')]
-    const beats = leader.hear(message('MsgReadIndex', 3n, { to: 1n, entries }))
-    const sent = leader.hear(responseTo(beats[0]))
+    const beats = leader.receive(message('MsgReadIndex', 3n, { to: 1n, entries }))
+    const sent = leader.receive(responseTo(beats[0]))
     expect(sent).toMatchObject([{ type: 'MsgReadIndexResp', to: 3n, index: 1, term: 1, entries }])
     expect(readsOf(leader)).toEqual([])
   })
@@ -86,8 +86,8 @@ describe('[B83] a read at a leader', () => {
   test('requested by the leader itself is answered locally', () => {
     const leader = committedLeader()
     const entries = [entryOf(0, 0, 'mine')]
-    const [beat] = leader.hear(message('MsgReadIndex', 1n, { to: 1n, entries }))
-    leader.hear(responseTo(beat))
+    const [beat] = leader.receive(message('MsgReadIndex', 1n, { to: 1n, entries }))
+    leader.receive(responseTo(beat))
     expect(readsOf(leader)).toEqual([[1, 'mine']])
   })
 
@@ -105,7 +105,7 @@ describe('[B83] a read at a leader', () => {
     const follower = new Member()
     const entries = Array.from({ length: count }, () => entryOf(0, 0, 'x'))
     const response = message('MsgReadIndexResp', 2n, { to: 1n, term: 1, index: 5, entries })
-    follower.hear(response)
+    follower.receive(response)
     expect(readsOf(follower)).toEqual([])
     const said = `1 invalid format of MsgReadIndexResp from 2, entries count: ${count}`
     expect(follower.logger.said(said)).toBe(true)
@@ -119,14 +119,14 @@ describe('[B84] before the first commit of its term', () => {
     leader.node.step(message('MsgReadIndex', 3n, { to: 1n, entries: [entryOf(0, 0, 'b')] }))
     leader.work()
     leader.propose('x')
-    const sent = leader.hear(acknowledge(2n, 2))
+    const sent = leader.receive(acknowledge(2n, 2))
     const beats = sent.filter(({ type, to }) => type === 'MsgHeartbeat' && to === 2n)
     expect(beats).toHaveLength(2)
-    const responses = leader.hear(responseTo(beats[1]))
+    const responses = leader.receive(responseTo(beats[1]))
     expect(readsOf(leader)).toEqual([[2, 'a']])
     expect(responses).toMatchObject([{ type: 'MsgReadIndexResp', to: 3n, index: 2 }])
     leader.propose('y')
-    const later = leader.hear(acknowledge(2n, 3)) // a commit like any other
+    const later = leader.receive(acknowledge(2n, 3)) // a commit like any other
     expect(later.map(({ type }) => type)).not.toContain('MsgHeartbeat')
   })
 
@@ -134,7 +134,7 @@ describe('[B84] before the first commit of its term', () => {
     const leased = leaderOf(lease)
     params(leased, 'a')
     expect(readsOf(leased)).toEqual([])
-    leased.hear(acknowledge(2n, 1))
+    leased.receive(acknowledge(2n, 1))
     expect(readsOf(leased)).toEqual([[1, 'a']])
     const single = new Member({ confState: votersAlone(1n) })
     single.node.campaign()
@@ -158,11 +158,11 @@ describe('[B84] before the first commit of its term', () => {
     const follower = new Member()
     expect(params(follower, 'a')).toEqual([])
     expect(follower.logger.said('1 no leader at term 0; dropping index reading msg')).toBe(true)
-    follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.readIndex(bytes('a'))
     expect(follower.work()).toMatchObject([{ type: 'MsgReadIndex', to: 2n, from: 1n, term: 0 }])
     const request = { entries: [entryOf(0, 0, 'b')], context: bytes('as it is') }
-    const passedOn = follower.hear(message('MsgReadIndex', 3n, { to: 1n, ...request }))
+    const passedOn = follower.receive(message('MsgReadIndex', 3n, { to: 1n, ...request }))
     expect(passedOn).toMatchObject([{ type: 'MsgReadIndex', to: 2n, from: 3n, ...request }])
     follower.campaign()
     expect([params(follower, 'a'), readsOf(follower)]).toEqual([[], []])
@@ -177,76 +177,76 @@ describe('[B85] confirmations', () => {
   test('cover all earlier reads, in order', () => {
     const leader = committedLeader()
     const rounds = ['a', 'b', 'c'].map((text) => params(leader, text))
-    leader.hear(responseTo(rounds[1]?.[0]))
+    leader.receive(responseTo(rounds[1]?.[0]))
     expect(readsOf(leader)).toEqual([
       [1, 'a'],
       [1, 'b'],
     ])
-    leader.hear(responseTo(rounds[0]?.[1])) // late, and known
+    leader.receive(responseTo(rounds[0]?.[1])) // late, and known
     expect(readsOf(leader)).toHaveLength(2)
-    leader.hear(responseTo(rounds[2]?.[1]))
+    leader.receive(responseTo(rounds[2]?.[1]))
     expect(readsOf(leader)).toHaveLength(3)
   })
 
   test('need a quorum: one other of three, two of five', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
     const [first, second] = params(leader, 'a')
-    leader.hear(responseTo(first))
-    leader.hear(responseTo(first))
+    leader.receive(responseTo(first))
+    leader.receive(responseTo(first))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(responseTo(second))
+    leader.receive(responseTo(second))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
   test('are not taken back by an older one that comes late', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
     const [older, newer] = [params(leader, 'a'), params(leader, 'b')]
-    for (const beat of [newer[0], older[0], newer[1]]) leader.hear(responseTo(beat))
+    for (const beat of [newer[0], older[0], newer[1]]) leader.receive(responseTo(beat))
     expect(readsOf(leader)).toHaveLength(2)
   })
 
   test('of learners count for nothing', () => {
     const leader = committedLeader({ confState: { ...votersAlone(1n, 2n), learners: [3n] } })
     const [fromVoter, fromLearner] = params(leader, 'a')
-    leader.hear(responseTo(fromLearner))
+    leader.receive(responseTo(fromLearner))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(responseTo(fromVoter))
+    leader.receive(responseTo(fromVoter))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
   test('need both majorities of a joint configuration', () => {
     const confState = { ...votersAlone(1n, 2n, 3n), votersOutgoing: [1n, 4n, 5n] }
     const leader = leaderOf({ confState })
-    for (const from of [2n, 4n]) leader.hear(acknowledge(from, 1))
+    for (const from of [2n, 4n]) leader.receive(acknowledge(from, 1))
     leader.work()
     const beats = params(leader, 'a')
     const beatTo = (id: NodeId) => beats.find(({ to }) => to === id)
-    leader.hear(responseTo(beatTo(2n)))
-    leader.hear(responseTo(beatTo(3n)))
+    leader.receive(responseTo(beatTo(2n)))
+    leader.receive(responseTo(beatTo(3n)))
     expect(readsOf(leader)).toEqual([])
-    leader.hear(responseTo(beatTo(5n)))
+    leader.receive(responseTo(beatTo(5n)))
     expect(readsOf(leader)).toEqual([[1, 'a']])
   })
 
   test('of an older round prove nothing for the same request asked again', () => {
     const leader = committedLeader()
     const [first] = params(leader, 'same')
-    leader.hear(responseTo(first))
+    leader.receive(responseTo(first))
     expect(readsOf(leader)).toHaveLength(1)
     params(leader, 'same')
-    leader.hear(responseTo(first))
+    leader.receive(responseTo(first))
     expect(readsOf(leader)).toHaveLength(1)
   })
 
   test('of an earlier leadership prove nothing for this one', () => {
     const leader = committedLeader()
     const [old] = params(leader, 'same')
-    leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
+    leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
     leader.campaign()
-    leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 2 }))
+    leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 2 }))
     params(leader, 'same')
-    leader.hear(responseTo(old))
+    leader.receive(responseTo(old))
     expect([leader.role, readsOf(leader)]).toEqual(['leader', []])
   })
 
@@ -265,7 +265,7 @@ describe('[B85] confirmations', () => {
     (context) => {
       const leader = committedLeader()
       params(leader, 'a')
-      leader.hear(message('MsgHeartbeatResp', 2n, { to: 1n, term: 1, context }))
+      leader.receive(message('MsgHeartbeatResp', 2n, { to: 1n, term: 1, context }))
       expect(readsOf(leader)).toEqual([])
     },
   )
@@ -275,7 +275,7 @@ describe('[B85] confirmations', () => {
     const [beat] = params(leader, 'a')
     const again = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(again.map(({ context }) => context)).toEqual([beat?.context, beat?.context])
-    leader.hear(responseTo(again[0]))
+    leader.receive(responseTo(again[0]))
     expect(readsOf(leader)).toEqual([[1, 'a']])
     const idle = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
     expect(idle.map(({ context }) => context)).toEqual([null, null])
@@ -284,7 +284,7 @@ describe('[B85] confirmations', () => {
   test('may be complete because the quorum became smaller', () => {
     const leader = committedLeader({ confState: votersAlone(1n, 2n, 3n, 4n) })
     const [beat] = params(leader, 'a')
-    leader.hear(responseTo(beat))
+    leader.receive(responseTo(beat))
     expect(readsOf(leader)).toEqual([])
     change(leader, 'ConfChangeRemoveNode', 4n)
     leader.work()
@@ -294,7 +294,9 @@ describe('[B85] confirmations', () => {
 
 test('[B86] a follower gives the context of a heartbeat back as it is', () => {
   for (const context of [null, new Uint8Array(0), bytes('whatever a leader likes')]) {
-    const [response] = new Member().hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1, context }))
+    const [response] = new Member().receive(
+      message('MsgHeartbeat', 2n, { to: 1n, term: 1, context }),
+    )
     expect(response).toMatchObject({ type: 'MsgHeartbeatResp', context })
   }
 })
@@ -302,16 +304,16 @@ test('[B86] a follower gives the context of a heartbeat back as it is', () => {
 test('[B86] reads that wait for confirmation end with the leadership, postponed ones are kept', () => {
   const leader = committedLeader()
   params(leader, 'waiting')
-  leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
+  leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
   params(leader, 'postponed')
-  leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 4 }))
+  leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 4 }))
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
-  const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 5, index: 3 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
+  const sent = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 5, index: 3 }))
   const beat = sent.find(({ type }) => type === 'MsgHeartbeat')
-  leader.hear(responseTo(beat))
+  leader.receive(responseTo(beat))
   expect(readsOf(leader)).toEqual([[3, 'postponed']])
 })
 
@@ -321,13 +323,13 @@ describe('[B87] with leases', () => {
     expect(params(leader, 'a')).toEqual([])
     expect(readsOf(leader)).toEqual([[1, 'a']])
     const entries = [entryOf(0, 0, 'b')]
-    const sent = leader.hear(message('MsgReadIndex', 2n, { to: 1n, entries }))
+    const sent = leader.receive(message('MsgReadIndex', 2n, { to: 1n, entries }))
     expect(sent).toMatchObject([{ type: 'MsgReadIndexResp', to: 2n, index: 1, entries }])
   })
 
   test('a follower may not forget its leader', () => {
     const follower = new Member(lease)
-    follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.forgetLeader()
     expect(follower.lead).toBe(2n)
     expect(follower.logger.said('ignoring MsgForgetLeader due to ReadOnlyLeaseBased')).toBe(true)
@@ -335,7 +337,7 @@ describe('[B87] with leases', () => {
 
   test('a follower may forget its leader when leases are off', () => {
     const follower = new Member()
-    follower.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
     follower.node.forgetLeader()
     expect([follower.lead, follower.role, follower.term]).toEqual([0n, 'follower', 1])
   })

@@ -21,7 +21,7 @@ describe('[B56] a Ready', () => {
 
   test('that is accepted consumes its contents, and later updates are kept for the next', () => {
     const leader = leaderOf()
-    leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
     leader.node.propose(Uint8Array.of(1))
     const first = leader.node.ready()
     leader.node.propose(Uint8Array.of(2))
@@ -80,9 +80,9 @@ describe('[B57] the hard state', () => {
     ['an entry', message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1) })],
     ['a vote', message('MsgVote', 2n, { to: 1n, term: 1 })],
     ['a term', message('MsgHeartbeat', 2n, { to: 1n, term: 2 })],
-  ])('must be synced with %s', (_, heard) => {
+  ])('must be synced with %s', (_, received) => {
     const member = new Member({ hardState: { term: 1 } })
-    member.node.step(heard)
+    member.node.step(received)
     expect(member.node.ready().mustSync).toBe(true)
   })
 })
@@ -165,9 +165,9 @@ describe('[B62] with asynchronous storage writes', () => {
     ['a refused append', message('MsgApp', 2n, { to: 1n, term: 1, index: 9 }), 'MsgAppResp'],
     ['a vote', message('MsgVote', 2n, { to: 1n, term: 1 }), 'MsgVoteResp'],
     ['a pre-vote', message('MsgPreVote', 2n, { to: 1n, term: 1 }), 'MsgPreVoteResp'],
-  ])('%s waits for the disk', (_, heard, type) => {
+  ])('%s waits for the disk', (_, received, type) => {
     const member = new Member({ config })
-    member.step(heard)
+    member.step(received)
     const { messages } = member.node.ready()
     expect(typesOf(messages)).toEqual(['MsgStorageAppend'])
     expect(messages[0]?.responses[0]).toMatchObject({ type, to: 2n })

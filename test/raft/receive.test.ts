@@ -13,8 +13,8 @@ function append(fields: Partial<Message>): Message {
 }
 
 /** The one answer, without what all answers share. */
-function responseTo(member: Member, heard: Message): Partial<Message> {
-  const [response, ...more] = member.hear(heard)
+function responseTo(member: Member, received: Message): Partial<Message> {
+  const [response, ...more] = member.receive(received)
   if (response === undefined || more.length > 0) throw new Error('one answer is expected')
   expect(response).toMatchObject({ type: 'MsgAppResp', to: 2n, from: 1n, term: 5 })
   const { index, reject, rejectHint, logTerm } = response
@@ -23,8 +23,8 @@ function responseTo(member: Member, heard: Message): Partial<Message> {
 
 test('[B29] an append below the commit index is ignored and answered with the commit index', () => {
   const member = follower([1, 2, 3], 2)
-  const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 4), commit: 3 })
-  expect(responseTo(member, heard)).toEqual({ index: 2, reject: false })
+  const received = append({ index: 1, logTerm: 1, entries: entriesOf(2, 4), commit: 3 })
+  expect(responseTo(member, received)).toEqual({ index: 2, reject: false })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
 })
 
@@ -33,15 +33,15 @@ test.each<[string, number, number]>([
   ['that is not there', 5, 5],
 ])('[B29] an append behind an entry %s is refused', (_, index, logTerm) => {
   const member = follower([1, 2, 3])
-  const heard = append({ index, logTerm, entries: entriesOf(index + 1, 5), commit: 9 })
-  expect(responseTo(member, heard)).toMatchObject({ index, reject: true })
+  const received = append({ index, logTerm, entries: entriesOf(index + 1, 5), commit: 9 })
+  expect(responseTo(member, received)).toMatchObject({ index, reject: true })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 0])
 })
 
 test('[B29] a conflicting suffix gives way to the leader’s, and the answer names the last new entry', () => {
   const member = follower([1, 2, 2, 2])
-  const heard = append({ index: 2, logTerm: 2, entries: entriesOf(3, 5), commit: 9 })
-  expect(responseTo(member, heard)).toEqual({ index: 3, reject: false })
+  const received = append({ index: 2, logTerm: 2, entries: entriesOf(3, 5), commit: 9 })
+  expect(responseTo(member, received)).toEqual({ index: 3, reject: false })
   expect([member.log, member.commit]).toEqual(['1/1 2/2 5/3', 3])
 })
 
@@ -55,8 +55,8 @@ test('[B29] the commit index follows no further than what the append proved to a
 
 test('[B30] a short append that comes late cuts nothing off', () => {
   const member = follower([1, 2, 2, 2])
-  const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 2) })
-  expect(responseTo(member, heard)).toEqual({ index: 2, reject: false })
+  const received = append({ index: 1, logTerm: 1, entries: entriesOf(2, 2) })
+  expect(responseTo(member, received)).toEqual({ index: 2, reject: false })
   expect(member.log).toBe('1/1 2/2 2/3 2/4')
 })
 
@@ -100,7 +100,7 @@ test.each(['follower', 'candidate', 'leader'])(
   (role) => {
     const member = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1 } })
     if (role !== 'follower') member.campaign()
-    if (role === 'leader') member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
+    if (role === 'leader') member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
     expect(member.node.learnCommitted(2, 2, 2)).toBe(false) // no such entry
     expect(member.node.learnCommitted(1, 2, 1)).toBe(role !== 'leader')
     expect(member.node.learnCommitted(1, 2, 1)).toBe(false) // no news
@@ -112,24 +112,24 @@ test('a member that learns of a commit in a later term stops acknowledging the e
   const member = follower([1, 2])
   expect(member.node.learnCommitted(2, 2, 6)).toBe(true)
   // The leader of term 5 was elected without entry 2, and has its own in that place.
-  const heard = append({ index: 1, logTerm: 1, entries: entriesOf(2, 5) })
-  expect(member.hear(heard).filter(({ term, index }) => term === 5 || index > 0)).toEqual([])
+  const received = append({ index: 1, logTerm: 1, entries: entriesOf(2, 5) })
+  expect(member.receive(received).filter(({ term, index }) => term === 5 || index > 0)).toEqual([])
 })
 
 test('[B69] an empty snapshot on another message type is ignored', () => {
   const empty = snapshotOf(0, 0, votersAlone())
   const member = follower([1, 2])
-  const heard = append({
+  const received = append({
     index: 2,
     logTerm: 2,
     entries: entriesOf(3, 5),
     commit: 3,
     snapshot: empty,
   })
-  expect(responseTo(member, heard)).toEqual({ index: 3, reject: false })
+  expect(responseTo(member, received)).toEqual({ index: 3, reject: false })
   expect([member.log, member.commit, member.storage.firstIndex()]).toEqual(['1/1 2/2 5/3', 3, 1])
   const beat = message('MsgHeartbeat', 2n, { to: 1n, term: 5, commit: 3, snapshot: empty })
-  expect(member.hear(beat)).toMatchObject([{ type: 'MsgHeartbeatResp' }])
+  expect(member.receive(beat)).toMatchObject([{ type: 'MsgHeartbeatResp' }])
   expect(member.confState).toEqual(votersAlone(1n, 2n, 3n))
 })
 

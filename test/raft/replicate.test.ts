@@ -26,7 +26,7 @@ function acked(index: number, from: NodeId = 2n, term = 1): Message {
 /** A leader of two voters that knows member 2 to have all of its log. */
 function replicating(options: MemberOptions = {}): Member {
   const leader = leaderOf({ confState: votersAlone(1n, 2n), ...options })
-  leader.hear(acked(leader.storage.lastIndex()))
+  leader.receive(acked(leader.storage.lastIndex()))
   expect(progressOf(leader, 2n).state).toBe('replicate')
   return leader
 }
@@ -34,7 +34,7 @@ function replicating(options: MemberOptions = {}): Member {
 /** Member 2 is asked with one append at a time. */
 function probing(options: MemberOptions = {}): Member {
   const leader = leaderOf({ confState: votersAlone(1n, 2n), ...options })
-  leader.hear(message('MsgHeartbeatResp', 2n, { to: 1n, term: leader.term })) // lets one more go
+  leader.receive(message('MsgHeartbeatResp', 2n, { to: 1n, term: leader.term })) // lets one more go
   return leader
 }
 
@@ -96,11 +96,11 @@ test('[B27] (paper §5.4.2, figure 8) counting copies commits no entry of an ear
   })
   elect(leader)
   expect([leader.term, leader.log]).toEqual([4, '1/1 2/2 4/3'])
-  for (const peer of [2n, 3n]) leader.hear(acked(2, peer, 4))
+  for (const peer of [2n, 3n]) leader.receive(acked(2, peer, 4))
   expect(leader.commit).toBe(0) // on three of five, and a rival of term 3 may still overwrite it
-  leader.hear(acked(3, 2n, 4))
+  leader.receive(acked(3, 2n, 4))
   expect(leader.commit).toBe(0)
-  leader.hear(acked(3, 3n, 4))
+  leader.receive(acked(3, 3n, 4))
   expect(leader.commit).toBe(3) // with an entry of its own, and all before it in its wake
 })
 
@@ -129,7 +129,7 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
   })
   elect(leader)
   matches.forEach((match, place) => {
-    if (match > 0) leader.hear(acked(match, BigInt(place + 2), term))
+    if (match > 0) leader.receive(acked(match, BigInt(place + 2), term))
   })
   expect(leader.commit).toBe(commit)
 })
@@ -137,10 +137,10 @@ test.each<[string, readonly number[], readonly number[], number, number]>([
 test('[B32] a stale rejection does not move a peer back', () => {
   const leader = replicating()
   for (const text of ['a', 'b', 'c']) leader.propose(text)
-  leader.hear(acked(4))
+  leader.receive(acked(4))
   const before = progressOf(leader, 2n)
   const late = { to: 1n, term: 1, reject: true, rejectHint: 0, logTerm: 0 }
-  expect(leader.hear(message('MsgAppResp', 2n, { ...late, index: 1 }))).toEqual([])
+  expect(leader.receive(message('MsgAppResp', 2n, { ...late, index: 1 }))).toEqual([])
   expect(progressOf(leader, 2n)).toMatchObject({ match: before.match, next: before.next })
   expect(progressOf(leader, 2n).state).toBe('replicate')
 })
@@ -148,16 +148,16 @@ test('[B32] a stale rejection does not move a peer back', () => {
 test('[B32] while probing, only the rejection of the latest probe counts', () => {
   const leader = probing({ entries: entriesOf(1, 1, 1, 1), hardState: { term: 1 } })
   const rejection = { to: 1n, term: 2, reject: true, rejectHint: 1, logTerm: 1 }
-  leader.hear(message('MsgAppResp', 2n, { ...rejection, index: 2 }))
+  leader.receive(message('MsgAppResp', 2n, { ...rejection, index: 2 }))
   expect(progressOf(leader, 2n).next).toBe(4)
-  leader.hear(message('MsgAppResp', 2n, { ...rejection, index: 3 }))
+  leader.receive(message('MsgAppResp', 2n, { ...rejection, index: 3 }))
   expect(progressOf(leader, 2n).next).toBe(2)
 })
 
 test('[B31] a hint without a term makes the leader probe at the start of the follower’s log', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1, 1, 1), hardState: { term: 1 } })
   const rejection = { index: 6, reject: true, rejectHint: 4, logTerm: 0 }
-  const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, ...rejection }))
+  const sent = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, ...rejection }))
   expect(sent).toMatchObject([{ type: 'MsgApp', to: 2n, index: 4 }])
 })
 
@@ -169,7 +169,7 @@ test('[B31] a leader goes back over its own entries of later terms than the hint
   })
   elect(leader)
   const hint = { index: 7, reject: true, rejectHint: 6, logTerm: 2 }
-  const sent = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 8, ...hint }))
+  const sent = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 8, ...hint }))
   expect(
     sent.filter(({ type }) => type === 'MsgApp').map(({ index, logTerm }) => [index, logTerm]),
   ).toEqual([[1, 1]])
@@ -188,14 +188,14 @@ test('[B37] sending a heartbeat releases no append, and its response releases ex
   expect(beats.map(({ type }) => type)).toEqual(['MsgHeartbeat', 'MsgHeartbeat', 'MsgHeartbeat'])
   expect(appendsTo(leader.propose('a'), 2n)).toEqual([])
   const response = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
-  expect(appendsTo(leader.hear(response), 2n)).toEqual(['1/1 1/2'])
+  expect(appendsTo(leader.receive(response), 2n)).toEqual(['1/1 1/2'])
   expect(appendsTo(leader.propose('b'), 2n)).toEqual([])
 })
 
 test('[B37] a probed peer that acknowledges is sent the rest and replicates', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n) })
   leader.propose('a')
-  expect(appendsTo(leader.hear(acked(1)), 2n)).toEqual(['1/2'])
+  expect(appendsTo(leader.receive(acked(1)), 2n)).toEqual(['1/2'])
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'replicate', match: 1, next: 3 })
 })
 
@@ -219,7 +219,7 @@ function shapes(config: MemberOptions['config'], acks: readonly number[]): reado
     leader.work()
   }
   return acks.map((index) => {
-    const appends = appendsTo(leader.hear(acked(index)), 2n).filter((names) => names !== '')
+    const appends = appendsTo(leader.receive(acked(index)), 2n).filter((names) => names !== '')
     return appends.map((names) => names.split(' ').length).join(',')
   })
 }
@@ -257,7 +257,7 @@ test('[B39] with the window full, each heartbeat’s answer lets one empty appen
   for (const text of ['a', 'b', 'c']) leader.propose(text)
   const response = message('MsgHeartbeatResp', 2n, { to: 1n, term: 1 })
   for (let round = 0; round < 3; round++) {
-    const sent = leader.hear(response)
+    const sent = leader.receive(response)
     expect(appendsTo(sent, 2n)).toEqual([''])
     expect(sent[0]).toMatchObject({ type: 'MsgApp', index: 3, logTerm: 1 })
     expect(appendsTo(leader.propose('more'), 2n)).toEqual([])
@@ -268,9 +268,9 @@ test('[B39] with the window full, each heartbeat’s answer lets one empty appen
 test('[B40] an acknowledgement frees all appends up to it, and an old one none', () => {
   const leader = replicating({ config: { maxInflightMsgs: 3 } })
   for (const text of ['a', 'b', 'c']) leader.propose(text)
-  leader.hear(acked(3))
+  leader.receive(acked(3))
   expect(progressOf(leader, 2n).inflights.count).toBe(1)
-  leader.hear(acked(2))
+  leader.receive(acked(2))
   expect(progressOf(leader, 2n)).toMatchObject({ match: 3 })
   expect(progressOf(leader, 2n).inflights.count).toBe(1)
 })
@@ -279,7 +279,7 @@ test('[B40] entries released by an acknowledgement are sent at once, in full mes
   const leader = replicating({ config: { maxInflightMsgs: 2, maxSizePerMsg: 0 } })
   for (const text of ['a', 'b', 'c', 'd']) leader.propose(text)
   // the first tells its commit index too, so nothing else needs to
-  expect(appendsTo(leader.hear(acked(3)), 2n)).toEqual(['1/4', '1/5'])
+  expect(appendsTo(leader.receive(acked(3)), 2n)).toEqual(['1/4', '1/5'])
 })
 
 test('[B42] a message holds entries up to its size on the wire, and always one', () => {
@@ -293,7 +293,7 @@ test('[B42] a message holds entries up to its size on the wire, and always one',
       config: { maxSizePerMsg },
     })
     const rejection = { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }
-    return appendsTo(leader.hear(message('MsgAppResp', 2n, rejection)), 2n)[0]
+    return appendsTo(leader.receive(message('MsgAppResp', 2n, rejection)), 2n)[0]
   }
   expect(first(0)).toBe('1/1')
   expect(first(2 * size - 1)).toBe('1/1')

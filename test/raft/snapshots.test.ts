@@ -23,7 +23,7 @@ function progressOf(member: Member, id: NodeId): Progress {
 test('[B63] a snapshot at or before the commit index is not taken, and the commit index is the answer', () => {
   for (const index of [1, 2]) {
     const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 2 } })
-    const responses = member.hear(snapMessage(snapshotOf(9, index)))
+    const responses = member.receive(snapMessage(snapshotOf(9, index)))
     expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
     expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
   }
@@ -31,7 +31,7 @@ test('[B63] a snapshot at or before the commit index is not taken, and the commi
 
 test('[B63] of a snapshot that is all in the log, only the commit index is taken, and the log stays', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
-  const responses = member.hear(snapMessage(snapshotOf(2, 2)))
+  const responses = member.receive(snapMessage(snapshotOf(2, 2)))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 2, reject: false }])
   expect([member.log, member.commit]).toEqual(['1/1 2/2 3/3', 2])
   expect(member.logger.said('fast-forwarded commit to snapshot [index: 2, term: 2]')).toBe(true)
@@ -40,7 +40,7 @@ test('[B63] of a snapshot that is all in the log, only the commit index is taken
 test('[B63] any other snapshot replaces the log, and its index is the answer', () => {
   const member = new Member({ entries: entriesOf(1, 1, 2, 3), hardState: { term: 3, commit: 1 } })
   const snapshot = snapshotOf(4, 3, votersAlone(1n, 2n))
-  const responses = member.hear(snapMessage(snapshot))
+  const responses = member.receive(snapMessage(snapshot))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 3, reject: false }])
   expect([member.log, member.commit, member.storage.firstIndex()]).toEqual(['', 3, 4])
   expect(member.storage.term(3)).toEqual({ ok: true, value: 4 })
@@ -63,7 +63,7 @@ test.each(memberships)(
   (_, fields, text) => {
     const confState = { ...nobodyElse, ...fields }
     const member = new Member({ hardState: { term: 3 } })
-    member.hear(snapMessage(snapshotOf(4, 7, confState)))
+    member.receive(snapMessage(snapshotOf(4, 7, confState)))
     expect(member.commit).toBe(7)
     expect(member.logger.said(`1 switched to configuration ${text}`)).toBe(true)
     const { configuration } = member.node.status()
@@ -73,7 +73,7 @@ test.each(memberships)(
 
 test('[B64] a snapshot of a group that this member is not in is left alone, with a warning', () => {
   const member = new Member({ hardState: { term: 3 } })
-  const responses = member.hear(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
+  const responses = member.receive(snapMessage(snapshotOf(4, 7, votersAlone(2n, 3n))))
   expect(responses).toMatchObject([{ type: 'MsgAppResp', index: 0, reject: false }])
   expect([member.commit, member.storage.lastIndex()]).toEqual([0, 0])
   expect(member.logger.said('attempted to restore snapshot but it is not in the ConfState')).toBe(
@@ -83,11 +83,11 @@ test('[B64] a snapshot of a group that this member is not in is left alone, with
 
 test('[B64] a snapshot makes a voter a learner, and a learner a voter that campaigns', () => {
   const asVoter = new Member({ hardState: { term: 3 } })
-  asVoter.hear(snapMessage(snapshotOf(4, 7, { ...votersAlone(2n), learners: [1n] })))
+  asVoter.receive(snapMessage(snapshotOf(4, 7, { ...votersAlone(2n), learners: [1n] })))
   expect(asVoter.tick(3 * electionTick)).toEqual([])
   expect(asVoter.role).toBe('follower')
   const asLearner = new Member({ confState: { ...votersAlone(2n), learners: [1n] } })
-  asLearner.hear(snapMessage(snapshotOf(4, 7, votersAlone(1n, 2n))))
+  asLearner.receive(snapMessage(snapshotOf(4, 7, votersAlone(1n, 2n))))
   asLearner.tick(electionTick)
   expect(asLearner.role).toBe('candidate')
 })
@@ -120,7 +120,7 @@ function rejection(index: number): Message {
 
 test('[B66] a peer that needs what is gone is sent the snapshot, and then nothing', () => {
   const leader = compactedLeader()
-  const sent = leader.hear(rejection(11))
+  const sent = leader.receive(rejection(11))
   expect(sent).toMatchObject([{ type: 'MsgSnap', to: 2n, snapshot: { metadata: { index: 11 } } }])
   const progress = progressOf(leader, 2n)
   expect(progress).toMatchObject({ state: 'snapshot', match: 0, next: 12, pendingSnapshot: 11 })
@@ -162,7 +162,7 @@ test('[B66] a peer whose next entry is gone, though not the one before it, is se
 test('[B66] a peer that was not heard since the last quorum check is sent no snapshot', () => {
   const leader = leaderOf({ config: { checkQuorum: true } })
   const ack = (from: NodeId, index: number) =>
-    leader.hear(message('MsgAppResp', from, { to: 1n, term: 1, index }))
+    leader.receive(message('MsgAppResp', from, { to: 1n, term: 1, index }))
   for (const peer of [2n, 3n]) ack(peer, 1)
   for (const text of ['a', 'b']) leader.propose(text)
   ack(3n, 3)
@@ -191,13 +191,13 @@ test('[B66] while the snapshot is being made nothing is sent, and the next occas
   const storage = new BusyStorage()
   const leader = compactedLeader(storage)
   storage.busy = true
-  expect(leader.hear(rejection(11))).toEqual([])
+  expect(leader.receive(rejection(11))).toEqual([])
   expect(leader.logger.said('because snapshot is temporarily unavailable')).toBe(true)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'probe', pendingSnapshot: 0 })
-  expect(leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 5 }))).toEqual([])
+  expect(leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 5 }))).toEqual([])
   storage.busy = false
   const beat = message('MsgHeartbeatResp', 2n, { to: 1n, term: 2 })
-  expect(leader.hear(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
+  expect(leader.receive(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
 })
 
 test('[B66] a log that begins after its beginning without a snapshot is a bug', () => {
@@ -212,7 +212,7 @@ test('[B66] a log that begins after its beginning without a snapshot is a bug', 
 
 test('[B67] after a failed snapshot, probing resumes from the known match on the next response', () => {
   const leader = compactedLeader()
-  leader.hear(rejection(11))
+  leader.receive(rejection(11))
   leader.node.reportSnapshot(2n, false)
   expect(progressOf(leader, 2n)).toMatchObject({
     state: 'probe',
@@ -222,12 +222,12 @@ test('[B67] after a failed snapshot, probing resumes from the known match on the
   })
   expect(leader.propose('a').filter(({ to }) => to === 2n)).toEqual([])
   const beat = message('MsgHeartbeatResp', 2n, { to: 1n, term: 2 })
-  expect(leader.hear(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
+  expect(leader.receive(beat)).toMatchObject([{ type: 'MsgSnap', to: 2n }])
 })
 
 test('[B67] after a delivered snapshot, probing resumes from its index on the next response', () => {
   const leader = compactedLeader()
-  leader.hear(rejection(11))
+  leader.receive(rejection(11))
   leader.node.reportSnapshot(2n, true)
   expect(progressOf(leader, 2n)).toMatchObject({
     state: 'probe',
@@ -237,21 +237,21 @@ test('[B67] after a delivered snapshot, probing resumes from its index on the ne
   })
   expect(leader.propose('a').filter(({ to }) => to === 2n)).toEqual([])
   const beat = message('MsgHeartbeatResp', 2n, { to: 1n, term: 2 })
-  expect(leader.hear(beat).map(({ type, entries }) => [type, namesOf(entries)])).toEqual([
+  expect(leader.receive(beat).map(({ type, entries }) => [type, namesOf(entries)])).toEqual([
     ['MsgApp', '2/12 2/13'],
   ])
 })
 
 test('[B67] an unreachable report does not affect a snapshot in progress', () => {
   const leader = compactedLeader()
-  leader.hear(rejection(11))
+  leader.receive(rejection(11))
   leader.node.reportUnreachable(2n)
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'snapshot', pendingSnapshot: 11 })
 })
 
 test('[B67] a report about a peer that waits for no snapshot changes nothing', () => {
   const leader = leaderOf()
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   const before = progressOf(leader, 2n)
   for (const arrived of [true, false]) {
     leader.node.reportSnapshot(2n, arrived)
@@ -262,13 +262,15 @@ test('[B67] a report about a peer that waits for no snapshot changes nothing', (
 test('[B68] a pending snapshot is dropped when the peer turns out to match our log, even below the snapshot', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1, commit: 4 } })
   leader.compact(3)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }))
+  leader.receive(
+    message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }),
+  )
   leader.storage.createSnapshot(4, null, null) // the snapshot is ahead of the log's beginning
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'snapshot', pendingSnapshot: 3 })
   const tooShort = message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 })
-  expect(leader.hear(tooShort)).toEqual([]) // one snapshot is under way, and a second would not help
+  expect(leader.receive(tooShort)).toEqual([]) // one snapshot is under way, and a second would not help
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'snapshot', match: 2 })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
   expect(progressOf(leader, 2n)).toMatchObject({
     state: 'replicate',
     match: 3,
@@ -281,11 +283,11 @@ test('[B68] a pending snapshot is dropped also when it is newer than the peer’
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1, commit: 4 } })
   leader.storage.createSnapshot(4, null, null)
   leader.storage.compact(2)
-  const sent = leader.hear(
+  const sent = leader.receive(
     message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4, reject: true, rejectHint: 0 }),
   )
   expect(sent).toMatchObject([{ type: 'MsgSnap', snapshot: { metadata: { index: 4 } } }])
-  const more = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 }))
+  const more = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 }))
   expect(progressOf(leader, 2n)).toMatchObject({ state: 'replicate', match: 2 })
   expect(more.map(({ type, entries }) => [type, namesOf(entries)])).toEqual([
     ['MsgApp', '1/3 1/4 2/5'],

@@ -16,14 +16,14 @@ function memberAs(role: string, options: MemberOptions = {}): Member {
   })
   if (role === 'follower') return member
   member.campaign()
-  if (role === 'leader') member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
+  if (role === 'leader') member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
   expect([member.role, member.term]).toEqual([role, 2])
   return member
 }
 
 const roles = ['follower', 'pre-candidate', 'candidate', 'leader'] as const
 
-function heard(type: MessageType, term: number, fields: Partial<Message> = {}): Message {
+function received(type: MessageType, term: number, fields: Partial<Message> = {}): Message {
   return message(type, 2n, { to: 1n, term, ...fields } as Partial<Message>)
 }
 
@@ -54,8 +54,8 @@ describe.each(roles)('%s', (role) => {
     const before = seen()
     const snapshot = type === 'MsgSnap' ? snapshotOf(1, 9) : null
     const entries = type === 'MsgApp' || type === 'MsgReadIndexResp' ? entriesOf(2, 1) : []
-    const old = heard(type, 1, { index: 1, logTerm: 1, commit: 1, entries, snapshot })
-    member.hear(old)
+    const old = received(type, 1, { index: 1, logTerm: 1, commit: 1, entries, snapshot })
+    member.receive(old)
     expect(seen()).toEqual(before)
   })
 
@@ -69,27 +69,27 @@ describe.each(roles)('%s', (role) => {
     ['MsgTransferLeader', 0n],
   ])('[B2] a %s of a later term makes it a follower in it, of %i', (type, leader) => {
     const member = memberAs(role)
-    member.hear(heard(type, 3, { snapshot: type === 'MsgSnap' ? snapshotOf(0, 0) : null }))
+    member.receive(received(type, 3, { snapshot: type === 'MsgSnap' ? snapshotOf(0, 0) : null }))
     expect([member.role, member.term, member.lead]).toEqual(['follower', 3, leader])
   })
 
   test('[B3] a pre-vote of a later term changes neither term nor role nor vote', () => {
     const member = memberAs(role)
     const before = [member.role, member.term, member.vote, member.lead]
-    member.hear(heard('MsgPreVote', 9, { index: 9, logTerm: 9 }))
+    member.receive(received('MsgPreVote', 9, { index: 9, logTerm: 9 }))
     expect([member.role, member.term, member.vote, member.lead]).toEqual(before)
   })
 
   test('[B3] a granted pre-vote of a later term changes neither term nor role nor vote', () => {
     const member = memberAs(role)
     const before = member.term
-    member.hear(heard('MsgPreVoteResp', 9))
+    member.receive(received('MsgPreVoteResp', 9))
     expect(member.term).toBe(role === 'pre-candidate' ? before + 1 : before)
   })
 
   test('[B3] a rejected pre-vote updates the member to the later term', () => {
     const member = memberAs(role)
-    member.hear(heard('MsgPreVoteResp', 9, { reject: true }))
+    member.receive(received('MsgPreVoteResp', 9, { reject: true }))
     expect([member.role, member.term]).toEqual(['follower', 9])
   })
 })
@@ -100,7 +100,7 @@ describe.each([{ checkQuorum: true }, { preVote: true }])('with %o', (config) =>
     (type) => {
       // The old leader must learn of the term. By then it may lead this one, where an index would count.
       const member = new Member({ entries: entriesOf(1, 1), hardState: { term: 2 }, config })
-      const response = member.hear(heard(type, 1))
+      const response = member.receive(received(type, 1))
       expect(response).toEqual([newMessage('MsgAppResp', { to: 2n, from: 1n, term: 2 })])
     },
   )
@@ -110,14 +110,14 @@ test.each(['MsgVote', 'MsgSnap', 'MsgAppResp', 'MsgVoteResp'] as const)(
   '[B4] a %s of an earlier term is ignored with any options',
   (type) => {
     const config = { checkQuorum: true, preVote: true }
-    expect(new Member({ hardState: { term: 2 }, config }).hear(heard(type, 1))).toEqual([])
+    expect(new Member({ hardState: { term: 2 }, config }).receive(received(type, 1))).toEqual([])
   },
 )
 
 test.each(['MsgApp', 'MsgHeartbeat'] as const)(
   '[B4] without those options a %s of an earlier term is ignored',
   (type) => {
-    expect(new Member({ hardState: { term: 2 } }).hear(heard(type, 1))).toEqual([])
+    expect(new Member({ hardState: { term: 2 } }).receive(received(type, 1))).toEqual([])
   },
 )
 
@@ -125,14 +125,14 @@ test('[B4] a leader that others can no longer hear is deposed by the member it l
   const config = { checkQuorum: true }
   const stuck = new Member({ id: 3n, hardState: { term: 5 }, config })
   const leader = memberAs('leader', { config })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 2 }))
   const beats = leader.tick().filter(({ to }) => to === 3n)
-  for (const beat of beats) for (const response of stuck.hear(beat)) leader.hear(response)
+  for (const beat of beats) for (const response of stuck.receive(beat)) leader.receive(response)
   expect([leader.role, leader.term]).toEqual(['follower', 5])
 })
 
 test('[B5] a pre-vote of an earlier term is refused, and told our term', () => {
-  const response = memberAs('follower').hear(heard('MsgPreVote', 1, { index: 9, logTerm: 9 }))
+  const response = memberAs('follower').receive(received('MsgPreVote', 1, { index: 9, logTerm: 9 }))
   expect(response).toEqual([
     newMessage('MsgPreVoteResp', { to: 2n, from: 1n, term: 2, reject: true }),
   ])
@@ -143,9 +143,9 @@ describe('an append that was acknowledged in an earlier term', () => {
 
   test('[B5] does not make entries stable: others may be in their place', () => {
     const member = new Member({ config })
-    member.step(heard('MsgApp', 1, { entries: entriesOf(1, 1) }))
+    member.step(received('MsgApp', 1, { entries: entriesOf(1, 1) }))
     const responses = member.node.ready().messages.flatMap((each) => each.responses)
-    member.step(heard('MsgHeartbeat', 2))
+    member.step(received('MsgHeartbeat', 2))
     for (const response of responses) if (response.to === 1n) member.step(response)
     expect(member.logger.said('ignored entry appends from a MsgStorageAppendResp')).toBe(true)
     // Still to be acknowledged: the next write asks for it again.
@@ -155,9 +155,9 @@ describe('an append that was acknowledged in an earlier term', () => {
 
   test('[B5] applies a snapshot all the same: what it holds is committed in any term', () => {
     const member = new Member({ config })
-    member.step(heard('MsgSnap', 1, { snapshot: snapshotOf(1, 7) }))
+    member.step(received('MsgSnap', 1, { snapshot: snapshotOf(1, 7) }))
     const responses = member.node.ready().messages.flatMap((each) => each.responses)
-    member.step(heard('MsgHeartbeat', 2))
+    member.step(received('MsgHeartbeat', 2))
     for (const response of responses) if (response.to === 1n) member.step(response)
     expect(member.node.basicStatus().applied).toBe(7)
   })

@@ -36,9 +36,9 @@ test('[B8] it is drawn anew at every change of role or term', () => {
   expect(drawn()).toBe(1)
   member.campaign()
   expect(drawn()).toBe(1)
-  member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
+  member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
   expect([member.role, drawn()]).toEqual(['leader', 1])
-  member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
+  member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
   expect([member.role, drawn()]).toEqual(['follower', 1])
 })
 
@@ -102,8 +102,8 @@ test('[B33] a heartbeat goes out every heartbeat tick', () => {
 
 test('[B33] a heartbeat carries the commit index as far as the peer is known to have the log', () => {
   const leader = leaderOf({ entries: entriesOf(1, 1, 1, 1), hardState: { term: 1 } })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
-  leader.hear(message('MsgAppResp', 3n, { to: 1n, term: 2, index: 2 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
+  leader.receive(message('MsgAppResp', 3n, { to: 1n, term: 2, index: 2 }))
   expect(leader.commit).toBe(4)
   const beats = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
   const shown = beats.map(({ to, commit, index, logTerm, entries }) => [
@@ -121,7 +121,7 @@ test('[B33] a heartbeat carries the commit index as far as the peer is known to 
 
 test('[B33] a heartbeat never carries more than the leader’s commit index', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   const beats = leader.tick().filter(({ type }) => type === 'MsgHeartbeat')
   expect(beats.map(({ commit }) => commit)).toEqual([0, 0, 0, 0])
 })

@@ -9,8 +9,8 @@ import { electionTick, leaderOf, Member, message } from '../support/member.ts'
 /** A leader in term 1 of voters 2 and 3 and learner 4, of whom 2 has everything. */
 function leaderWithOneBehind(): Member {
   const leader = leaderOf({ confState: { ...votersAlone(1n, 2n, 3n), learners: [4n] } })
-  leader.hear(acknowledge(2n, 1))
-  leader.hear(acknowledge(2n, 1))
+  leader.receive(acknowledge(2n, 1))
+  leader.receive(acknowledge(2n, 1))
   return leader
 }
 
@@ -43,9 +43,9 @@ describe('[B79] a transfer', () => {
 
   test('to a lagging member first sends the missing entries', () => {
     const leader = leaderWithOneBehind()
-    leader.hear(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1 })) // so that it may be sent to
+    leader.receive(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1 })) // so that it may be sent to
     expect(transfer(leader, 3n).map(({ type }) => type)).not.toContain('MsgTimeoutNow')
-    expect(leader.hear(acknowledge(3n, 1))).toContainEqual(
+    expect(leader.receive(acknowledge(3n, 1))).toContainEqual(
       expect.objectContaining({ type: 'MsgTimeoutNow', to: 3n }),
     )
   })
@@ -54,8 +54,10 @@ describe('[B79] a transfer', () => {
     const leader = leaderWithOneBehind()
     leader.propose('one more')
     transfer(leader, 3n)
-    expect(leader.hear(acknowledge(3n, 1)).map(({ type }) => type)).not.toContain('MsgTimeoutNow')
-    expect(leader.hear(acknowledge(3n, 2)).map(({ type }) => type)).toContain('MsgTimeoutNow')
+    expect(leader.receive(acknowledge(3n, 1)).map(({ type }) => type)).not.toContain(
+      'MsgTimeoutNow',
+    )
+    expect(leader.receive(acknowledge(3n, 2)).map(({ type }) => type)).toContain('MsgTimeoutNow')
   })
 
   test('moves leadership, in one election without pre-votes and in spite of leases', () => {
@@ -84,7 +86,7 @@ describe('[B79] a transfer', () => {
 
   test('is asked of a follower too, which passes it on in the name of the target', () => {
     const follower = new Member({ id: 2n })
-    follower.hear(message('MsgHeartbeat', 1n, { to: 2n, term: 1 }))
+    follower.receive(message('MsgHeartbeat', 1n, { to: 2n, term: 1 }))
     expect(transfer(follower, 3n)).toMatchObject([
       { type: 'MsgTransferLeader', to: 1n, from: 3n, term: 1 },
     ])
@@ -129,7 +131,9 @@ describe('[B80] a transfer has no effect', () => {
     expect(transfer(leader, 2n)).toMatchObject([{ type: 'MsgTimeoutNow', to: 2n }])
     leader.tick(electionTick - 1) // the new target has its own time
     expect(targetOf(leader)).toBe(2n)
-    expect(leader.hear(acknowledge(3n, 1)).map(({ type }) => type)).not.toContain('MsgTimeoutNow')
+    expect(leader.receive(acknowledge(3n, 1)).map(({ type }) => type)).not.toContain(
+      'MsgTimeoutNow',
+    )
   })
 })
 
@@ -146,10 +150,10 @@ describe('[B81] a transfer under way', () => {
   test('is over when a later term comes, and not back with the next leadership', () => {
     const leader = leaderWithOneBehind()
     transfer(leader, 3n)
-    leader.hear(message('MsgVote', 2n, { to: 1n, term: 2, logTerm: 9, index: 9 }))
+    leader.receive(message('MsgVote', 2n, { to: 1n, term: 2, logTerm: 9, index: 9 }))
     expect(targetOf(leader)).toBe(0n)
     leader.campaign()
-    leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+    leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
     expect([leader.role, targetOf(leader), mayPropose(leader)]).toEqual(['leader', 0n, true])
   })
 
@@ -171,7 +175,7 @@ describe('[B82] a request to take over leadership', () => {
 
   test('starts an election at once, without a pre-vote, marked as a transfer', () => {
     const member = new Member({ hardState: { term: 1 }, config: { preVote: true } })
-    const asked = member.hear(word)
+    const asked = member.receive(word)
     expect([member.role, member.term]).toEqual(['candidate', 2])
     expect(asked.map(({ type, to, context }) => [type, to, context])).toEqual([
       ['MsgVote', 2n, transferContext],
@@ -184,7 +188,7 @@ describe('[B82] a request to take over leadership', () => {
     expect(member.campaign().map(({ context }) => context)).toEqual([null, null])
     const asking = new Member({ config: { preVote: true } })
     asking.campaign()
-    const asked = asking.hear(message('MsgPreVoteResp', 2n, { to: 1n, term: 1 }))
+    const asked = asking.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 1 }))
     expect(asked.map(({ type, context }) => [type, context])).toEqual([
       ['MsgVote', null],
       ['MsgVote', null],
@@ -195,7 +199,7 @@ describe('[B82] a request to take over leadership', () => {
     const member = new Member({ config: { preVote: role === 'pre-candidate' } })
     member.campaign()
     const { term } = member
-    member.hear(message('MsgTimeoutNow', 2n, { to: 1n, term }))
+    member.receive(message('MsgTimeoutNow', 2n, { to: 1n, term }))
     expect([member.role, member.term]).toEqual([role, term])
     expect(member.logger.said('ignored MsgTimeoutNow from 2')).toBe(true)
   })
@@ -205,11 +209,11 @@ describe('[B82] a request to take over leadership', () => {
     ['a member that was removed', votersAlone(2n, 3n)],
   ])('is ignored by %s, which stray votes do not elect either', (_, confState) => {
     const member = new Member({ confState, hardState: { term: 1 }, entries: entriesOf(1, 1) })
-    expect(member.hear(word)).toEqual([])
+    expect(member.receive(word)).toEqual([])
     expect([member.role, member.term]).toEqual(['follower', 1])
     for (const from of [2n, 3n]) {
-      member.hear(message('MsgVoteResp', from, { to: 1n, term: 1 }))
-      member.hear(message('MsgVoteResp', from, { to: 1n, term: 2 }))
+      member.receive(message('MsgVoteResp', from, { to: 1n, term: 1 }))
+      member.receive(message('MsgVoteResp', from, { to: 1n, term: 2 }))
     }
     expect(member.role).toBe('follower')
   })

@@ -61,7 +61,7 @@ test('[B45] the room comes back when entries are applied, not when they are comm
 test('[B45] applying an entry frees exactly its own size', () => {
   const leader = leaderWith(3 * size)
   for (let count = 0; count < 3; count++) isTaken(leader)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
   expect([isTaken(leader), isTaken(leader, new Uint8Array(1))]).toEqual([true, false])
 })
 
@@ -76,7 +76,7 @@ test('[B44] a configuration change dropped for size does not block a later one',
     context: null,
   } as const
   expect(leader.node.proposeConfChange(change).ok).toBe(false)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
   leader.node.proposeConfChange(change)
   expect(leader.node.peek().entries).toMatchObject([{ type: 'EntryConfChange', index: 3 }])
 })
@@ -93,10 +93,10 @@ test('[B45] applying entries of earlier leaders, which never counted, leaves the
   const entries = [1, 2, 3, 4, 5].map((index) => {
     return { type: 'EntryNormal' as const, term: 1, index, data: payload }
   })
-  followed.hear(message('MsgApp', 2n, { to: 1n, term: 1, entries }))
+  followed.receive(message('MsgApp', 2n, { to: 1n, term: 1, entries }))
   followed.campaign()
-  followed.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
-  followed.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 6 }))
+  followed.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
+  followed.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 6 }))
   expect([followed.role, followed.node.basicStatus().applied]).toEqual(['leader', 6])
   expect([1, 2, 3].map(() => isTaken(followed))).toEqual([true, true, false])
   expect([1, 2, 3].map(() => isTaken(leader))).toEqual([true, true, false])
@@ -106,9 +106,9 @@ test('[B45] a new leadership starts its count from nothing', () => {
   const leader = leaderWith(2 * size)
   isTaken(leader)
   isTaken(leader)
-  leader.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
+  leader.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 2 }))
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
   expect([leader.role, leader.commit]).toEqual(['leader', 0])
   expect([1, 2, 3].map(() => isTaken(leader))).toEqual([true, true, false])
 })

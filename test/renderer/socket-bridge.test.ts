@@ -114,13 +114,13 @@ test('a problem rejects the call that it answers, with its kind', async () => {
 
 test('events reach their subscribers, and unknown events are ignored', async () => {
   const { world, bridge } = await opened()
-  const heard: unknown[] = []
-  const stop = bridge.hear('notes', (event) => heard.push(event))
+  const received: unknown[] = []
+  const stop = bridge.hear('notes', (event) => received.push(event))
   world.last.hears({ hear: 'notes', event: { changed: [], gone: ['a'] } })
   world.last.hears({ hear: 'something-new', event: 1 })
   stop()
   world.last.hears({ hear: 'notes', event: { changed: [], gone: ['b'] } })
-  expect(heard).toEqual([{ changed: [], gone: ['a'] }])
+  expect(received).toEqual([{ changed: [], gone: ['a'] }])
 })
 
 test('a call that was on its way when the connection was lost rejects, and so does one made meanwhile', async () => {
@@ -223,12 +223,12 @@ test('nothing is sent to a different device at the same address', async () => {
 
 test('events from a different device at the same address are ignored, also before it identifies itself', async () => {
   const { world, bridge } = await opened()
-  const heard: unknown[] = []
-  bridge.hear('status', (status) => heard.push(status))
+  const received: unknown[] = []
+  bridge.hear('status', (status) => received.push(status))
   await world.fail()
   world.last.onopen?.()
   world.last.hears({ hear: 'status', event: 'of a stranger' })
   await world.visit('desktop')
   world.last.hears({ hear: 'status', event: 'of a stranger' })
-  expect(heard).toEqual([])
+  expect(received).toEqual([])
 })

@@ -149,7 +149,7 @@ async function lostWithSafeWord() {
   const [host, member] = machines
   expect(await world.ask(world.pair(host, member), 60_000)).toBe(true)
   await world.run(5_000)
-  host.device?.hear(() => world.wires.isolate(host.host), ['applied'])
+  host.device?.subscribe(() => world.wires.isolate(host.host), ['applied'])
   world.write(host)
   await world.run(1_000)
   const [word] = world.words.slice(-1)

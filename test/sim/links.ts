@@ -63,7 +63,7 @@ export class Links implements MemberNetwork {
   readonly #welcome = new Map<string, DeviceId>()
   /** Who was refused is not judged again before this moment. */
   readonly #refusedUntil = new Map<string, number>()
-  readonly #heardAt = new Map<DeviceId, number>()
+  readonly #lastReceivedAt = new Map<DeviceId, number>()
   readonly #requests = new Map<DeviceId, PendingRequests>()
   readonly #snapshots: SnapshotTraffic
   #isStarted = false
@@ -101,12 +101,12 @@ export class Links implements MemberNetwork {
 
   /** There is somebody who answers. */
   isOnline(id: DeviceId): boolean {
-    const heardAt = this.#heardAt.get(id) ?? Number.NEGATIVE_INFINITY
-    return this.#options.clock.now() - heardAt < suspectMs
+    const lastReceivedAt = this.#lastReceivedAt.get(id) ?? Number.NEGATIVE_INFINITY
+    return this.#options.clock.now() - lastReceivedAt < suspectMs
   }
 
   lost(id: DeviceId): void {
-    if (!this.#heardAt.delete(id)) return
+    if (!this.#lastReceivedAt.delete(id)) return
     this.#requests.get(id)?.failAll('lost')
     this.#snapshots.lost(id)
   }
@@ -217,7 +217,7 @@ export class Links implements MemberNetwork {
   broadcastStatus(table: StatusTable): void {
     const frame = encodeFrame({ kind: 'status', table })
     // As over real links, which stay while two followers at rest have nothing to say to each other.
-    for (const id of this.#heardAt.keys()) this.#putBytes(id, frame)
+    for (const id of this.#lastReceivedAt.keys()) this.#putBytes(id, frame)
   }
 
   /** The removed are told so, and heard no more. Who was a stranger may be a member now. */
@@ -257,7 +257,7 @@ export class Links implements MemberNetwork {
   // ---- in ----------------------------------------------------------------------------------------------------------
 
   /** A frame has come from another process. Answers how its link would end, with a goodbye; null: it was heard. */
-  hear(from: Links, bytes: Uint8Array): Bye | null {
+  receive(from: Links, bytes: Uint8Array): Bye | null {
     const { clock } = this.#options
     if ((this.#refusedUntil.get(from.session) ?? 0) > clock.now()) return null
     if (!this.#welcome.has(from.session)) {
@@ -269,7 +269,7 @@ export class Links implements MemberNetwork {
     }
     const id = this.#welcome.get(from.session) as DeviceId
     const wasOnline = this.isOnline(id)
-    this.#heardAt.set(id, clock.now())
+    this.#lastReceivedAt.set(id, clock.now())
     if (!wasOnline) this.#options.events.onPresence(id, true)
     const decoded = decodeFrame(bytes)
     const fault = decoded.ok ? this.#take(id, decoded.value, from) : decoded.error

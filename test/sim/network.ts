@@ -150,7 +150,7 @@ export class Network implements Ways {
       schedule.after(wait, 'waited', null, () => this.#deliver(from, to, frame))
       return
     }
-    const bye = station.hear(from, frame)
+    const bye = station.receive(from, frame)
     if (bye === null || !this.isOpen(to, from.life.id)) return
     const refuse = (): void => from.onRejected(bye, station)
     schedule.after(this.delay(to, from.life.id), 'refused', from.life, refuse)

@@ -62,8 +62,8 @@ test.each<[string, string[], HashesVerdict['kind']]>([
   ['two against three are wrong', ['a', 'b', 'b', 'b'], 'outvoted'],
   ['two against one and two others: nobody is believed', ['a', 'b', 'c', 'c'], 'disputed'],
 ])('%s', (_claim, others, kind) => {
-  const heard = others.map((letter, n) => of(String(n + 2), at(128, letter)))
-  expect(judgeHashes(of('1', at(128, 'a')), heard).kind).toBe(kind)
+  const received = others.map((letter, n) => of(String(n + 2), at(128, letter)))
+  expect(judgeHashes(of('1', at(128, 'a')), received).kind).toBe(kind)
 })
 
 /** Devices whose questions reach each other in the same turn. */

@@ -100,13 +100,13 @@ export class Member {
     return all.ok ? all.value.map(({ term, index }) => `${term}/${index}`).join(' ') : all.error
   }
 
-  step(heard: Message): Outcome<void, StepError> {
-    return this.#node.step(heard)
+  step(received: Message): Outcome<void, StepError> {
+    return this.#node.step(received)
   }
 
   /** Takes a message in and does what follows from it. */
-  hear(heard: Message): readonly Message[] {
-    this.#node.step(heard)
+  receive(received: Message): readonly Message[] {
+    this.#node.step(received)
     return this.work()
   }
 
@@ -214,7 +214,9 @@ export function leaderOf(options: MemberOptions = {}): Member {
 export function elect(member: Member): readonly Message[] {
   const requests = member.campaign()
   const granting = requests.filter(({ type }) => type === 'MsgVote')
-  const sent = granting.flatMap(({ to, term }) => member.hear(message('MsgVoteResp', to, { term })))
+  const sent = granting.flatMap(({ to, term }) =>
+    member.receive(message('MsgVoteResp', to, { term })),
+  )
   if (member.role !== 'leader') throw new Error(`member ${member.id} is ${member.role}`)
   return sent.concat(member.work())
 }

@@ -11,11 +11,11 @@ import { TcpProxy } from './tcp-proxy.ts'
 
 let echo: Server
 let proxy: TcpProxy
-const heard: Socket[] = []
+const received: Socket[] = []
 
 beforeEach(async () => {
   echo = createServer((socket) => {
-    heard.push(socket)
+    received.push(socket)
     socket.on('error', () => undefined).on('data', (bytes) => socket.write(`<${bytes}>`))
   }).listen(0, '127.0.0.1')
   await once(echo, 'listening')
@@ -24,7 +24,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await proxy.close()
-  for (const socket of heard.splice(0)) socket.destroy()
+  for (const socket of received.splice(0)) socket.destroy()
   await once(echo.close(), 'close')
 })
 

@@ -76,11 +76,11 @@ export class DeviceEvents {
   }
 
   files(): void {
-    if (this.#isHeard('files')) this.#files.request()
+    if (this.#hasListeners('files')) this.#files.request()
   }
 
   /** `names` null: all events. Note lists and statuses are computed only while they have a listener. */
-  hear(listener: (event: DeviceEvent) => void, names: EventNames | null = null): () => void {
+  subscribe(listener: (event: DeviceEvent) => void, names: EventNames | null = null): () => void {
     this.#listeners.set(listener, names)
     return () => {
       this.#listeners.delete(listener)
@@ -94,15 +94,15 @@ export class DeviceEvents {
   }
 
   status(): void {
-    if (this.#isHeard('status') || this.#isHeard('member')) this.#status.request()
+    if (this.#hasListeners('status') || this.#hasListeners('member')) this.#status.request()
   }
 
   presence(): void {
-    if (this.#isHeard('presence')) this.#presence.request()
+    if (this.#hasListeners('presence')) this.#presence.request()
   }
 
   notes(ids: Iterable<NoteId>): void {
-    if (!this.#isHeard('notes')) return
+    if (!this.#hasListeners('notes')) return
     for (const id of ids) this.#changed.add(id)
     if (this.#changed.size > 0) this.#notes.request()
   }
@@ -115,7 +115,7 @@ export class DeviceEvents {
     this.#listeners.clear()
   }
 
-  #isHeard(name: DeviceEvent['name']): boolean {
+  #hasListeners(name: DeviceEvent['name']): boolean {
     if (!this.#hasBegun) return false
     for (const names of this.#listeners.values()) {
       if (names === null || names.includes(name)) return true
@@ -124,7 +124,7 @@ export class DeviceEvents {
   }
 
   #tellStatus(): void {
-    if (!this.#isHeard('status') && !this.#isHeard('member')) return
+    if (!this.#hasListeners('status') && !this.#hasListeners('member')) return
     const status = this.#ports.status()
     const text = JSON.stringify(status)
     if (text === this.#toldStatus) return

@@ -264,8 +264,8 @@ export class PairingApi {
   }
 
   #invite(member: Membership, { code, bring }: AddDevice, addresses: readonly string[]) {
-    const heard = this.#ports.neighbourhood.nameAt(addresses)
-    return invite(this.#inviting(member), { addresses, code, bring, heard })
+    const discoveredName = this.#ports.neighbourhood.nameAt(addresses)
+    return invite(this.#inviting(member), { addresses, code, bring, discoveredName })
   }
 
   #inviting(member: Membership): InvitingPorts {

@@ -149,7 +149,7 @@ export class Device {
       ...{ clock, dataDir, disk, install, changed },
       parts: access.member,
       subscribe: (mirror) =>
-        this.hear(
+        this.subscribe(
           ({ name, event }) => {
             if (name === 'notes')
               mirror.changed([...event.changed.map(({ id }) => id), ...event.gone])
@@ -306,11 +306,11 @@ export class Device {
    * Subscribes to all events, or to those in `names`, and returns the function that unsubscribes. Events without a listener are
    * not computed. A listener must not throw or block.
    */
-  hear(
+  subscribe(
     listener: (event: DeviceEvent) => void,
     names: readonly DeviceEvent['name'][] | null = null,
   ): () => void {
-    return this.#events.hear(listener, names)
+    return this.#events.subscribe(listener, names)
   }
 
   async status(): Promise<Status> {

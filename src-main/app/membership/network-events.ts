@@ -30,7 +30,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
     onMessage: (message) => {
       if (stopsForkedLog(member, lifecycle, message)) return
       if (!isPlainHeartbeat(message)) member.ticker.wake()
-      if (message.type === 'MsgHeartbeat') member.ticker.heardLeader()
+      if (message.type === 'MsgHeartbeat') member.ticker.recordLeaderContact()
       member.replica.receive(message)
     },
     onUnreachable: (id) => {
@@ -41,14 +41,14 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.ticker.told(table.heartbeatMs ?? 0, from === member.self.leaderId)
       if (table.hours !== undefined) return member.files.hours.told(from, table.hours)
       if (from !== member.self.leaderId) return
-      member.progress.hear(table)
-      hearHours(member, table)
+      member.progress.receive(table)
+      receiveUptime(member, table)
     },
     onRequest: (from, name, body) => member.peers.handleFromPeer(from, name, body),
     onHello: (from, { addresses, members, isJoining }) => {
-      member.roster.heard(from, isJoining)
+      member.roster.onHello(from, isJoining)
       member.conditions.check()
-      member.reaching.heard(from, addresses)
+      member.reaching.record(from, addresses)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)
       const isMoved = member.files.hints.told(others)
       if (member.roster.learn(members) || isMoved) member.network.membersChanged()
@@ -133,7 +133,7 @@ async function receiveSnapshot(
 }
 
 /** Takes the leader's uptime figures, which also cover members that this device has not met. */
-function hearHours(member: Parts, { rows }: StatusTable): void {
+function receiveUptime(member: Parts, { rows }: StatusTable): void {
   for (const { id, hours, silence } of rows) {
     if (id === member.selfId) continue
     if (hours !== undefined) member.files.hours.told(id, hours)

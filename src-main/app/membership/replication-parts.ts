@@ -79,7 +79,7 @@ export function createReplicationParts(
     isOnline: (id) => network.isOnline(id),
     isJoining: (id) => roster.isJoining(id),
     broadcast: (table) => network.broadcastStatus(table),
-    heard: (table) => peerRecords.heard(table),
+    onReport: (table) => peerRecords.record(table),
     bootOf: (id) =>
       id === selfId ? core.identity.bootCounter : (peerRecords.get(id)?.boot ?? null),
     notes: (ids) => events.notes(ids),

@@ -58,7 +58,7 @@ export class AddressHints {
   }
 
   /** Records addresses given by the member itself or by the user. True if any is new. */
-  heard(id: DeviceId, addresses: readonly string[]): boolean {
+  record(id: DeviceId, addresses: readonly string[]): boolean {
     const known = this.of(id)
     const isNews = addresses.some((text) => !known.includes(text))
     return this.#put(id, [...addresses, ...known]) && isNews

@@ -119,7 +119,7 @@ export class Neighbourhood {
   newcomers(): readonly Nearby[] {
     const member = this.#ports.member()
     const { clusterId } = member.identity
-    return this.#heard()
+    return this.#discovered()
       .filter((found) => isNewcomer(found, clusterId, this.#ports.mayJoin()))
       .map(({ ref, name, addresses, state }) => {
         const shown = state === 'other' ? 'other' : 'waiting'
@@ -130,7 +130,7 @@ export class Neighbourhood {
   /** The announced name of the device at one of these addresses; null if none was discovered there. */
   nameAt(addresses: readonly string[]): string | null {
     const isThere = (text: string) => addresses.includes(text)
-    return this.#heard().find((found) => found.addresses.some(isThere))?.name ?? null
+    return this.#discovered().find((found) => found.addresses.some(isThere))?.name ?? null
   }
 
   /** The addresses of the device that the user selected or typed. */
@@ -142,7 +142,7 @@ export class Neighbourhood {
     readonly address: string | null
   }): Outcome<readonly string[], ApiError> {
     if (ref !== null) {
-      const found = this.#heard().find((each) => each.ref === ref)
+      const found = this.#discovered().find((each) => each.ref === ref)
       if (found !== undefined) return ok(found.addresses)
       return fail(
         userError(
@@ -154,7 +154,7 @@ export class Neighbourhood {
     const typed = address ?? ''
     const parsed = parseAddress(typed)
     if (!parsed.ok) return fail(userError('malformed', parsed.error))
-    const found = this.#heard().find(({ addresses }) => addresses.includes(typed))
+    const found = this.#discovered().find(({ addresses }) => addresses.includes(typed))
     if (found !== undefined) return ok([...new Set([typed, ...found.addresses])])
     return ok(onOurLinks(typed, this.#ports.listener.zones))
   }
@@ -180,27 +180,27 @@ export class Neighbourhood {
   }
 
   /** For the doctor. */
-  findings(): Pick<Examining, 'firewall' | 'isHeard' | 'multicast'> {
+  findings(): Pick<Examining, 'firewall' | 'isDiscovered' | 'multicast'> {
     return {
       firewall: this.firewall(),
-      isHeard: (record) => this.#isHeard(record),
+      isDiscovered: (record) => this.#isDiscovered(record),
       multicast: {
         isOn: this.#discovery !== null,
-        hearsItself: this.#discovery?.hearsItself ?? false,
-        others: this.#heard().length,
+        receivesOwnPackets: this.#discovery?.receivesOwnPackets ?? false,
+        others: this.#discovered().length,
         failures: this.#discovery?.failures ?? [],
       },
     }
   }
 
-  #heard() {
+  #discovered() {
     return this.#switch?.isOn ? (this.#discovery?.list() ?? []) : []
   }
 
   /** Whether discovery sees the member. Announcements carry no member id, so match by group plus name or address. */
-  #isHeard({ name, addresses }: MemberRecord): boolean {
+  #isDiscovered({ name, addresses }: MemberRecord): boolean {
     const { clusterId } = this.#ports.member().identity
-    return this.#heard().some(
+    return this.#discovered().some(
       (found) =>
         found.clusterId === clusterId &&
         (found.name === name || found.addresses.some((text) => addresses.includes(text))),
@@ -212,7 +212,7 @@ export class Neighbourhood {
     return roster
       .addressBook()
       .filter(({ id, removedAt }) => removedAt === null && id !== selfId)
-      .filter((record) => !network.isOnline(record.id) && this.#isHeard(record))
+      .filter((record) => !network.isOnline(record.id) && this.#isDiscovered(record))
       .map(({ id }) => id)
   }
 

@@ -42,7 +42,7 @@ export interface FirewallFacts {
 export interface MulticastFacts {
   readonly isOn: boolean
   /** This device has received one of its own multicast packets. */
-  readonly hearsItself: boolean
+  readonly receivesOwnPackets: boolean
   readonly others: number
   /** Current socket errors, one per interface. */
   readonly failures: readonly MulticastFailure[]
@@ -52,7 +52,7 @@ export interface MemberFacts {
   readonly name: string
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
-  readonly isHeard: boolean
+  readonly isDiscovered: boolean
   readonly tried: readonly { readonly address: string; readonly result: Probed }[]
   /** How far the member's clock is ahead of ours; null if unknown. */
   readonly clockAheadMs: number | null
@@ -112,7 +112,7 @@ function port({ port, members, firewall }: DoctorFacts): Finding {
 
 function multicast({ multicast, networks }: DoctorFacts): Finding {
   const what = message('doctor.discovery', 'Device discovery')
-  const { isOn, hearsItself, others, failures } = multicast
+  const { isOn, receivesOwnPackets, others, failures } = multicast
   if (!isOn) {
     return finding(
       what,
@@ -144,7 +144,7 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
     )
     return finding(what, why.length === 0 ? 'good' : 'warn', sentences(found, ...why))
   }
-  if (hearsItself) {
+  if (receivesOwnPackets) {
     const isolated = message(
       'doctor.discovery-isolated',
       'No other devices found. Guest networks and some routers block discovery; enter the address instead.',
@@ -178,7 +178,7 @@ function multicast({ multicast, networks }: DoctorFacts): Finding {
 }
 
 function way(
-  { name, isOnline, isHeard, tried }: MemberFacts,
+  { name, isOnline, isDiscovered, tried }: MemberFacts,
   { networks, firewall }: DoctorFacts,
 ): Finding {
   const what = message('doctor.connection', 'Connection to {name}', { name })
@@ -195,7 +195,7 @@ function way(
       'bad',
       message('doctor.no-address', 'Its address is unknown. Open Quire on that device.'),
     )
-  if (isHeard && tried.every(({ result }) => walls.has(result))) {
+  if (isDiscovered && tried.every(({ result }) => walls.has(result))) {
     return finding(what, 'bad', walled(name, firewall))
   }
   const isNear = tried.some(({ result }) => result === 'answers')

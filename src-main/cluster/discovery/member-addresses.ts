@@ -52,8 +52,8 @@ export class Reaching {
   }
 
   /** A member says where it listens. */
-  heard(id: DeviceId, addresses: readonly string[]): void {
-    if (this.#ports.hints.heard(id, addresses)) this.#tell(id, addresses)
+  record(id: DeviceId, addresses: readonly string[]): void {
+    if (this.#ports.hints.record(id, addresses)) this.#tell(id, addresses)
   }
 
   /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
@@ -112,7 +112,7 @@ export class Reaching {
   /** Keeps the addresses, tells the others, and tries them at once. True: there is a link now. */
   link(id: DeviceId, addresses: readonly string[]): Promise<boolean> {
     const { network, conditions } = this.#ports
-    this.heard(id, addresses)
+    this.record(id, addresses)
     for (const address of addresses) network.hint(address)
     return conditions.until(() => network.isOnline(id), linkedMs)
   }

@@ -35,7 +35,7 @@ export interface Examining {
   /** About pending edits that were unreadable at this start. */
   readonly loss: Message | null
   readonly notices: readonly string[]
-  isHeard(record: MemberRecord): boolean
+  isDiscovered(record: MemberRecord): boolean
 }
 
 /** Probes the offline members and gathers the facts for the connection report. */
@@ -45,7 +45,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
     .filter(({ id, removedAt }) => removedAt === null && id !== member.selfId)
   const members = await Promise.all(
     others.map(async (record) => {
-      return { ...(await factsOf(member, record)), isHeard: of.isHeard(record) }
+      return { ...(await factsOf(member, record)), isDiscovered: of.isDiscovered(record) }
     }),
   )
   return doctorReport({
@@ -64,7 +64,7 @@ export async function examined(member: ExaminedMember, of: Examining): Promise<D
 async function factsOf(
   { network }: ExaminedMember,
   record: MemberRecord,
-): Promise<Omit<MemberFacts, 'isHeard'>> {
+): Promise<Omit<MemberFacts, 'isDiscovered'>> {
   const { id, name, pin } = record
   const clockAheadMs = ahead(network.clocksRead(id))
   if (network.isOnline(id)) return { name, isOnline: true, tried: [], clockAheadMs }

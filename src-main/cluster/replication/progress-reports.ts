@@ -27,7 +27,7 @@ export interface ProgressReportsPorts {
   bootOf(id: DeviceId): number | null
   broadcast(table: StatusTable): void
   /** Called with every leader's report, our own included. */
-  heard(table: StatusTable): void
+  onReport(table: StatusTable): void
   /** Notes that another member holds now. */
   notes(ids: Iterable<NoteId>): void
   status(): void
@@ -47,7 +47,7 @@ export class ProgressReports {
   tell(): void {
     const table = this.#table()
     if (table === null) return
-    this.hear(table)
+    this.receive(table)
     const text = JSON.stringify(table)
     this.#ticks++
     if (text === this.#told && this.#ticks < statusTicks) return
@@ -79,11 +79,11 @@ export class ProgressReports {
   }
 
   /** Takes a leader's report, our own included. */
-  hear(table: StatusTable): void {
+  receive(table: StatusTable): void {
     const { holdings, byIndex, notes, status } = this.#ports
-    this.#ports.heard(table)
+    this.#ports.onReport(table)
     const wasKnown = holdings.isKnown
-    const moved = holdings.hear(table)
+    const moved = holdings.receive(table)
     if (moved !== null) notes(byIndex.between(moved.from, moved.to))
     if (moved !== null || !wasKnown) status()
   }

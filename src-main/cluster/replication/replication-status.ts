@@ -22,7 +22,7 @@ export class Holdings {
   }
 
   /** Takes a leader's report, our own included. Returns the index range that gained a holder, if any. */
-  hear(table: StatusTable): { readonly from: number; readonly to: number } | null {
+  receive(table: StatusTable): { readonly from: number; readonly to: number } | null {
     if (table.term < this.#term) return null
     this.#term = table.term
     this.#commit = table.commit

@@ -36,7 +36,7 @@ export class Ticker {
   #stopClock: (() => void) | null = null
   #isResting = false
   #quiet = 0
-  #leaderHeardAt = 0
+  #leaderContactAt = 0
 
   constructor(ports: TickerPorts) {
     this.#ports = ports
@@ -83,8 +83,8 @@ export class Ticker {
     if (this.#isResting) this.#switchTo('awake')
   }
 
-  heardLeader(): void {
-    this.#leaderHeardAt = this.#ports.clock.now()
+  recordLeaderContact(): void {
+    this.#leaderContactAt = this.#ports.clock.now()
   }
 
   /** Takes another member's `heartbeatMs`. Any member can wake the group; only the leader can let it rest. */
@@ -106,7 +106,7 @@ export class Ticker {
 
   #tickAtRest(): void {
     const { clock, tick, isLeader, isIdle } = this.#ports
-    const isMissed = clock.now() - this.#leaderHeardAt > heartbeatsMissedMax * this.heartbeatMs
+    const isMissed = clock.now() - this.#leaderContactAt > heartbeatsMissedMax * this.heartbeatMs
     if (!isIdle() || (isMissed && !isLeader())) return this.wake()
     for (let ticks = 0; ticks < heartbeatTicks; ticks++) tick()
   }
@@ -117,7 +117,7 @@ export class Ticker {
     // Until the transfer is done, every tick sends a heartbeat.
     for (let ticks = 0; ticks < (isLeader() ? heartbeatTicks : 1); ticks++) tick()
     if (this.#timers.shouldTransfer(isLeader(), now)) transferLeadership()
-    const silentMs = now - this.#leaderHeardAt
+    const silentMs = now - this.#leaderContactAt
     const silentMsMax = Math.max(electionTicks * tickMs, heartbeatsMissedMax * this.heartbeatMs)
     if (!isLeader() && silentMs > silentMsMax) forgetLeader()
   }

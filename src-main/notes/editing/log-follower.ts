@@ -16,7 +16,7 @@ export class LogFollower {
   readonly #ports: DocumentsPorts
   readonly #notes: OpenNotes
   /** Changes applied in the current batch of entries. */
-  #heard = new Map<NoteId, AppliedChange[]>()
+  #appliedInBatch = new Map<NoteId, AppliedChange[]>()
 
   constructor(ports: DocumentsPorts, notes: OpenNotes) {
     this.#ports = ports
@@ -45,10 +45,10 @@ export class LogFollower {
 
   /** Called after each batch of applied entries. */
   settle(): void {
-    if (this.#heard.size === 0) return
-    const heard = this.#heard
-    this.#heard = new Map()
-    for (const [id, changes] of heard) {
+    if (this.#appliedInBatch.size === 0) return
+    const received = this.#appliedInBatch
+    this.#appliedInBatch = new Map()
+    for (const [id, changes] of received) {
       const open = this.#notes.byId.get(id)
       if (open !== undefined) this.#catchUp(open, changes)
     }
@@ -70,9 +70,9 @@ export class LogFollower {
   }
 
   #appliedTo({ command, result, change }: Extract<Applied, { kind: 'note' }>): void {
-    const heard = this.#heard.get(command.noteId) ?? []
-    if (change !== null) heard.push(change)
-    this.#heard.set(command.noteId, heard)
+    const received = this.#appliedInBatch.get(command.noteId) ?? []
+    if (change !== null) received.push(change)
+    this.#appliedInBatch.set(command.noteId, received)
     const open = this.#notes.byId.get(command.noteId)
     if (open === undefined || command.client !== this.#ports.client) return
     if (result.kind === 'removed') return settleWaiters(open, { kind: 'removed' })
@@ -86,20 +86,20 @@ export class LogFollower {
     this.#ports.gaveUp(command.noteId, response.rejection)
   }
 
-  #catchUp(open: OpenNote, heard: readonly AppliedChange[]): void {
+  #catchUp(open: OpenNote, received: readonly AppliedChange[]): void {
     const { noteId } = open.document
     const note = this.#notes.agreed(noteId)
-    if (note !== null && open.late !== null) open.late = [...open.late, ...heard]
+    if (note !== null && open.late !== null) open.late = [...open.late, ...received]
     else if (note !== null) {
       if (note !== open.document.note) {
         const { document } = open
-        const merging = { document, note, heard, apartUpTo: this.#apartUpTo(open) }
+        const merging = { document, note, received, apartUpTo: this.#apartUpTo(open) }
         const { longMerges } = this.#ports
-        if (longMerges !== null && mergesLong(document, note, heard, merging.apartUpTo)) {
+        if (longMerges !== null && mergesLong(document, note, received, merging.apartUpTo)) {
           void this.#mergeLong(open, merging, longMerges)
           return
         }
-        this.#advanced(open, advance(document, note, heard, merging.apartUpTo))
+        this.#advanced(open, advance(document, note, received, merging.apartUpTo))
       }
       settleAppliedWaiters(open)
       this.#notes.letGo(open)
@@ -115,7 +115,7 @@ export class LogFollower {
 
   /** The document keeps its text until the merge ends. A local edit meanwhile restarts the merge. */
   async #mergeLong(open: OpenNote, merging: Merging, merge: LongMerges): Promise<void> {
-    const { document, heard } = merging
+    const { document, received } = merging
     open.late = []
     const merged = await merge(merging)
     const { late } = open
@@ -125,6 +125,6 @@ export class LogFollower {
     const isSame =
       open.document.pending === document.pending && open.document.version === document.version
     if (isSame) this.#advanced(open, merged)
-    this.#catchUp(open, isSame ? late : [...heard, ...late])
+    this.#catchUp(open, isSame ? late : [...received, ...late])
   }
 }

@@ -7,7 +7,7 @@ import type { AppliedChange, Note } from '../../../src-shared/notes/replicated/n
 export interface Merging {
   readonly document: Document
   readonly note: Note
-  readonly heard: readonly AppliedChange[]
+  readonly received: readonly AppliedChange[]
   readonly apartUpTo: number
 }
 
@@ -16,8 +16,8 @@ export type LongMerges = (merging: Merging) => Promise<Document>
 
 /** A megabyte in which both sides changed every line takes seconds to merge. */
 export function longMerges(offload: Offload): LongMerges {
-  return async ({ document, note, heard, apartUpTo }) => {
-    const merged = await offload.run(advance, document, note, heard, apartUpTo)
+  return async ({ document, note, received, apartUpTo }) => {
+    const merged = await offload.run(advance, document, note, received, apartUpTo)
     // Share the state's string instead of keeping the thread's copy.
     const pending = { ...merged.pending, baseText: note.body }
     return { ...merged, note, pending, text: merged.text === note.body ? note.body : merged.text }

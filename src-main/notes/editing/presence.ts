@@ -60,7 +60,7 @@ interface Place extends AgreedCursors {
   readonly note: NoteId
 }
 
-interface Heard {
+interface PeerPresence {
   readonly places: readonly Place[]
   readonly at: number
 }
@@ -74,7 +74,7 @@ export class PresenceExchange {
   readonly #ports: PresencePorts
   /** In order of last update. */
   readonly #own = new Map<WindowId, Place>()
-  readonly #heard = new Map<DeviceId, Heard>()
+  readonly #peerPresence = new Map<DeviceId, PeerPresence>()
   readonly #speaking = new Set<DeviceId>()
   readonly #owed = new Set<DeviceId>()
   readonly #stopClock: () => void
@@ -85,7 +85,7 @@ export class PresenceExchange {
 
   constructor(ports: PresencePorts) {
     this.#ports = ports
-    ports.peers.on(presenceRequest, schema, (said, from) => this.#heardOf(from, said))
+    ports.peers.on(presenceRequest, schema, (said, from) => this.#onPeerPresence(from, said))
     this.#stopClock = ports.clock.every(1_000, () => this.#look())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
@@ -103,15 +103,15 @@ export class PresenceExchange {
     this.#speakSoon()
   }
 
-  #heardOf(from: DeviceId, said: z.infer<typeof schema>): PeerReply {
+  #onPeerPresence(from: DeviceId, said: z.infer<typeof schema>): PeerReply {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
     const places = said.places.map(({ note, rev, cursors }) => ({
       note,
       rev,
       cursors: cursors.map(([anchor, head]) => ({ anchor, head })),
     }))
-    if (places.length === 0) this.#heard.delete(from)
-    else this.#heard.set(from, { places, at: this.#ports.clock.now() })
+    if (places.length === 0) this.#peerPresence.delete(from)
+    else this.#peerPresence.set(from, { places, at: this.#ports.clock.now() })
     this.#ports.changed()
     return ok(null)
   }
@@ -119,7 +119,7 @@ export class PresenceExchange {
   /** The notes that other devices have open. Cursors are given only for notes open here, and refer to `version`. */
   present(): readonly Omit<Present, 'name'>[] {
     const all: Omit<Present, 'name'>[] = []
-    for (const [id, { places }] of this.#heard) {
+    for (const [id, { places }] of this.#peerPresence) {
       for (const { note, ...agreed } of places) {
         const document = this.#ports.document(note)
         const cursors = document === undefined ? null : toScreen(document, id, agreed)
@@ -133,19 +133,20 @@ export class PresenceExchange {
   /** The note's text changed: a cursor at a revision that was missing here may be placeable now. */
   moved(note: NoteId): void {
     const isIn = (place: Place): boolean => place.note === note && place.cursors.length > 0
-    if ([...this.#heard.values()].some(({ places }) => places.some(isIn))) this.#moved.request()
+    if ([...this.#peerPresence.values()].some(({ places }) => places.some(isIn)))
+      this.#moved.request()
   }
 
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   met(id: DeviceId, online: boolean): void {
     if (online) {
       if (this.#own.size > 0) this.#speakSoon()
-    } else if (this.#heard.delete(id)) this.#ports.changed()
+    } else if (this.#peerPresence.delete(id)) this.#ports.changed()
   }
 
   /** The setting changed. Turning it off sends an empty presence and drops the presence received. */
   turned(): void {
-    if (!this.#ports.isOn()) this.#heard.clear()
+    if (!this.#ports.isOn()) this.#peerPresence.clear()
     this.#speakSoon()
     this.#ports.changed()
   }
@@ -160,8 +161,8 @@ export class PresenceExchange {
   #look(): void {
     const now = this.#ports.clock.now()
     let isLess = false
-    for (const [id, { at }] of this.#heard) {
-      if (now - at >= presenceExpireMs) isLess = this.#heard.delete(id) || isLess
+    for (const [id, { at }] of this.#peerPresence) {
+      if (now - at >= presenceExpireMs) isLess = this.#peerPresence.delete(id) || isLess
     }
     if (isLess) this.#ports.changed()
     const isDue = now - this.#spokeAt >= presenceRenewMs

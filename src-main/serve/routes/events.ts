@@ -23,13 +23,13 @@ export function eventRoutes(app: Api, device: Device): void {
             controller.close()
           }
           const timer = setInterval(() => send(': still here\n\n'), keepAliveMs)
-          const unhear = device.hear((event) => {
+          const unsubscribe = device.subscribe((event) => {
             const told = toldOf(event)
             if (told !== null) send(`event: ${told.name}\ndata: ${JSON.stringify(told.data)}\n\n`)
           }, toldNames)
           stop = () => {
             clearInterval(timer)
-            unhear()
+            unsubscribe()
           }
           send('retry: 1000\n\n')
         },

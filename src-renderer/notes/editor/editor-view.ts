@@ -35,7 +35,7 @@ export function showEditor(
   })
   const tell = (withinMs?: number): void => presence.tell(() => whereIs(session, view), withinMs)
   const moved = (): void => tell()
-  const unheard = presence.subscribe(() => showOthers(session, presence, view))
+  const unsubscribe = presence.subscribe(() => showOthers(session, presence, view))
   session.attach(view)
   restoreCursor(view, kept)
   const ended = (): void => {
@@ -51,7 +51,7 @@ export function showEditor(
   return () => {
     if (session.id !== null) keepPlace(session.id, placeIn(view))
     view.contentDOM.removeEventListener('compositionend', ended)
-    unheard()
+    unsubscribe()
     unwatch()
     presence.tell(() => null)
     onView(null)

@@ -378,10 +378,10 @@ export class NoteSession {
     this.#base = doc
     this.#dispatch(receiveUpdates(this.#state, received))
     const foreign = steps.findLast((step) => step.author !== this.#ports.author)
-    if (foreign !== undefined) this.#heardOf(foreign.author, Date.now())
+    if (foreign !== undefined) this.#recordRemoteEdit(foreign.author, Date.now())
   }
 
-  #heardOf(author: string, at: number): void {
+  #recordRemoteEdit(author: string, at: number): void {
     const { foreign } = this.status.get()
     const isNews = foreign?.author !== author || at - foreign.at >= foreignGapMs
     if (isNews) this.status.merge({ foreign: { author, at } })

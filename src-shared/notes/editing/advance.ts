@@ -16,14 +16,14 @@ import { composeAll } from './text.ts'
 import { union } from './union.ts'
 
 /**
- * The document at the note's newest revision. `heard` holds the changes applied since the last call. If they and `note.recent` do
+ * The document at the note's newest revision. `received` holds the changes applied since the last call. If they and `note.recent` do
  * not cover all revisions in between, a bounded diff is used. Commands with seqs up to `apartUpTo` were made offline; only their
  * conflicts with remote changes get a receipt.
  */
 export function advance(
   document: Document,
   note: Note,
-  heard: readonly AppliedChange[] = [],
+  received: readonly AppliedChange[] = [],
   apartUpTo: number = noneApart,
 ): Document {
   const { pending } = document
@@ -33,7 +33,7 @@ export function advance(
   const walk = newWalk(document, note, apartUpTo)
   const isCreated = pending.commands[0]?.kind === 'note.create'
   settleCreation(walk)
-  const path = pathTo(note, walk.base, heard)
+  const path = pathTo(note, walk.base, received)
   if (path === null) jump(walk)
   else for (const run of runsOf(path, document.client)) takeRun(walk, run)
   settleRest(walk)
@@ -62,14 +62,14 @@ export const longTextLength = 20_000
 export function mergesLong(
   { pending, client, apartUpTo: before }: Document,
   note: Note,
-  heard: readonly AppliedChange[],
+  received: readonly AppliedChange[],
   apartUpTo: number,
 ): boolean {
   if (Math.max(pending.baseText.length, note.body.length) < longTextLength) return false
   const upTo = Math.max(before, apartUpTo)
   const isApart = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
   if (!isApart || note.rev <= pending.base) return false
-  return pathTo(note, pending.base, heard)?.every((change) => change.client === client) !== true
+  return pathTo(note, pending.base, received)?.every((change) => change.client === client) !== true
 }
 
 /** The value of `apartUpTo` when no pending command was made offline. Seqs start at 1. */
@@ -115,11 +115,11 @@ function newWalk(document: Document, note: Note, apartUpTo: number): Walk {
 function pathTo(
   note: Note,
   base: number,
-  heard: readonly AppliedChange[],
+  received: readonly AppliedChange[],
 ): readonly AppliedChange[] | null {
   const path: AppliedChange[] = []
   for (let rev = base + 1; rev <= note.rev; rev++) {
-    const change = changeTo(rev, note.recent) ?? changeTo(rev, heard)
+    const change = changeTo(rev, note.recent) ?? changeTo(rev, received)
     if (change === undefined) return null
     path.push(change)
   }

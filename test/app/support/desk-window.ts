@@ -12,7 +12,7 @@ export class DeskWindow {
   readonly session: NoteSession
   readonly #name: string
   readonly #device: Device
-  readonly #unhear: () => void
+  readonly #unsubscribe: () => void
   composing = false
 
   private constructor(device: Device, id: string) {
@@ -35,7 +35,7 @@ export class DeskWindow {
       id,
     )
     this.session.attach(this)
-    this.#unhear = device.hear((event) => {
+    this.#unsubscribe = device.subscribe((event) => {
       if (event.name === 'note' && event.windows.includes(this.#name)) {
         this.session.receive(event.event)
       }
@@ -89,7 +89,7 @@ export class DeskWindow {
   }
 
   close(): void {
-    this.#unhear()
+    this.#unsubscribe()
     this.session.detach()
     this.#device.windowGone(this.#name)
   }

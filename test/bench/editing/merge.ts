@@ -19,20 +19,20 @@ export function measureMerge(edits: number): { ms: number; typingMs: number; for
   for (let n = 0; n < edits; n++) away.type(`line ${(n * 619) % linesOfNote}.`, ` a${n};`)
   const typed = performance.now()
   const foreign = 1_000
-  const heard = []
+  const received = []
   for (let n = 0; n < foreign; n++) {
     here.type(`line ${(n * 389) % linesOfNote}.`, ` b${n};`)
     for (const command of here.send(1)) {
       const { note, change } = log.apply(command)
       if (note !== null && change !== null) {
         here.document = advance(here.document, note, [change])
-        heard.push({ note, change })
+        received.push({ note, change })
       }
     }
   }
   const met = performance.now()
-  for (let from = 0; from < heard.length; from += entriesOfRun) {
-    const run = heard.slice(from, from + entriesOfRun)
+  for (let from = 0; from < received.length; from += entriesOfRun) {
+    const run = received.slice(from, from + entriesOfRun)
     const changes = run.map(({ change }) => change)
     away.document = advance(away.document, run.at(-1)?.note ?? log.note, changes)
   }

@@ -41,11 +41,11 @@ async function opened(disk = new LyingDisk()) {
 
 test('a member’s own addresses rank before those reported by others, and both survive a restart', async () => {
   const { disk, clock, hints } = await opened()
-  hints.heard('2', ['10.0.0.2:1'])
+  hints.record('2', ['10.0.0.2:1'])
   expect(hints.told([record('2', ['10.0.0.2:1', '10.0.0.9:1'])])).toBe(true)
   expect(hints.told([record('2', ['10.0.0.9:1'])])).toBe(false)
   expect(hints.of('2')).toEqual(['10.0.0.9:1', '10.0.0.2:1'])
-  hints.heard('2', ['10.0.0.2:1'])
+  hints.record('2', ['10.0.0.2:1'])
   expect(hints.of('2')).toEqual(['10.0.0.2:1', '10.0.0.9:1'])
   clock.advance(hintsSaveMs)
   await hints.close()
@@ -54,10 +54,10 @@ test('a member’s own addresses rank before those reported by others, and both 
 
 test('addresses and members are limited in number, and removed members are forgotten', async () => {
   const { hints } = await opened()
-  for (let n = 0; n <= hintsPerMemberMax; n++) hints.heard('2', [`10.0.0.${n}:1`])
+  for (let n = 0; n <= hintsPerMemberMax; n++) hints.record('2', [`10.0.0.${n}:1`])
   expect(hints.of('2')).toHaveLength(hintsPerMemberMax)
   expect(hints.of('2')[0]).toBe(`10.0.0.${hintsPerMemberMax}:1`)
-  for (let n = 0; n < membersHintedMax; n++) hints.heard(`1${n}`, ['a:1'])
+  for (let n = 0; n < membersHintedMax; n++) hints.record(`1${n}`, ['a:1'])
   expect(hints.of(`1${membersHintedMax - 2}`)).toEqual(['a:1'])
   expect(hints.of(`1${membersHintedMax - 1}`)).toEqual([])
   hints.told([record('2', [], 9)])

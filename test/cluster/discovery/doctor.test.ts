@@ -13,12 +13,18 @@ const well: DoctorFacts = {
   networks: [{ name: 'wlan0', address: '192.168.1.7', prefix: 24, kind: 'lan', zone: 'wlan0' }],
   port: 4711,
   firewall: null,
-  multicast: { isOn: true, hearsItself: true, others: 1, failures: [] },
+  multicast: { isOn: true, receivesOwnPackets: true, others: 1, failures: [] },
   members: [],
   trouble: null,
   notices: [],
 }
-const nas: MemberFacts = { name: 'NAS', isOnline: true, isHeard: false, tried: [], clockAheadMs: 0 }
+const nas: MemberFacts = {
+  name: 'NAS',
+  isOnline: true,
+  isDiscovered: false,
+  tried: [],
+  clockAheadMs: 0,
+}
 
 function found(facts: Partial<DoctorFacts>, what: string) {
   const { findings } = doctorReport({ ...well, ...facts })
@@ -50,7 +56,7 @@ test('a missing network is reported as such, not as a firewall', () => {
   expect(found({ networks: [] }, 'Addresses of this device')?.state).toBe('bad')
   const multicast = {
     isOn: true,
-    hearsItself: false,
+    receivesOwnPackets: false,
     others: 0,
     failures: [{ on: 'eth0', code: 'ENETUNREACH' }],
   }
@@ -71,7 +77,7 @@ test('multicast: switched off, not even our own call, only our own, and others',
     return found(facts, 'Device discovery')
   }
   expect(state({ isOn: false })?.detail).toContain('Turned off')
-  expect(state({ hearsItself: false })?.detail).toContain('firewall')
+  expect(state({ receivesOwnPackets: false })?.detail).toContain('firewall')
   expect(state({})?.detail).toContain('enter the address')
   expect(state({ others: 2 })).toMatchObject({
     state: 'good',
@@ -80,7 +86,7 @@ test('multicast: switched off, not even our own call, only our own, and others',
 })
 
 test('a discovered but unreachable member is reported as firewalled, with the command for the local firewall', () => {
-  const away = { ...nas, isOnline: false, isHeard: true }
+  const away = { ...nas, isOnline: false, isDiscovered: true }
   const facts = (result: Probed, firewall: DoctorFacts['firewall'] = null) => ({
     firewall,
     members: [{ ...away, tried: [{ address: '192.168.1.9:4711', result }] }],
@@ -113,7 +119,7 @@ test('an interface that cannot send multicast is reported, even if peers were fo
 
 test('another program holding the multicast port is reported first', () => {
   const failures = [{ on: 'eth0', code: 'EADDRINUSE' }]
-  const multicast = { isOn: true, hearsItself: false, others: 0, failures }
+  const multicast = { isOn: true, receivesOwnPackets: false, others: 0, failures }
   const finding = found({ multicast }, 'Device discovery')
   expect(finding?.detail).toMatch(/^Another program is using UDP port 5353/)
 })

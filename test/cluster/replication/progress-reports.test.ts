@@ -42,7 +42,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
     isOnline: () => true,
     bootOf: () => 1,
     broadcast: (table) => told.push(table),
-    heard: () => undefined,
+    onReport: () => undefined,
     notes: () => undefined,
     status: () => undefined,
   })

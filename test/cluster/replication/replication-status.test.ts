@@ -29,7 +29,7 @@ test('one device alone is never more than saved', () => {
 
 test('the replication level follows acknowledged indices', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(2, 10, 7, 5))
+  holdings.receive(table(2, 10, 7, 5))
   expect(rung(holdings, 5)).toEqual({ state: 'all', holders: 3, members: 3 })
   expect(rung(holdings, 7)).toEqual({ state: 'safe', holders: 2, members: 3 })
   expect(rung(holdings, 8)).toEqual({ state: 'saved', holders: 1, members: 3 })
@@ -37,25 +37,25 @@ test('the replication level follows acknowledged indices', () => {
 
 test('a pending edit counts as saved on this device only', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(2, 10, 10, 10))
+  holdings.receive(table(2, 10, 10, 10))
   expect(rung(holdings, 5, { pending: 1 })).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
 
 test('a new leader keeps the known progress of an offline member', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(2, 10, 7, 5))
+  holdings.receive(table(2, 10, 7, 5))
   const asleep = { id: '2', match: 0, online: false, boot: 1 }
-  holdings.hear({ ...table(3, 10), rows: [...table(3, 10).rows, asleep] })
+  holdings.receive({ ...table(3, 10), rows: [...table(3, 10).rows, asleep] })
   expect(holdings.held('2')).toBe(7)
-  holdings.hear({ ...table(3, 10), rows: [{ ...asleep, id: '9' }] })
+  holdings.receive({ ...table(3, 10), rows: [{ ...asleep, id: '9' }] })
   expect(holdings.held('9')).toBe(null)
-  holdings.hear({ ...table(3, 10), rows: [{ ...asleep, id: '9', online: true }] })
+  holdings.receive({ ...table(3, 10), rows: [{ ...asleep, id: '9', online: true }] })
   expect(holdings.held('9')).toBe(0)
 })
 
 test('without a leader the count is unknown, and what was known to be safe stays safe', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(2, 10, 7, 5))
+  holdings.receive(table(2, 10, 7, 5))
   expect(holdings.tick(2)).toBe(false)
   expect(holdings.tick(2)).toBe(true)
   expect(holdings.tick(2)).toBe(false)
@@ -65,21 +65,21 @@ test('without a leader the count is unknown, and what was known to be safe stays
 
 test('reports of a deposed leader are ignored', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(5, 10, 7, 5))
-  expect(holdings.hear(table(4, 99, 99, 99))).toBeNull()
+  holdings.receive(table(5, 10, 7, 5))
+  expect(holdings.receive(table(4, 99, 99, 99))).toBeNull()
   expect(rung(holdings, 50)).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
 
 test('reports which indices gained a holder', () => {
   const holdings = new Holdings('1')
-  holdings.hear(table(2, 10, 7, 5))
-  expect(holdings.hear(table(2, 10, 7, 5))).toBeNull()
-  expect(holdings.hear(table(2, 12, 9, 5))).toEqual({ from: 7, to: 12 })
+  holdings.receive(table(2, 10, 7, 5))
+  expect(holdings.receive(table(2, 10, 7, 5))).toBeNull()
+  expect(holdings.receive(table(2, 12, 9, 5))).toEqual({ from: 7, to: 12 })
 })
 
 test('uncommitted entries do not count as replicated', () => {
   const holdings = new Holdings('1')
-  holdings.hear({ ...table(2, 10, 10, 5), commit: 9 })
+  holdings.receive({ ...table(2, 10, 10, 5), commit: 9 })
   expect(rung(holdings, 9)).toEqual({ state: 'safe', holders: 2, members: 3 })
   expect(rung(holdings, 10)).toEqual({ state: 'saved', holders: 1, members: 3 })
 })
@@ -87,7 +87,7 @@ test('uncommitted entries do not count as replicated', () => {
 test('a note is only as safe as the files that it shows', () => {
   const holdings = new Holdings('1')
   const rows = ['1', '2', '3'].map((id) => ({ id, match: 9, online: true, boot: 1 }))
-  holdings.hear({ term: 1, commit: 9, rows })
+  holdings.receive({ term: 1, commit: 9, rows })
   const group = { members: ['1', '2', '3'], applied: 9 }
   const rung = (...having: string[]) =>
     durabilityOf(holdings, { index: 9, pending: 0, hasFiles: (id) => having.includes(id) }, group)

@@ -60,7 +60,7 @@ test('a late follower forgets a silent leader, and keeps one that sends heartbea
   const { member, ticker, tickAfter } = tickerOf(false)
   tickAfter(8_000)
   member.now += 7_800
-  ticker.heardLeader()
+  ticker.recordLeaderContact()
   tickAfter(200)
   expect(member.forgotten).toBe(0)
   tickAfter(8_000)

@@ -52,7 +52,7 @@ export interface FakeMain {
   /** The address with its token, as it is printed. */
   readonly open: string
   /** Every call that came, in order. */
-  readonly heard: { readonly call: CallName; readonly ask: unknown }[]
+  readonly received: { readonly call: CallName; readonly ask: unknown }[]
   /** Cuts all windows off; until `listen`, nobody gets in. */
   cut(): void
   listen(): void
@@ -95,7 +95,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
     drastic: { allowed: true, lines: [], confirm: 'Laptop' },
     unsent: [],
     report: { at: new Date().toISOString(), findings: [] },
-    heard: [],
+    received: [],
     open: '',
     setStatus: (part) => {
       main.state.status = { ...main.state.status, ...part }
@@ -160,7 +160,7 @@ async function servePage(request: IncomingMessage, response: ServerResponse, tok
 
 async function handleCall(main: FakeMain, window: WebSocket, open: Set<string>, data: string) {
   const { id, call, ask } = JSON.parse(data) as { id: number; call: CallName; ask: never }
-  main.heard.push({ call, ask })
+  main.received.push({ call, ask })
   if (call === 'notes/open') open.add((ask as { id: string }).id)
   if (call === 'notes/close') open.delete((ask as { id: string }).id)
   window.send(JSON.stringify({ id, answer: await responseOf(main, call, ask) }))

@@ -28,7 +28,7 @@ async function stateOf(device: Device, id: string): Promise<string> {
 test('an edit rejected by a full disk is not shown as saved, in the list either, until it is written', async () => {
   const { disk, device, id } = await withNote()
   const told: string[] = []
-  device.hear((event) => {
+  device.subscribe((event) => {
     if (event.name !== 'notes') return
     for (const note of event.event.changed) told.push(note.durability.state)
   })

@@ -38,7 +38,7 @@ function said(state: State): { readonly badge: string; readonly sentence: string
   const rows = others.map(({ match, slept = 0 }, at) => {
     return { id: String(at + 2), match: match ?? slept, online: match !== null, boot: null }
   })
-  holdings.hear({
+  holdings.receive({
     term: 1,
     commit: committed,
     rows: [{ id: '1', match: 10, online: true, boot: 1 }, ...rows],

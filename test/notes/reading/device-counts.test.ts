@@ -12,7 +12,7 @@ test('an open window’s device count follows removals and additions at once', a
   if (a === undefined || b === undefined) throw new Error('two')
   const { id } = applied(await a.notes.create({ body: 'seen in the list' }, wait))
   const counts: (number | undefined)[] = []
-  a.hear((event) => {
+  a.subscribe((event) => {
     if (event.name !== 'notes') return
     counts.push(event.event.changed.find((note) => note.id === id)?.durability.members)
   })

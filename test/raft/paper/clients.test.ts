@@ -20,9 +20,9 @@ test('(§8) a member reports the leader that it knows', () => {
 test('(§8) a leader begins its term with an empty entry: its commit tells it what is committed', () => {
   const leader = new Member({ entries: entriesOf(1, 1, 1), hardState: { term: 1, commit: 0 } })
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
   expect([leader.log, leader.commit]).toEqual(['1/1 1/2 2/3', 0])
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
   expect(leader.commit).toBe(3)
 })
 
@@ -30,10 +30,10 @@ test('(§8) a read waits for that first commit, and for a majority to say that t
   const leader = leaderOf()
   leader.node.readIndex(Uint8Array.of(1))
   expect(leader.work()).toEqual([])
-  const beats = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  const beats = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   const context = beats.find(({ type }) => type === 'MsgHeartbeat')?.context ?? null
   expect([context === null, leader.reads]).toEqual([false, []])
-  leader.hear(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1, context }))
+  leader.receive(message('MsgHeartbeatResp', 3n, { to: 1n, term: 1, context }))
   expect(leader.reads).toEqual([{ index: 1, requestContext: Uint8Array.of(1) }])
 })
 

@@ -16,7 +16,7 @@ test('(§7) a member makes a snapshot of what it has applied on its own, and its
 test('(§7) a snapshot knows the index and term of the last entry in it: the append behind it finds its match', () => {
   const member = new Member({ after: { term: 2, index: 5 }, hardState: { term: 3, commit: 5 } })
   const append = { to: 1n, term: 3, index: 5, entries: entriesOf(6, 3) }
-  expect(member.hear(message('MsgApp', 2n, { ...append, logTerm: 2 }))).toMatchObject([
+  expect(member.receive(message('MsgApp', 2n, { ...append, logTerm: 2 }))).toMatchObject([
     { reject: false, index: 6 },
   ])
 })
@@ -52,13 +52,13 @@ test('(§7) a leader sends a snapshot only where the next entry to send is gone'
 
 test('(§7) a snapshot beyond a member’s log replaces the whole log', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1 } })
-  member.hear(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(2, 3) }))
+  member.receive(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(2, 3) }))
   expect([member.log, member.commit]).toEqual(['', 3])
 })
 
 test('(§7) of a snapshot that describes a prefix of its log a member keeps what follows', () => {
   const member = new Member({ entries: entriesOf(1, 1, 1, 1, 1), hardState: { term: 1 } })
-  member.hear(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(1, 3) }))
+  member.receive(message('MsgSnap', 2n, { to: 1n, term: 3, snapshot: snapshotOf(1, 3) }))
   expect([member.log, member.commit]).toEqual(['1/1 1/2 1/3 1/4', 3])
 })
 

@@ -48,9 +48,9 @@ test.each<[number, readonly NodeId[], readonly NodeId[], string]>([
     const ids = [1n, 2n, 3n, 4n, 5n].slice(0, size)
     const member = new Member({ confState: votersAlone(...ids) })
     member.campaign()
-    for (const id of granted) member.hear(message('MsgVoteResp', id, { to: 1n, term: 1 }))
+    for (const id of granted) member.receive(message('MsgVoteResp', id, { to: 1n, term: 1 }))
     for (const id of refused)
-      member.hear(message('MsgVoteResp', id, { to: 1n, term: 1, reject: true }))
+      member.receive(message('MsgVoteResp', id, { to: 1n, term: 1, reject: true }))
     expect(member.role).toBe(role)
   },
 )
@@ -58,27 +58,27 @@ test.each<[number, readonly NodeId[], readonly NodeId[], string]>([
 test('(§5.2) the votes that count are those for the candidate’s own term', () => {
   const member = new Member({ hardState: { term: 4 } })
   member.campaign()
-  member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 4 }))
+  member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 4 }))
   expect(member.role).toBe('candidate')
-  member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
+  member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 5 }))
   expect(member.role).toBe('leader')
 })
 
 test('(§5.2) a member votes once in a term, for whoever asked first', () => {
   const member = new Member()
-  expect(member.hear(vote(2n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
-  expect(member.hear(vote(3n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: true }])
+  expect(member.receive(vote(2n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
+  expect(member.receive(vote(3n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: true }])
   // As if the answer had been lost.
-  expect(member.hear(vote(2n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
-  expect(member.hear(vote(3n, 2))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
+  expect(member.receive(vote(2n, 1))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
+  expect(member.receive(vote(3n, 2))).toMatchObject([{ type: 'MsgVoteResp', reject: false }])
 })
 
 test('(§5.2, thesis §3.8) its vote outlives a restart', () => {
   const member = new Member()
-  member.hear(vote(2n, 1))
+  member.receive(vote(2n, 1))
   member.restart()
   expect(member.vote).toBe(2n)
-  expect(member.hear(vote(3n, 1))).toMatchObject([{ reject: true }])
+  expect(member.receive(vote(3n, 1))).toMatchObject([{ reject: true }])
 })
 
 test('(§5.2, thesis §3.8) no vote leaves before it is written', () => {
@@ -96,21 +96,21 @@ test('(§5.2, thesis §3.8) no vote leaves before it is written', () => {
 test('(§5.2) a new leader contacts all others at once', () => {
   const member = new Member()
   member.campaign()
-  const sent = member.hear(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
+  const sent = member.receive(message('MsgVoteResp', 2n, { to: 1n, term: 1 }))
   expect(sent.map(({ type, to }) => `${type} ${to}`)).toEqual(['MsgApp 2', 'MsgApp 3'])
 })
 
 test.each([0, 1])('(§5.2) a candidate that hears a leader %i terms ahead follows it', (ahead) => {
   const member = new Member()
   member.campaign()
-  member.hear(message('MsgApp', 2n, { to: 1n, term: 1 + ahead }))
+  member.receive(message('MsgApp', 2n, { to: 1n, term: 1 + ahead }))
   expect([member.role, member.term, member.lead]).toEqual(['follower', 1 + ahead, 2n])
 })
 
 test('(§5.2) a candidate that hears a leader of an earlier term stays one', () => {
   const member = new Member({ hardState: { term: 3 } })
   member.campaign()
-  member.hear(message('MsgApp', 2n, { to: 1n, term: 3 }))
+  member.receive(message('MsgApp', 2n, { to: 1n, term: 3 }))
   expect([member.role, member.term]).toEqual(['candidate', 4])
 })
 

@@ -74,15 +74,15 @@ test('(thesis §4.1) one change at a time: a second one is taken for an empty en
 test('(thesis §4.1) a new leader changes nothing before all that it found in its log is applied', () => {
   const leader = new Member({ entries: entriesOf(1, 1), hardState: { term: 1 } })
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 2 }))
   leader.node.proposeConfChange(change([['ConfChangeRemoveNode', 3n]]))
   leader.work()
   expect(leader.logger.said('possible unapplied conf change at index 1 (applied to 0)')).toBe(true)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 3 }))
   expect(leader.confState.voters).toEqual([1n, 2n, 3n])
   leader.node.proposeConfChange(change([['ConfChangeRemoveNode', 3n]]))
   leader.work()
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 2, index: 4 }))
   expect(leader.confState.voters).toEqual([1n, 2n])
 })
 
@@ -295,7 +295,7 @@ test('(thesis §4.3) if the leader is lost in between, the next one leaves the j
 test('(§6) a snapshot carries the configuration, so that a member that lacks the changes has their result', () => {
   const member = new Member({ confState: votersAlone() })
   const snapshot = snapshotOf(1, 9, { ...votersAlone(1n, 2n), learners: [7n] })
-  member.hear(message('MsgSnap', 2n, { to: 1n, term: 1, snapshot }))
+  member.receive(message('MsgSnap', 2n, { to: 1n, term: 1, snapshot }))
   expect(member.confState).toEqual({ ...votersAlone(1n, 2n), learners: [7n] })
   member.restart()
   expect(member.node.status().configuration.learners).toEqual([7n])

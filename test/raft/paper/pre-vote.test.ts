@@ -19,7 +19,7 @@ test('(thesis §9.6) a pre-candidate keeps its term and vote', () => {
 test('(thesis §9.6) only with the consent of a majority does it raise its term and campaign', () => {
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
-  const asked = member.hear(message('MsgPreVoteResp', 2n, { to: 1n, term: 5 }))
+  const asked = member.receive(message('MsgPreVoteResp', 2n, { to: 1n, term: 5 }))
   expect([member.role, member.term, member.vote]).toEqual(['candidate', 5, 1n])
   expect(asked.map(({ type }) => type)).toEqual(['MsgVote', 'MsgVote'])
 })
@@ -28,7 +28,7 @@ test('(thesis §9.6) refused by a majority, it follows again in its old term', (
   const member = new Member({ hardState: { term: 4 }, ...preVote })
   member.campaign()
   for (const from of [2n, 3n]) {
-    member.hear(message('MsgPreVoteResp', from, { to: 1n, term: 4, reject: true }))
+    member.receive(message('MsgPreVoteResp', from, { to: 1n, term: 4, reject: true }))
   }
   expect([member.role, member.term]).toEqual(['follower', 4])
 })
@@ -37,7 +37,7 @@ test('(thesis §9.6) a pre-vote may be granted to several members and is not rec
   const member = new Member(preVote)
   for (const from of [2n, 3n]) {
     const asked = message('MsgPreVote', from, { to: 1n, term: 1 })
-    expect(member.hear(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
+    expect(member.receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
   }
   expect([member.term, member.vote]).toEqual([0, 0n])
 })
@@ -53,7 +53,7 @@ test.each([
     const entries = entriesOf(1, ...Array<number>(index - 1).fill(1), term)
     const member = new Member({ entries, hardState: { term: 3 }, ...preVote })
     const asked = message('MsgPreVote', 2n, { to: 1n, term: 4, index: 1, logTerm: 2 })
-    expect(member.hear(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: !isGiven }])
+    expect(member.receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: !isGiven }])
   },
 )
 
@@ -62,9 +62,9 @@ test('(thesis §9.6) a pre-vote is granted only without recent contact from a le
   group.elect(1n)
   group.tick(1n)
   const asked = message('MsgPreVote', 3n, { to: 2n, term: 2, index: 9, logTerm: 1 })
-  expect(group.member(2n).hear(asked)).toEqual([])
+  expect(group.member(2n).receive(asked)).toEqual([])
   group.member(2n).tick(electionTick) // campaigns itself by now, and hears nobody
-  expect(group.member(2n).hear(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
+  expect(group.member(2n).receive(asked)).toMatchObject([{ type: 'MsgPreVoteResp', reject: false }])
 })
 
 test('(thesis §9.6) a member that was cut off raises no term, and disturbs nobody when it is back', () => {

@@ -7,7 +7,8 @@ import { electionTick, leaderOf, type Member, message } from '../../support/memb
 /** A leader of five that has committed its first entry. */
 function leader(): Member {
   const made = leaderOf({ confState: votersAlone(1n, 2n, 3n, 4n, 5n) })
-  for (const peer of [2n, 3n]) made.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
+  for (const peer of [2n, 3n])
+    made.receive(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
   expect(made.commit).toBe(1)
   return made
 }
@@ -19,7 +20,7 @@ function request(member: Member, byte: number): readonly Message[] {
 
 function confirm(member: Member, from: bigint, beat: Message | undefined): void {
   const context = beat?.context ?? null
-  member.hear(message('MsgHeartbeatResp', from, { to: 1n, term: member.term, context }))
+  member.receive(message('MsgHeartbeatResp', from, { to: 1n, term: member.term, context }))
 }
 
 function answered(member: Member): readonly (readonly [number | undefined, number])[] {
@@ -30,7 +31,7 @@ test('(thesis §6.4, step 1) before its first commit a leader does not know what
   const fresh = leaderOf()
   expect(request(fresh, 1)).toEqual([])
   expect(fresh.reads).toEqual([])
-  const sent = fresh.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  const sent = fresh.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   confirm(
     fresh,
     2n,
@@ -43,7 +44,8 @@ test('(thesis §6.4, step 2) a read is served from the commit index of when it w
   const made = leader()
   const [beat] = request(made, 1)
   made.propose('a')
-  for (const peer of [2n, 3n]) made.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 2 }))
+  for (const peer of [2n, 3n])
+    made.receive(message('MsgAppResp', peer, { to: 1n, term: 1, index: 2 }))
   expect(made.commit).toBe(2)
   for (const peer of [2n, 3n]) confirm(made, peer, beat)
   expect(answered(made)).toEqual([[1, 1]])
@@ -99,7 +101,8 @@ test('(thesis §6.4) a follower serves a read with the index that it asks its le
 test('(thesis §6.4) a joint configuration confirms a read by both its majorities', () => {
   const joint = { ...votersAlone(1n, 2n, 3n), votersOutgoing: [1n, 4n, 5n] }
   const made = leaderOf({ confState: joint })
-  for (const peer of [2n, 4n]) made.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
+  for (const peer of [2n, 4n])
+    made.receive(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
   const [beat] = request(made, 1)
   confirm(made, 2n, beat)
   confirm(made, 3n, beat)

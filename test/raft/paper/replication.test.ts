@@ -10,7 +10,7 @@ const five = votersAlone(1n, 2n, 3n, 4n, 5n)
 test('(§5.3) a leader appends a proposal to its log and sends it to all others at once', () => {
   const leader = leaderOf()
   for (const peer of [2n, 3n])
-    leader.hear(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
+    leader.receive(message('MsgAppResp', peer, { to: 1n, term: 1, index: 1 }))
   const sent = leader.propose('a')
   expect(leader.log).toBe('1/1 1/2')
   expect(
@@ -23,9 +23,9 @@ test('(§5.3) a leader appends a proposal to its log and sends it to all others 
 
 test('(§5.3) an entry is committed and applied once a majority has it, and not before', () => {
   const leader = leaderOf({ confState: five })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   expect([leader.commit, leader.applied]).toEqual([0, []])
-  leader.hear(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 3n, { to: 1n, term: 1, index: 1 }))
   expect([leader.commit, namesOf(leader.applied)]).toEqual([1, '1/1'])
 })
 
@@ -58,18 +58,18 @@ test('(§5.3) a leader goes on sending until a follower has everything, however 
 test('(§5.3) committing an entry commits all before it, also those of earlier leaders', () => {
   const leader = new Member({ entries: entriesOf(1, 1, 2, 2), hardState: { term: 2 } })
   leader.campaign()
-  leader.hear(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
+  leader.receive(message('MsgVoteResp', 2n, { to: 1n, term: 3 }))
   expect(leader.commit).toBe(0)
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 4 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 3, index: 4 }))
   expect(namesOf(leader.applied)).toBe('1/1 2/2 2/3 3/4')
 })
 
 test('(§5.3) appends and heartbeats carry the commit index, and followers apply in the log’s order', () => {
   const member = new Member()
-  const heard = { to: 1n, term: 1, entries: entriesOf(1, 1, 1, 1), commit: 1 }
-  member.hear(message('MsgApp', 2n, heard))
+  const received = { to: 1n, term: 1, entries: entriesOf(1, 1, 1, 1), commit: 1 }
+  member.receive(message('MsgApp', 2n, received))
   expect(namesOf(member.applied)).toBe('1/1')
-  member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1, commit: 3 }))
+  member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1, commit: 3 }))
   expect(namesOf(member.applied)).toBe('1/1 1/2 1/3')
 })
 
@@ -79,8 +79,8 @@ test('(§5.3) a follower rejects an append that does not match its log, which st
     [5, 1],
     [2, 2],
   ] as const) {
-    const heard = { to: 1n, term: 2, index, logTerm, entries: entriesOf(index + 1, 2) }
-    expect(member.hear(message('MsgApp', 2n, heard))).toMatchObject([{ reject: true, index }])
+    const received = { to: 1n, term: 2, index, logTerm, entries: entriesOf(index + 1, 2) }
+    expect(member.receive(message('MsgApp', 2n, received))).toMatchObject([{ reject: true, index }])
   }
   expect(member.log).toBe('1/1 1/2')
 })

@@ -18,7 +18,7 @@ test.each<[readonly number[], number, number, boolean]>([
   (terms, ...row) => {
     const [logTerm, index, granted] = row
     const member = new Member({ entries: entriesOf(1, ...terms), hardState: { term: 2 } })
-    const response = member.hear(message('MsgVote', 2n, { to: 1n, term: 3, index, logTerm }))
+    const response = member.receive(message('MsgVote', 2n, { to: 1n, term: 3, index, logTerm }))
     expect(response).toMatchObject([{ type: 'MsgVoteResp', reject: !granted }])
     expect(member.vote).toBe(granted ? 2n : 0n)
   },
@@ -112,9 +112,14 @@ test('(§5.4.3) State Machine Safety: nobody applies anything else at an index',
 
 test('(§5.5) a duplicate append has no effect', () => {
   const member = new Member()
-  const heard = message('MsgApp', 2n, { to: 1n, term: 1, entries: entriesOf(1, 1, 1), commit: 1 })
-  expect(member.hear(heard)).toMatchObject([{ type: 'MsgAppResp', reject: false }])
-  expect(member.hear(heard)).toMatchObject([{ type: 'MsgAppResp', reject: false }])
+  const received = message('MsgApp', 2n, {
+    to: 1n,
+    term: 1,
+    entries: entriesOf(1, 1, 1),
+    commit: 1,
+  })
+  expect(member.receive(received)).toMatchObject([{ type: 'MsgAppResp', reject: false }])
+  expect(member.receive(received)).toMatchObject([{ type: 'MsgAppResp', reject: false }])
   expect([member.log, member.commit, namesOf(member.applied)]).toEqual(['1/1 1/2', 1, '1/1'])
 })
 

@@ -22,7 +22,7 @@ test.each(roles)(
   (role, make) => {
     const member = make()
     expect([member.role, member.term]).toEqual([role, 3])
-    member.hear(message('MsgApp', 2n, { to: 1n, term: 4 }))
+    member.receive(message('MsgApp', 2n, { to: 1n, term: 4 }))
     expect([member.role, member.term, member.lead]).toEqual(['follower', 4, 2n])
   },
 )
@@ -31,14 +31,14 @@ test.each(roles)('(§5.1) a %s ignores messages of an earlier term', (role, make
   const member = make()
   const before = [member.role, member.term, member.vote, member.log, member.commit]
   const stale = { to: 1n, term: 2 }
-  for (const heard of [
+  for (const received of [
     message('MsgApp', 2n, { ...stale, entries: entriesOf(1, 2), commit: 1 }),
     message('MsgHeartbeat', 2n, { ...stale, commit: 1 }),
     message('MsgVote', 2n, { ...stale, index: 99, logTerm: 2 }),
     message('MsgVoteResp', 2n, stale),
     message('MsgAppResp', 2n, { ...stale, index: 1 }),
   ]) {
-    expect(member.hear(heard)).toEqual([])
+    expect(member.receive(received)).toEqual([])
   }
   expect([member.role, member.term, member.vote, member.log, member.commit]).toEqual(before)
   expect(member.role).toBe(role)
@@ -48,7 +48,7 @@ test('(§5.1) a follower sends nothing unprompted while its leader is active', (
   const member = new Member()
   for (let round = 0; round < 5; round++) {
     expect(member.tick(electionTick - 1)).toEqual([])
-    member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
+    member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 1 }))
   }
   expect(member.role).toBe('follower')
 })
@@ -66,8 +66,8 @@ test('(§5.1) a follower forwards client requests to the leader', () => {
 
 test('(§5.1) terms only ever grow, and a restart keeps them', () => {
   const member = new Member({ hardState: { term: 3 } })
-  member.hear(message('MsgHeartbeat', 2n, { to: 1n, term: 7 }))
-  member.hear(message('MsgHeartbeat', 3n, { to: 1n, term: 5 }))
+  member.receive(message('MsgHeartbeat', 2n, { to: 1n, term: 7 }))
+  member.receive(message('MsgHeartbeat', 3n, { to: 1n, term: 5 }))
   expect(member.term).toBe(7)
   member.restart()
   expect(member.term).toBe(7)

@@ -26,12 +26,12 @@ test('(thesis §3.10, step 1) while it hands over, a leader takes no proposals',
 
 test('(thesis §3.10, step 2) the target gets all of the log first, and campaigns only then', () => {
   const leader = leaderOf({ confState: votersAlone(1n, 2n) })
-  leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
+  leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 1 }))
   leader.propose('a')
   leader.node.transferLeader(2n)
   const sent = leader.work()
   expect(sent.map(({ type }) => type)).not.toContain('MsgTimeoutNow')
-  const told = leader.hear(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
+  const told = leader.receive(message('MsgAppResp', 2n, { to: 1n, term: 1, index: 2 }))
   expect(told.map(({ type }) => type)).toContain('MsgTimeoutNow')
 })
 
@@ -39,7 +39,7 @@ test('(thesis §3.10, step 3) the target campaigns at once, whatever its clock s
   const group = new Group()
   group.elect(1n)
   const target = group.member(2n)
-  const asked = target.hear(message('MsgTimeoutNow', 1n, { to: 2n, term: 1 }))
+  const asked = target.receive(message('MsgTimeoutNow', 1n, { to: 2n, term: 1 }))
   expect(asked.map(({ type, to, term }) => `${type} ${to} ${term}`)).toEqual([
     'MsgVote 1 2',
     'MsgVote 3 2',

@@ -92,11 +92,11 @@ class App extends EventEmitter {
     this.#hasLock = true
     rmSync(`${file}.socket`, { force: true })
     createServer((other) => {
-      let heard = ''
+      let received = ''
       other.on('data', (bytes) => {
-        heard += bytes
+        received += bytes
       })
-      other.on('end', () => this.emit('second-instance', {}, JSON.parse(heard), '/', {}))
+      other.on('end', () => this.emit('second-instance', {}, JSON.parse(received), '/', {}))
     })
       .listen(`${file}.socket`)
       .unref()

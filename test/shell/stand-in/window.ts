@@ -93,9 +93,9 @@ class WebContents extends EventEmitter {
   }
 
   send(channel: string, value: unknown): void {
-    const hear = ([name, heard]: readonly [string, unknown]): void => {
-      const { hearing } = globalThis as unknown as { hearing?: (...heard: unknown[]) => void }
-      hearing?.(name, heard)
+    const hear = ([name, received]: readonly [string, unknown]): void => {
+      const { hearing } = globalThis as unknown as { hearing?: (...received: unknown[]) => void }
+      hearing?.(name, received)
     }
     this.page?.evaluate(hear, [channel, value] as const).catch(() => undefined) // it is closing
   }

@@ -170,7 +170,7 @@ export class Device {
     entries: readonly LogEntry[],
     { isHeard, isApart }: { isHeard: boolean; isApart: boolean },
   ): void {
-    const heard = new Map<string, AppliedChange[]>()
+    const received = new Map<string, AppliedChange[]>()
     const responses: Extract<Applied, { kind: 'note' }>[] = []
     for (const entry of entries) {
       if (entry.index !== this.applied + 1) throw new Error('a gap in the log')
@@ -180,13 +180,13 @@ export class Device {
       if (applied.kind === 'torn' && applied.client === this.id) this.resend()
       if (applied.kind !== 'note') continue
       const { noteId } = applied.command
-      const changes = heard.get(noteId) ?? []
+      const changes = received.get(noteId) ?? []
       if (applied.change !== null && isHeard) changes.push(applied.change)
-      heard.set(noteId, changes)
+      received.set(noteId, changes)
       if (applied.command.client === this.id) responses.push(applied)
     }
     const apartUpTo = isApart ? Number.POSITIVE_INFINITY : noneApart
-    for (const [noteId, changes] of heard) this.#advance(noteId, changes, apartUpTo)
+    for (const [noteId, changes] of received) this.#advance(noteId, changes, apartUpTo)
     for (const { command, result } of responses) {
       const document = this.documents.get(command.noteId)
       if (document === undefined) continue
@@ -199,11 +199,11 @@ export class Device {
     }
   }
 
-  #advance(noteId: string, heard: readonly AppliedChange[], apartUpTo: number): void {
+  #advance(noteId: string, received: readonly AppliedChange[], apartUpTo: number): void {
     const document = this.documents.get(noteId)
     const note = awakeNote(this.state, noteId)
     if (document === undefined || note === undefined) return
-    const after = advance(document, note, heard, apartUpTo)
+    const after = advance(document, note, received, apartUpTo)
     this.documents.set(noteId, after)
     if (after.apart !== document.apart) this.#merged(after)
   }

@@ -281,14 +281,14 @@ export class JoiningWorld {
     if (device === null || life === null) return
     const text = `word ${++this.#written}.`
     const done = device.notes.create({ body: text }, { ms: this.dice.pick([0, 5_000]) })
-    const heard = done.then((outcome) => {
+    const received = done.then((outcome) => {
       device.checkOwner() // as every shell does before it answers
       if (!life.isAlive || !outcome.ok) return
       const { id: noteId } = outcome.value
       this.words.push({ text, noteId, writer: machine, at: this.schedule.now, isForgiven: false })
       this.tell(`${machine.name} has ${outcome.value.state} ${text}`)
     })
-    heard.catch((error: unknown) => this.#threw(life, error))
+    received.catch((error: unknown) => this.#threw(life, error))
   }
 
   /** Two people with two devices: one shows a code, the other types it. Answers whether it is said to be done. */
