@@ -114,7 +114,7 @@ export class Attachments {
   }
 
   readonly #damaged = (): void => {
-    this.#holders.tellOfLoss()
+    this.#holders.announceLoss()
     this.#fetcher.look()
     this.#ports.changed()
   }

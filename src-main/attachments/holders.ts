@@ -33,7 +33,7 @@ const responseSchema = z.strictObject({
   isAll: z.boolean(),
 })
 
-interface Told {
+interface PeerReport {
   /** The report covers the names up to this log index. */
   readonly index: number
   readonly lacks: ReadonlySet<string>
@@ -43,7 +43,7 @@ interface Told {
 /** Tracks which device holds which contents, from each device's own report. Without a report, a device counts as holding none. */
 export class Holders {
   readonly #ports: HoldersPorts
-  readonly #told = new Map<DeviceId, Told>()
+  readonly #reported = new Map<DeviceId, PeerReport>()
   readonly #requestedAt = new Map<DeviceId, number>()
   /** Peers whose report may be out of date. */
   readonly #doubted = new Set<DeviceId>()
@@ -63,11 +63,11 @@ export class Holders {
 
   /** Asks all peers anew: one that was away may have lost a content meanwhile. */
   doubt(): void {
-    for (const id of this.#told.keys()) this.#doubted.add(id)
+    for (const id of this.#reported.keys()) this.#doubted.add(id)
   }
 
   /** Makes the peers ask anew, because this device has lost a content. */
-  tellOfLoss(): void {
+  announceLoss(): void {
     const { peers } = this.#ports
     for (const id of peers.online()) void peers.request(id, lossRequest, null, lackingMs)
   }
@@ -79,14 +79,14 @@ export class Holders {
 
   has(id: DeviceId, { hash, changedAt }: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
     if (id === this.#ports.selfId) return this.#ports.here()?.has(hash) ?? false
-    const told = this.#told.get(id)
-    return told?.isAll === true && told.index >= changedAt && !told.lacks.has(hash)
+    const report = this.#reported.get(id)
+    return report?.isAll === true && report.index >= changedAt && !report.lacks.has(hash)
   }
 
   /** True if the device holds the content or has not reported on it yet. */
   mayHave(id: DeviceId, record: Pick<FileRecord, 'hash' | 'changedAt'>): boolean {
-    const told = this.#told.get(id)
-    const isReported = told?.isAll === true && told.index >= record.changedAt
+    const report = this.#reported.get(id)
+    const isReported = report?.isAll === true && report.index >= record.changedAt
     return (id !== this.#ports.selfId && !isReported) || this.has(id, record)
   }
 
@@ -106,8 +106,8 @@ export class Holders {
   get isAllHeld(): boolean {
     const { here, memberIds, selfId } = this.#ports
     const holdsAll = (id: DeviceId): boolean => {
-      const told = this.#told.get(id)
-      return told?.isAll === true && told.index >= this.#newest && told.lacks.size === 0
+      const report = this.#reported.get(id)
+      return report?.isAll === true && report.index >= this.#newest && report.lacks.size === 0
     }
     const held = here()
     if (held === null || !this.#isWhole(held)) return false
@@ -117,13 +117,13 @@ export class Holders {
   /** There are files, and a member has said nothing of them since this device started. */
   get isAnyUnreported(): boolean {
     const { memberIds, selfId } = this.#ports
-    return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#told.has(id))
+    return this.#newest > 0 && memberIds().some((id) => id !== selfId && !this.#reported.has(id))
   }
 
   #isLacking(id: DeviceId): boolean {
-    const told = this.#told.get(id)
-    if (told === undefined) return false
-    if (told.index >= this.#newest) return told.lacks.size > 0
+    const report = this.#reported.get(id)
+    if (report === undefined) return false
+    if (report.index >= this.#newest) return report.lacks.size > 0
     for (const record of this.#ports.records()) {
       if (record.state === 'kept' && !this.has(id, record)) return true
     }
@@ -140,8 +140,9 @@ export class Holders {
     if (this.#newest === 0) return
     const { clock, peers } = this.#ports
     for (const id of peers.online()) {
-      const told = this.#told.get(id)
-      const isKnown = told !== undefined && told.index >= this.#newest && told.lacks.size === 0
+      const report = this.#reported.get(id)
+      const isKnown =
+        report !== undefined && report.index >= this.#newest && report.lacks.size === 0
       const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
       if ((isKnown && !this.#doubted.has(id)) || clock.now() - requestedAt < repollMs) continue
       this.#requestedAt.set(id, clock.now())
@@ -154,9 +155,9 @@ export class Holders {
     const parsed = response.ok ? responseSchema.safeParse(response.value) : null
     if (parsed?.success !== true) return
     const { index, lacks, isAll } = parsed.data
-    const before = this.#told.get(id)
+    const before = this.#reported.get(id)
     this.#doubted.delete(id)
-    this.#told.set(id, { index, lacks: new Set(lacks), isAll })
+    this.#reported.set(id, { index, lacks: new Set(lacks), isAll })
     if (before?.lacks.size !== lacks.length || before.index < this.#newest) this.#ports.changed()
   }
 

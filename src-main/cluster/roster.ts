@@ -41,13 +41,13 @@ export interface RosterPorts {
 export class Roster {
   readonly #ports: RosterPorts
   /** Records from peers' hellos and from the invitation. */
-  #told: readonly MemberRecord[]
+  #reported: readonly MemberRecord[]
   /** Members that have not taken over their new membership yet. */
   readonly #joining = new Set<DeviceId>()
 
   constructor(ports: RosterPorts) {
     this.#ports = ports
-    this.#told = ports.seeds
+    this.#reported = ports.seeds
   }
 
   /** Call on a member's hello. */
@@ -68,8 +68,8 @@ export class Roster {
   /** Merges a peer's member table. True if the address book changed. */
   learn(members: readonly MemberRecord[]): boolean {
     const before = this.addressBook()
-    const one = { members: this.#told, index: newestIn(this.#told) }
-    this.#told = mergeTables(one, { members, index: newestIn(members) })
+    const one = { members: this.#reported, index: newestIn(this.#reported) }
+    this.#reported = mergeTables(one, { members, index: newestIn(members) })
     return JSON.stringify(this.addressBook()) !== JSON.stringify(before)
   }
 
@@ -91,9 +91,12 @@ export class Roster {
 
   #known(): readonly MemberRecord[] {
     const members = sortedMembers(this.#ports.table())
-    if (this.#told.length === 0) return members
+    if (this.#reported.length === 0) return members
     // The log wins for the members that it knows. Peers' reports only add newcomers and tombstones.
-    return mergeTables({ members: this.#told, index: -1 }, { members, index: this.#ports.index() })
+    return mergeTables(
+      { members: this.#reported, index: -1 },
+      { members, index: this.#ports.index() },
+    )
   }
 
   /**

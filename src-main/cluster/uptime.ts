@@ -55,7 +55,7 @@ export interface HoursView {
 export class Hours {
   readonly #ports: HoursPorts
   /** Each peer's uptime, as last reported by that peer or by the leader. */
-  readonly #told = new Map<DeviceId, HoursOn>()
+  readonly #reported = new Map<DeviceId, HoursOn>()
   #counted: Counted
   readonly #file: RewrittenFile
 
@@ -100,17 +100,17 @@ export class Hours {
   }
 
   /** Records a member's reported uptime. */
-  told(id: DeviceId, hours: HoursOn): void {
-    this.#told.set(id, hours)
+  recordReported(id: DeviceId, hours: HoursOn): void {
+    this.#reported.set(id, hours)
   }
 
   /** Null: no report yet. */
   of(id: DeviceId): HoursOn | null {
-    return this.#told.get(id) ?? null
+    return this.#reported.get(id) ?? null
   }
 
   /** Records that another member heard from `id` this many hours ago. */
-  toldSilence(id: DeviceId, hours: number): void {
+  recordSilence(id: DeviceId, hours: number): void {
     const { heard } = this.#counted
     const at = this.#now() - hours - 1
     const known = heard[id]

@@ -62,12 +62,12 @@ async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Pro
       )
     })
   }
-  const told: ManifestFile[] = []
+  const manifestFiles: ManifestFile[] = []
   for (const { path, file } of placed) {
     if (isOver()) return
     const { source, path: name } = file
     const isHere = await files.isHere(file)
-    told.push({ path, source, name, ...(isHere ? {} : { isMissing: true }) })
+    manifestFiles.push({ path, source, name, ...(isHere ? {} : { isMissing: true }) })
     if (!isHere) continue
     // Pictures and videos are already compressed.
     const options = { mtime: timeOf(file.at), mode: 0o100644, compress: false }
@@ -79,7 +79,7 @@ async function fill(zip: ZipFile, { notes, files, whole, isOver }: Filling): Pro
     new Date(earliestTime),
   )
   zip.addReadStreamLazy(manifestName, { mtime, mode: 0o100644 }, (ready) => {
-    ready(null, Readable.from([manifestOf(entries, told)]))
+    ready(null, Readable.from([manifestOf(entries, manifestFiles)]))
   })
   zip.end()
 }

@@ -122,7 +122,7 @@ export class PairingWindow {
     const wasWrong = this.#hosts.has(host)
     this.#hosts.add(host)
     this.#current.add(talk)
-    this.#tell()
+    this.#notify()
     const { check, pin } = this.#options
     const shown = check.shown(this.#code, {
       typedPin: talk.link.pin,
@@ -139,7 +139,7 @@ export class PairingWindow {
     this.#tries -= 1 // A correct code does not use up a try.
     if (!wasWrong) this.#hosts.delete(host)
     talk.link.proven()
-    this.#tell()
+    this.#notify()
     if (this.#rejectIfBlocked(talk)) return
     const newcomer = this.#options.describe()
     talk.say({ kind: 'welcome', proof, newcomer })
@@ -154,7 +154,7 @@ export class PairingWindow {
       if (response.value.kind !== 'confirm') return
       this.#outdated = response.value.host.name
       this.#reject(talk, 'not-allowed', updateFirst(this.#outdated).text)
-      return this.#tell()
+      return this.#notify()
     }
     const { admit } = this.#options
     if (response.value.kind === 'ask-in' && admit !== undefined) {
@@ -270,7 +270,7 @@ export class PairingWindow {
     return { kind: 'waiting', code: this.#code, expiresAt: this.#expiresAt, triesLeft, ...outdated }
   }
 
-  #tell(): void {
+  #notify(): void {
     if (this.#state.kind === 'waiting') this.#become(this.#waiting())
   }
 

@@ -6,7 +6,7 @@ import { fail, type Outcome, ok } from '../../src-shared/base/outcome.ts'
 /** Idle timeout, in ms. There is no overall timeout, so that a slow download can finish. */
 export const silentMsMax = 20_000
 /** Interval between progress lines, in ms. */
-export const tellMs = 2_000
+export const progressIntervalMs = 2_000
 
 export interface Fetching {
   /** Directory of the npm package `electron`. */
@@ -77,14 +77,14 @@ interface Progress {
 function watched(say: (line: string) => void, silentMs: number) {
   const control = new AbortController()
   let timer = setTimeout(() => control.abort(), silentMs)
-  let told = performance.now()
+  let reportedAt = performance.now()
   return {
     signal: control.signal,
     moved: (progress: Progress): void => {
       clearTimeout(timer)
       timer = setTimeout(() => control.abort(), silentMs)
-      if (performance.now() - told < tellMs) return
-      told = performance.now()
+      if (performance.now() - reportedAt < progressIntervalMs) return
+      reportedAt = performance.now()
       say(progressLine(progress))
     },
     end: (): void => clearTimeout(timer),

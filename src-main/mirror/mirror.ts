@@ -80,7 +80,7 @@ export class Mirror {
   async #run(): Promise<void> {
     const { clock, changed } = this.#ports
     const { signal } = this.#stopping
-    for (let told = ''; !signal.aborted; ) {
+    for (let reported = ''; !signal.aborted; ) {
       let waitMs = retryMs
       try {
         waitMs = await this.#round()
@@ -92,8 +92,8 @@ export class Mirror {
         this.#error = messageOf(error, this.#ports.folder.root)
       }
       const status = JSON.stringify(this.status)
-      if (status !== told) changed()
-      told = status
+      if (status !== reported) changed()
+      reported = status
       const began = clock.now()
       const isDue = () =>
         clock.now() - began >=

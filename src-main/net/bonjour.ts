@@ -94,7 +94,7 @@ function instanceOn(
   options: object,
   failed: (failure: MulticastFailure) => void,
 ): Bonjour {
-  const told = (error: unknown) => {
+  const onError = (error: unknown) => {
     // An error without a code comes from a malformed incoming packet and is not our failure.
     const code = error instanceof Error && 'code' in error ? error.code : undefined
     if (typeof code === 'string') failed({ on: name, code })
@@ -103,8 +103,8 @@ function instanceOn(
   const bonjour = new Bonjour(options, () => undefined)
   const { mdns } = (bonjour as unknown as { server: { mdns: Mdns } }).server
   // Without listeners, socket errors would be uncaught exceptions.
-  mdns.on('error', told)
-  mdns.on('warning', told)
+  mdns.on('error', onError)
+  mdns.on('warning', onError)
   // The library hands this same object to its browser and its responder next.
   mdns.on('packet', (packet) =>
     Object.assign(packet, trimmed(packet, `_${serviceType}._tcp.local`)),
@@ -113,7 +113,7 @@ function instanceOn(
   mdns.send = (packet, to, settled) => {
     const [address, done] = typeof to === 'function' ? [null, to] : [to, settled]
     send(onlyWith(addresses, packet), address, (error) => {
-      if (error) told(error)
+      if (error) onError(error)
       done?.(error)
     })
   }

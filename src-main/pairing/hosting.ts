@@ -31,7 +31,7 @@ export interface HostingPorts {
   /** Runs `work` unless this device is joining another one, and keeps it from joining one meanwhile. */
   asAdding<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
   /** Publishes the pairing state. */
-  tell(state: PairingState): void
+  emit(state: PairingState): void
   /** Called when the listener or the announcement may need an update. */
   changed(): void
   /** Whether somebody guessed at the last code of either kind. It outlasts a restart. */
@@ -257,7 +257,7 @@ export class Hosting {
 
   #show(state: PairingState): void {
     this.#state = state
-    this.#ports.tell(state)
+    this.#ports.emit(state)
     this.#ports.changed()
   }
 }

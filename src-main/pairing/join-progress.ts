@@ -21,11 +21,11 @@ export interface ArrivalPorts {
   /** Timeout without progress. There is no overall timeout, so that a slow link can finish. */
   readonly idleMs: number
   look(): JoiningProgress | null
-  tell(progress: JoiningProgress): void
+  emit(progress: JoiningProgress): void
 }
 
 /** Reports progress while a joining device catches up. Resolves to false if the transfer stalls. */
-export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Promise<boolean> {
+export function arrival({ clock, over, idleMs, look, emit }: ArrivalPorts): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = ''
     const end = (isHere: boolean): void => {
@@ -42,7 +42,7 @@ export function arrival({ clock, over, idleMs, look, tell }: ArrivalPorts): Prom
       seen = now
       stopWaiting()
       stopWaiting = waitAgain()
-      tell(progress)
+      emit(progress)
     })
     void over.then(() => end(true))
   })

@@ -66,7 +66,7 @@ export interface NewcomerPorts {
   /** The join that continues in the background, if any. */
   entering(): Entering | null
   /** Publishes the pairing state. */
-  tell(state: PairingState): void
+  emit(state: PairingState): void
   /** Called when the listener or the announcement may need an update. */
   changed(): void
 }
@@ -342,7 +342,7 @@ export class Newcomer {
 
   #show(state: PairingState): void {
     this.#state = state
-    this.#ports.tell(state)
+    this.#ports.emit(state)
   }
 
   #shown(state: PairingWindowState): PairingState {

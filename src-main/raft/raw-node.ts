@@ -14,9 +14,9 @@ import {
   mayApplyUnstable,
   peekReady,
   type Ready,
+  type ReportedState,
   softStateOf,
   storageResponses,
-  type Told,
 } from './ready.ts'
 import { learnCommitted } from './receive.ts'
 import { newRaft } from './start.ts'
@@ -42,7 +42,7 @@ export type BootstrapError = 'no-peers' | 'log-not-empty'
  */
 export class RawNode {
   readonly #raft: Raft
-  #told: Told
+  #reported: ReportedState
   /** Storage responses for the outstanding Ready. `advance` steps them. */
   #responses: readonly Message[] = []
 
@@ -51,7 +51,7 @@ export class RawNode {
     const settings = settingsOf(config)
     if (!settings.ok) assert(false, settings.error.claim)
     this.#raft = newRaft(settings.value)
-    this.#told = { softState: softStateOf(this.#raft), hardState: hardStateOf(this.#raft) }
+    this.#reported = { softState: softStateOf(this.#raft), hardState: hardStateOf(this.#raft) }
   }
 
   /** One unit of time has passed. */
@@ -110,12 +110,12 @@ export class RawNode {
   }
 
   hasReady(): boolean {
-    return hasReady(this.#raft, this.#told)
+    return hasReady(this.#raft, this.#reported)
   }
 
   /** Returns the next Ready without consuming it. */
   peek(): Ready {
-    return peekReady(this.#raft, this.#told)
+    return peekReady(this.#raft, this.#reported)
   }
 
   /** Returns the pending work. With synchronous storage writes, call `advance` before the next `ready`. */
@@ -216,9 +216,9 @@ export class RawNode {
 
   #accept(ready: Ready): void {
     const raft = this.#raft
-    this.#told = {
-      softState: ready.softState ?? this.#told.softState,
-      hardState: ready.hardState ?? this.#told.hardState,
+    this.#reported = {
+      softState: ready.softState ?? this.#reported.softState,
+      hardState: ready.hardState ?? this.#reported.hardState,
     }
     if (!raft.settings.asyncStorageWrites) {
       assert(this.#responses.length === 0, 'a Ready is worked off before the next one is taken')

@@ -33,7 +33,7 @@ export interface Ready {
 }
 
 /** The states last reported in a Ready, kept to detect changes. */
-export interface Told {
+export interface ReportedState {
   readonly softState: SoftState
   readonly hardState: HardState
 }
@@ -42,10 +42,10 @@ export function softStateOf(raft: Raft): SoftState {
   return { lead: leaderOf(raft), raftState: raftStateOf(raft.role) }
 }
 
-export function hasReady(raft: Raft, told: Told): boolean {
+export function hasReady(raft: Raft, reported: ReportedState): boolean {
   return (
-    isSoftStateNew(raft, told) ||
-    isHardStateNew(raft, told) ||
+    isSoftStateNew(raft, reported) ||
+    isHardStateNew(raft, reported) ||
     raft.log.unstable.nextSnapshot() !== null ||
     raft.messages.length > 0 ||
     raft.promises.length > 0 ||
@@ -56,18 +56,18 @@ export function hasReady(raft: Raft, told: Told): boolean {
 }
 
 /** Builds the next Ready without changing any state. */
-export function peekReady(raft: Raft, told: Told): Ready {
+export function peekReady(raft: Raft, reported: ReportedState): Ready {
   const { log, term, vote } = raft
   const entries = log.unstable.nextEntries()
   const work: Work = {
-    hardState: isHardStateNew(raft, told) ? hardStateOf(raft) : null,
+    hardState: isHardStateNew(raft, reported) ? hardStateOf(raft) : null,
     entries,
     snapshot: log.unstable.nextSnapshot(),
     committedEntries: log.nextCommitted(mayApplyUnstable(raft)),
   }
-  const before = told.hardState
+  const before = reported.hardState
   return {
-    softState: isSoftStateNew(raft, told) ? softStateOf(raft) : null,
+    softState: isSoftStateNew(raft, reported) ? softStateOf(raft) : null,
     ...work,
     readStates: raft.readStates,
     messages: messagesFor(raft, work),
@@ -159,10 +159,10 @@ function applyResponse(raft: Raft, { committedEntries }: Work): Message {
   })
 }
 
-function isSoftStateNew(raft: Raft, { softState }: Told): boolean {
+function isSoftStateNew(raft: Raft, { softState }: ReportedState): boolean {
   return leaderOf(raft) !== softState.lead || raftStateOf(raft.role) !== softState.raftState
 }
 
-function isHardStateNew({ term, vote, log }: Raft, { hardState }: Told): boolean {
+function isHardStateNew({ term, vote, log }: Raft, { hardState }: ReportedState): boolean {
   return term !== hardState.term || vote !== hardState.vote || log.committed !== hardState.commit
 }

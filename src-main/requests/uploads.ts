@@ -15,7 +15,7 @@ export interface UploadPiece {
 interface Upload<T> {
   readonly window: WindowId
   readonly stream: PassThrough
-  readonly told: Promise<Outcome<T, ApiError>>
+  readonly result: Promise<Outcome<T, ApiError>>
   received: number
 }
 
@@ -43,13 +43,13 @@ export class Uploads<P extends UploadPiece, T> {
     const before = this.#uploads.get(run)
     if (from !== (before?.received ?? 0)) return fail(this.#ports.givenUp)
     const upload = before ?? this.#begin(piece, window)
-    const { stream, told } = upload
+    const { stream, result } = upload
     upload.received += bytes.length
     const written = new Promise<null>((resolve) => {
       stream.write(bytes, () => resolve(null))
     })
     if (piece.isLast) stream.end()
-    const response = await (piece.isLast ? told : Promise.race([told, written]))
+    const response = await (piece.isLast ? result : Promise.race([result, written]))
     if (response === null) return ok(null)
     if (this.#uploads.get(run)?.stream === stream) this.#uploads.delete(run)
     return response
@@ -65,11 +65,11 @@ export class Uploads<P extends UploadPiece, T> {
     if (oldest !== undefined && this.#uploads.size >= atOnceMax) this.#giveUp(oldest)
     const stream = new PassThrough()
     stream.on('error', () => undefined) // The stream's reader reports the error.
-    const told = take(stream, first, window).catch((cause: unknown) => {
+    const result = take(stream, first, window).catch((cause: unknown) => {
       if (cause instanceof GivenUp) return fail(givenUp)
       throw cause
     })
-    const upload = { window, stream, told, received: 0 }
+    const upload = { window, stream, result, received: 0 }
     this.#uploads.set(first.run, upload)
     return upload
   }

@@ -8,7 +8,7 @@ import type { StartRequest } from './arguments.ts'
 import { closingOf, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { HandingOver, lossQuestion } from './handing-over.ts'
-import { serveIpc, servePreferences, tell, windowName } from './ipc.ts'
+import { sendEvent, serveIpc, servePreferences, windowName } from './ipc.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import { forgetPages, prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
@@ -85,7 +85,7 @@ export class DesktopApp {
       erased: () => forgetPages(),
     })
     device.subscribe((event) => {
-      for (const { webContents } of this.#windows.all) tell(webContents, event)
+      for (const { webContents } of this.#windows.all) sendEvent(webContents, event)
       if (event.name === 'status') this.#tray.say(event.event)
     })
     powerMonitor.on('suspend', () => device.sleeping())

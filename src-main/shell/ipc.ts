@@ -122,7 +122,7 @@ function windowOf(contents: WebContents): string {
 }
 
 /** Events of the contract go to every window; the steps of a note only to those that have it open. */
-export function tell(contents: WebContents, event: DeviceEvent): void {
+export function sendEvent(contents: WebContents, event: DeviceEvent): void {
   if (contents.isDestroyed() || !isEventName(event.name)) return
   if (event.name === 'note' && !event.windows.includes(windowOf(contents))) return
   contents.send(eventChannel(event.name), event.event)

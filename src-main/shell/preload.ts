@@ -31,8 +31,8 @@ import {
 /** A page that is still loading has no unsaved edits. */
 let handOver = async (): Promise<Unconfirmed> => null
 listen(leavingChannel, () => {
-  const tell = (left: Unconfirmed) => ipcRenderer.invoke(leftChannel, left)
-  handOver().then(tell, (error: Error) => tell({ notes: 1, why: error.message }))
+  const report = (left: Unconfirmed) => ipcRenderer.invoke(leftChannel, left)
+  handOver().then(report, (error: Error) => report({ notes: 1, why: error.message }))
 })
 
 /** A menu command that arrived before the page registered its listener. */

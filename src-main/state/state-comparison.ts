@@ -58,7 +58,7 @@ export class StateComparison {
   #isUnderWay = false
   #isFirstDone = false
   #last: Compared | null = null
-  #toldOf: HashesVerdict['kind'] = 'agreed'
+  #reportedVerdict: HashesVerdict['kind'] = 'agreed'
 
   constructor(ports: StateComparisonPorts) {
     this.#ports = ports
@@ -115,19 +115,19 @@ export class StateComparison {
     if (verdict.kind === 'alone') return judged(verdict)
     const others = verdict.kind === 'agreed' ? verdict.with : verdict.others
     this.#last = { at: wall(), index: verdict.index, verdict: verdict.kind, with: others }
-    if (this.#isNews(verdict.kind) && verdict.kind !== 'agreed') this.#tell(others)
+    if (this.#isNews(verdict.kind) && verdict.kind !== 'agreed') this.#notify(others)
     judged(verdict)
   }
 
   /** Report each verdict once, or two members would keep triggering each other's comparison. */
   #isNews(kind: HashesVerdict['kind']): boolean {
-    const isNews = this.#toldOf !== kind
-    this.#toldOf = kind
+    const isNews = this.#reportedVerdict !== kind
+    this.#reportedVerdict = kind
     return isNews
   }
 
   /** Asks the members that differ to compare now. If the request is lost, they find out within the hour. */
-  #tell(others: readonly DeviceId[]): void {
+  #notify(others: readonly DeviceId[]): void {
     for (const id of others)
       void this.#ports.peers.request(id, differsRequest, null, responseTimeoutMs)
   }

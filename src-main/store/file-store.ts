@@ -44,7 +44,7 @@ export class NoteFileStore {
   readonly #clock: Clock
   readonly #dir: string
   readonly #offload: Offload
-  readonly #tell: (failure: DiskFailed) => void
+  readonly #onFailure: (failure: DiskFailed) => void
   readonly #waiting: WaitingNotes
   /** What is being written now. */
   readonly #underWay = new Map<NoteId, WaitingNote>()
@@ -75,7 +75,7 @@ export class NoteFileStore {
     this.#disk = disk
     this.#clock = clock
     this.#dir = dir
-    this.#tell = failed ?? (() => undefined)
+    this.#onFailure = failed ?? (() => undefined)
   }
 
   async read(noteId: NoteId): Promise<StoredNote | null> {
@@ -258,7 +258,7 @@ export class NoteFileStore {
     this.#durableAtFailure = this.durableIndex()
     this.#failure = failure
     this.#waiting.clear()
-    this.#tell(failure)
+    this.#onFailure(failure)
   }
 
   async #writeBehind(isAll: boolean): Promise<void> {

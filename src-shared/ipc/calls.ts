@@ -57,7 +57,7 @@ import {
   codeLengthMax,
   confirmSchema,
   conflictChoicesSchema,
-  cursorsPerTellMax,
+  cursorsPerReportMax,
   deviceNameSchema,
   importFilesPerRequestMax,
   linksPerRequestMax,
@@ -111,7 +111,7 @@ const cursors = z
       head: z.int().min(0).max(mergedBodyBytesMax),
     }),
   )
-  .max(cursorsPerTellMax)
+  .max(cursorsPerReportMax)
 
 const oneNote = z.strictObject({ id: noteId })
 const oneDevice = z.strictObject({ id: deviceId })

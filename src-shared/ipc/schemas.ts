@@ -32,7 +32,7 @@ export const authorLengthMax = 64
 export const importFilesPerRequestMax = 50_000
 export const linksPerRequestMax = 1_000
 export const codeLengthMax = 32
-export const cursorsPerTellMax = 100
+export const cursorsPerReportMax = 100
 export const confirmLengthMax = 256
 /** Exported for the local API, which has its own schemas for the same requests. */
 export const addressInputLengthMax = addressLengthMax

@@ -70,8 +70,8 @@ export function applyDeviceCommand(
   if (command.kind === 'device.reads') {
     if (!isFormat(command.reads)) return reject({ kind: 'invalid', reason: 'the format' })
     const { reads } = command
-    const told = new Map(table).set(known.id, { ...known, reads, changedAt: index })
-    return { table: told, result: { kind: 'applied', index } }
+    const updated = new Map(table).set(known.id, { ...known, reads, changedAt: index })
+    return { table: updated, result: { kind: 'applied', index } }
   }
   if (command.kind === 'device.voters') {
     const { most, base } = command

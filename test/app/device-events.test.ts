@@ -29,7 +29,7 @@ test('note lists and statuses are not computed without a subscriber', () => {
   made.subscribe((event) => received.push(event), ['device'])
   made.notes(['1', '2'])
   made.status()
-  made.tell({ name: 'device', event: { id: '7' } })
+  made.emit({ name: 'device', event: { id: '7' } })
   clock.advance(1_000)
   expect(asked).toEqual([])
   expect(received).toEqual([{ name: 'device', event: { id: '7' } }])

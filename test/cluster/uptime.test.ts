@@ -101,9 +101,9 @@ test('last-seen times reported by other members count, and older reports are ign
   life.look(hours)
   life.here.delete('3')
   life.pass(hours, 30)
-  hours.toldSilence('3', 40)
+  hours.recordSilence('3', 40)
   expect(hours.away('3')).toBe(29)
-  hours.toldSilence('3', 5)
+  hours.recordSilence('3', 5)
   expect(hours.away('3')).toBe(5)
 })
 

@@ -16,8 +16,8 @@ function scene() {
   const joined = new Promise<void>((resolve) => {
     join = resolve
   })
-  const tell = (progress: JoiningProgress) => told.push(progress)
-  void arrival({ clock, over: joined, idleMs, look: () => now, tell }).then((isHere) => {
+  const emit = (progress: JoiningProgress) => told.push(progress)
+  void arrival({ clock, over: joined, idleMs, look: () => now, emit }).then((isHere) => {
     end = isHere
   })
   return {

@@ -19,7 +19,7 @@ export class AddedFiles {
   /** By the hash of the bytes: members that had them durably. */
   readonly #holders = new Map<string, Set<number>>()
   /** Whoever was told that a file is safe on the device. */
-  readonly #told = new Map<string, Set<number>>()
+  readonly #reported = new Map<string, Set<number>>()
   readonly #purged = new Set<string>()
   /** The names that people were given, and those that somebody wanted gone, folded. */
   readonly #given: { readonly key: string; readonly hash: string; readonly member: number }[] = []
@@ -38,7 +38,7 @@ export class AddedFiles {
   told(hash: string, member: number, path: string): void {
     this.#given.push({ key: fileKey({ source: '', path }), hash, member })
     this.held(hash, member)
-    this.#told.set(hash, (this.#told.get(hash) ?? new Set()).add(member))
+    this.#reported.set(hash, (this.#reported.get(hash) ?? new Set()).add(member))
   }
 
   purging(record: FileRecord): void {
@@ -62,7 +62,7 @@ export class AddedFiles {
   /** Contents that somebody at one of these members was told to be safe, and nobody wanted gone. */
   named(members: readonly Member[]): readonly string[] {
     const ids = new Set(members.map(({ id }) => id))
-    return [...this.#told].flatMap(([hash, told]) =>
+    return [...this.#reported].flatMap(([hash, told]) =>
       [...told].some((id) => ids.has(id)) && !this.#purged.has(hash) ? [hash] : [],
     )
   }
@@ -84,7 +84,7 @@ export function addFileAt(world: World, member: Member): void {
     .then((added) => {
       if (!life.isAlive || !added.ok) return
       world.added.told(hash, member.id, added.value.name)
-      world.tell(`${member.id} has added ${added.value.name}`)
+      world.log(`${member.id} has added ${added.value.name}`)
     })
     .catch((error: unknown) => {
       if (!(error instanceof DiskFailed))

@@ -21,7 +21,7 @@ export function requestChange(world: World): void {
   if (what === 'remove' && world.lost !== null) return
   if (what === 'add') return invite(world, host)
   if (what === 'remove') world.leaving.add(Number(id))
-  world.tell(`${host.id} asks to ${what} ${id}`)
+  world.log(`${host.id} asks to ${what} ${id}`)
   const asked = {
     remove: () => group.remove(id, null),
     lead: () => group.lead(id),
@@ -30,9 +30,7 @@ export function requestChange(world: World): void {
     rename: () => group.rename(id, `device ${id} of ${world.schedule.now}`),
   }[what]()
   asked
-    .then((outcome) =>
-      world.tell(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`),
-    )
+    .then((outcome) => world.log(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`))
     .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
 }
 
@@ -46,14 +44,12 @@ export function invite(world: World, host: Member): void {
   if (free === undefined && world.all.length >= devicesMax) return
   const newcomer = free ?? world.newDevice()
   const { nodeId: id, name, credential } = identityFor(newcomer.id)
-  world.tell(`${host.id} asks to add ${id}`)
+  world.log(`${host.id} asks to add ${id}`)
   newcomer.seeds = process.roster.addressBook()
   if (newcomer.life === null) world.start(newcomer)
   process.group
     .add({ id, name, addresses: [], pin: credential.pin })
-    .then((outcome) =>
-      world.tell(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`),
-    )
+    .then((outcome) => world.log(`${host.id} is told: ${outcome.ok ? 'done' : outcome.error.kind}`))
     .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
 }
 
@@ -98,7 +94,7 @@ export function changeBare(world: World): void {
     if (member.standing === 'down' && member.life === null) world.start(member)
   }
   const told = changes.map(({ type, nodeId }) => `${type} ${nodeId}`).join(', ')
-  world.tell(`${leader.id} proposes ${told}`)
+  world.log(`${leader.id} proposes ${told}`)
   replica.proposeConfChange(change).catch((error: unknown) => {
     world.accuse('a change does not throw', String(error))
   })

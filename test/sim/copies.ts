@@ -16,7 +16,7 @@ export function copySomebody(world: World): void {
   const image = original.disk.copy()
   const boot = bootIn(image.files())
   if (original.life?.isAlive !== true || boot === null) return
-  world.tell(`the directory of ${original.id} is copied in life ${boot}`)
+  world.log(`the directory of ${original.id} is copied in life ${boot}`)
   world.crash(original)
   const look = (): void => {
     if (!world.isTroubled || original.standing === 'gone') return
@@ -42,7 +42,7 @@ export function mayLose(world: World, member: Member): boolean {
 
 /** It is gone for good. Its owner asks for its removal until that is done, and lets a new one in. */
 export function lose(world: World, member: Member): void {
-  world.tell(`${member.id} is lost`)
+  world.log(`${member.id} is lost`)
   world.end(member)
   member.standing = 'gone'
   world.lost = member
@@ -61,7 +61,7 @@ export function lose(world: World, member: Member): void {
     }
     host.process.group
       .remove(id, null)
-      .then((outcome) => world.tell(`${id} is ${outcome.ok ? 'removed' : 'not removed yet'}`))
+      .then((outcome) => world.log(`${id} is ${outcome.ok ? 'removed' : 'not removed yet'}`))
       .catch((error: unknown) => world.accuse('an ask does not throw', String(error)))
     world.schedule.after(1_000 * askMs, 'asks', null, request)
   }

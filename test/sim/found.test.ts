@@ -42,13 +42,13 @@ test('seed 19: a sequence number reused after data loss does not report the seco
   if (member === undefined) throw new Error('there are three')
   const note = { title: null, body: 'a', tags: [], fields: {}, origin: null }
   const told: string[] = []
-  const tell = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
+  const log = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
     told.push(outcome.ok ? outcome.value.state : outcome.error.kind)
   }
-  void world.process(member.id).writes.create(note, { ms: 30_000 }).then(tell)
+  void world.process(member.id).writes.create(note, { ms: 30_000 }).then(log)
   expect(await world.until(() => told.length === 1, 10_000)).toBe(true)
   await world.run(2_000)
-  void typeAt(world, member, 'b').then(tell)
+  void typeAt(world, member, 'b').then(log)
   expect(await world.until(() => told.length === 2, 10_000)).toBe(true)
   // Its outbox has let go of it; how far the group agreed is only in memory yet.
   await world.run(20)
@@ -57,7 +57,7 @@ test('seed 19: a sequence number reused after data loss does not report the seco
   expect(await world.until(() => member.process?.isOpen === true, 5_000)).toBe(true)
   const body = (): string => noteAt(member)?.body ?? ''
   expect(body()).toBe('a')
-  void typeAt(world, member, 'c').then(tell)
+  void typeAt(world, member, 'c').then(log)
   await world.run(500)
   expect(told).toEqual(['applied', 'applied'])
   world.network.healAll()
@@ -72,16 +72,16 @@ test('seed 696: a deletion made during a snapshot transfer holds, however long o
   const [member] = others(world, leader)
   if (member === undefined) throw new Error('there are three')
   const told: string[] = []
-  const tell = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
+  const log = (outcome: Awaited<ReturnType<typeof typeAt>>): void => {
     told.push(outcome.ok ? outcome.value.state : outcome.error.kind)
   }
   const note = { title: null, body: 'one two three', tags: [], fields: {}, origin: null }
-  void world.process(leader.id).writes.create(note, { ms: 30_000 }).then(tell)
+  void world.process(leader.id).writes.create(note, { ms: 30_000 }).then(log)
   expect(await world.until(() => noteAt(member) !== undefined, 10_000)).toBe(true)
   isolate(world, member)
-  void typeAt(world, member, 'III', 'three').then(tell)
+  void typeAt(world, member, 'III', 'three').then(log)
   const paste = 'x'.repeat(70_000)
-  void typeAt(world, leader, paste, 'one').then(tell)
+  void typeAt(world, leader, paste, 'one').then(log)
   expect(await world.until(() => told.length === 2, 20_000)).toBe(true)
   const first = (): number => leader.process?.storage.firstIndex() ?? 0
   const reached = member.process?.machine.index ?? 0

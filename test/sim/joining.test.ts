@@ -6,8 +6,8 @@ import { runJoining } from './joining/run.ts'
 import { wayBack, waysNamed } from './joining/way-back.ts'
 import { JoiningWorld } from './joining/world.ts'
 
-async function twoMachines(tell?: (line: string) => void) {
-  const world = new JoiningWorld(1, tell)
+async function twoMachines(log?: (line: string) => void) {
+  const world = new JoiningWorld(1, log)
   const machines = [world.add(), world.add()] as const
   await world.run(1_000)
   for (const machine of machines) world.write(machine)

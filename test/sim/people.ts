@@ -99,7 +99,7 @@ function hear(world: World, { id, life, process }: Member, { word, taken, writte
         for (const each of taken) each.taken = 'applied'
         checkThere(world, process, { word, noteId: outcome.value.id })
       }
-      world.tell(`${id} has ${state} its word`)
+      world.log(`${id} has ${state} its word`)
     })
     .catch((error: unknown) => world.accuse('a write does not throw', String(error)))
 }
@@ -153,7 +153,7 @@ export function purgeAt(world: World, member: Member): void {
   if (process === null || notes.length < 2) return
   const note = world.dice.pick(notes)
   world.history.purge(note.id, note.body)
-  world.tell(`${member.id} purges ${note.id}`)
+  world.log(`${member.id} purges ${note.id}`)
   process.writes
     .wish(note.id, { kind: 'purge' }, { ms: 1_000 })
     .catch((error: unknown) => world.accuse('a purge does not throw', String(error)))

@@ -152,7 +152,7 @@ export async function startProcess(options: ProcessOptions): Promise<Outcome<nul
     applied(what, at)
   }
   if (profile.churn === 'bare') app.changes.settleRoles = () => undefined
-  look = () => tellTrouble(app, options)
+  look = () => reportFailure(app, options)
   const { machine, replica, proposer, documents, texts, roster, group, attachments } = app
   member.process = {
     ...{ machine, replica, proposer, documents, texts, roster, group, attachments },
@@ -210,7 +210,7 @@ function recoveredFrom({ storage }: Recovery): Recovered {
 }
 
 /** Members that hold something else are no better than those that throw. */
-function tellTrouble(
+function reportFailure(
   { self: { trouble } }: Membership,
   { halted, silenced }: ProcessOptions,
 ): void {

@@ -36,12 +36,12 @@ export const restMsMax = 90_000
 /** One world from its seed to its end. */
 export async function runSeed(
   seed: number,
-  tell?: (line: string) => void,
+  log?: (line: string) => void,
   given?: Profile,
 ): Promise<Report> {
   const profile = given ?? drawProfile(new Dice(seed ^ 0x5eed))
-  const world = new World({ seed, profile, tell })
-  world.tell(JSON.stringify(profile))
+  const world = new World({ seed, profile, log })
+  world.log(JSON.stringify(profile))
   for (const member of world.all) if (member.isFounder) world.start(member)
   beginTroubles(world)
   await world.run(profile.troubleMs)
@@ -64,7 +64,7 @@ export async function runSeed(
 /** Nothing more goes wrong: the group comes to rest, with everything that anybody was told. */
 export async function rest(world: World): Promise<void> {
   world.isTroubled = false
-  world.tell('healed')
+  world.log('healed')
   world.network.healAll()
   for (const member of world.all) {
     member.disk.capacity = Number.POSITIVE_INFINITY

@@ -88,7 +88,7 @@ function starveSomebody(world: World): void {
   const member = somebody(world)
   if (member.life === null) return
   const ms = 1 + world.dice.below(4_000)
-  world.tell(`${member.id} starves for ${ms} ms`)
+  world.log(`${member.id} starves for ${ms} ms`)
   member.life.starvedUntil = world.schedule.now + ms * 1_000
 }
 
@@ -118,7 +118,7 @@ function cutSomewhere(world: World): void {
   const isSilent = dice.chance(profile.silentPercent)
   const flapMs = dice.chance(profile.flapPercent) ? 20 + dice.below(800) : 0
   const flaps = flapMs === 0 ? '' : `, every ${flapMs} ms`
-  world.tell(`${isSilent ? 'silent ' : ''}cut ${cut.map((way) => way.join('>')).join(' ')}${flaps}`)
+  world.log(`${isSilent ? 'silent ' : ''}cut ${cut.map((way) => way.join('>')).join(' ')}${flaps}`)
   const end = schedule.now + 1_000 * (1 + dice.below(profile.cutMsMax))
   const close = (): void => {
     if (!world.isTroubled) return
@@ -146,7 +146,7 @@ function fillDisk(world: World): void {
   let used = 0
   for (const content of member.disk.files().values()) used += content.length
   const capacity = used + dice.below(4_096)
-  world.tell(`${member.id} has a full disk`)
+  world.log(`${member.id} has a full disk`)
   member.disk.capacity = capacity
   schedule.after(1_000 * (1 + dice.below(5_000)), 'space', null, () => {
     member.disk.capacity = Number.POSITIVE_INFINITY

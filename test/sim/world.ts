@@ -46,7 +46,7 @@ export interface WorldOptions {
   readonly seed: number
   readonly profile: Profile
   /** Lines of the story, for whoever reads it. */
-  readonly tell?: (line: string) => void
+  readonly log?: (line: string) => void
 }
 
 const usPerMs = 1_000
@@ -63,7 +63,7 @@ export class World {
   readonly violations: string[] = []
   readonly #checkers: Checker[]
   readonly #once: ReturnType<typeof takesEffectOnce>
-  readonly #tell: ((line: string) => void) | undefined
+  readonly #log: ((line: string) => void) | undefined
   readonly #random: ReturnType<typeof seededRandom>
   /** Sessions of copies, and how many devices there were: who came later never met the original. */
   readonly #copied = new Map<string, number>()
@@ -82,12 +82,12 @@ export class World {
   copies = 0
   recognised = 0
 
-  constructor({ seed, profile, tell }: WorldOptions) {
+  constructor({ seed, profile, log }: WorldOptions) {
     this.seed = seed
     this.profile = profile
     this.dice = new Dice(seed)
     this.#random = seededRandom(seed)
-    this.#tell = tell
+    this.#log = log
     const accuse = (rule: string, what: string): void => this.accuse(rule, what)
     this.#once = takesEffectOnce(accuse)
     const committed: CommittedLog = []
@@ -155,16 +155,16 @@ export class World {
 
   accuse(rule: string, what: string): void {
     this.violations.push(`${rule}: ${what}`)
-    this.tell(`VIOLATION ${rule}: ${what}`)
+    this.log(`VIOLATION ${rule}: ${what}`)
   }
 
-  tell(line: string): void {
+  log(line: string): void {
     this.schedule.note(line)
     this.#show(line)
   }
 
   #show(line: string): void {
-    this.#tell?.(`${(this.schedule.now / 1_000_000).toFixed(6)} ${line}`)
+    this.#log?.(`${(this.schedule.now / 1_000_000).toFixed(6)} ${line}`)
   }
 
   // ---- processes ---------------------------------------------------------------------------------------------------
@@ -183,7 +183,7 @@ export class World {
       isTroubled: () => this.isTroubled,
       crash: () => this.crash(member),
     })
-    this.tell(`${member.id} starts`)
+    this.log(`${member.id} starts`)
     this.#boot(member, life).catch((error: unknown) => this.#halted(member, life, error))
   }
 
@@ -195,7 +195,7 @@ export class World {
     copy.seeds = seeds
     copy.disk = image
     this.copies++
-    this.tell(`a copy of ${id} begins`)
+    this.log(`a copy of ${id} begins`)
     this.start(copy)
   }
 
@@ -234,7 +234,7 @@ export class World {
     })
     if (started.ok) return
     if (!life.isAlive) return // it died over its files, and says nothing any more
-    this.tell(`${member.id} refuses to start: ${started.error}`)
+    this.log(`${member.id} refuses to start: ${started.error}`)
     if (started.error.startsWith('disk:') || started.error.includes('unreadable')) {
       if (profile.brokenVerb > 0 || profile.fullEveryMs > 0) return this.crash(member)
     }
@@ -248,7 +248,7 @@ export class World {
     if (member.life?.isAlive !== true) return
     const { killPercent } = this.profile
     const isKilled = killPercent > 0 && this.dice.chance(killPercent)
-    this.tell(`${member.id} ${isKilled ? 'is killed' : 'crashes'}`)
+    this.log(`${member.id} ${isKilled ? 'is killed' : 'crashes'}`)
     this.end(member, isKilled)
     this.crashes++
     member.standing = 'down'
@@ -274,7 +274,7 @@ export class World {
 
   pause(member: Member, ms: number): void {
     if (member.life?.isAlive !== true) return
-    this.tell(`${member.id} pauses for ${ms} ms`)
+    this.log(`${member.id} pauses for ${ms} ms`)
     member.life.pausedUntil = this.schedule.now + ms * usPerMs
   }
 
@@ -287,7 +287,7 @@ export class World {
       const [name, { length }] = this.dice.pick(files)
       const at = this.dice.below(length)
       flipBit(member.disk, name, 8 * at + this.dice.below(8))
-      this.tell(`${member.id} rots: ${name} at ${at}`)
+      this.log(`${member.id} rots: ${name} at ${at}`)
     }
     member.isRotten = true
   }
@@ -299,13 +299,13 @@ export class World {
     const [[name, { length }], [other, place]] = [this.dice.pick(others), this.dice.pick(others)]
     const [at, to] = [this.dice.below(length), this.dice.below(place.length)]
     misdirect(member.disk, { name, at, other, to, sectorBytes: this.profile.sectorBytes })
-    this.tell(`${member.id} finds a sector of ${name} at ${at} in ${other} at ${to}`)
+    this.log(`${member.id} finds a sector of ${name} at ${at} in ${other} at ${to}`)
   }
 
   #halted(member: Member, life: Life, error: unknown): void {
     if (!life.isAlive) return
     const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error)
-    this.tell(`${member.id} halts: ${text}`)
+    this.log(`${member.id} halts: ${text}`)
     // A full disk is none: it has space again sooner or later.
     const mayFail = this.profile.brokenVerb > 0
     if (error instanceof InvariantBroken || !(mayFail || member.isRotten)) {
@@ -318,7 +318,7 @@ export class World {
   /** What it was told to be is told by a member: it says nothing more. */
   #silenced(member: Member, life: Life, reason: ByeReason): void {
     if (!life.isAlive) return
-    this.tell(`${member.id} is told that it is ${reason}`)
+    this.log(`${member.id} is told that it is ${reason}`)
     if (member.isCopy) this.recognised++
     else if (reason !== 'removed') {
       this.accuse('nobody is taken for a copy of itself', `${member.id}: ${reason}`)
@@ -337,7 +337,7 @@ export class World {
   #sent(from: number, message: Message): void {
     const member = this.member(from)
     for (const checker of this.#checkers) checker.sent?.(member, message)
-    if (this.#tell !== undefined) this.#show(`${from} -> ${message.to} ${describe(message)}`)
+    if (this.#log !== undefined) this.#show(`${from} -> ${message.to} ${describe(message)}`)
   }
 
   // ---- time --------------------------------------------------------------------------------------------------------

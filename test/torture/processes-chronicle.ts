@@ -1,14 +1,14 @@
 import { judge, type Operation } from '../support/linearizable.ts'
 
 /** What somebody was told of a write. nothing: it may have been made, or be made yet. refused: it was not. */
-export type Told = 'nothing' | 'refused' | 'saved' | 'applied'
+export type Acknowledgement = 'nothing' | 'refused' | 'saved' | 'applied'
 
 type Field = 'text' | 'title'
 
 /** One call about one note, on its way. */
 export interface Entry {
   readonly operation: { -readonly [K in keyof Operation]: Operation[K] }
-  told: Told
+  told: Acknowledgement
 }
 
 interface NoteStory {
@@ -69,7 +69,7 @@ export class Chronicle {
   }
 
   /** The call was answered. */
-  end(entry: Entry, told: Told, found?: readonly string[]): void {
+  end(entry: Entry, told: Acknowledgement, found?: readonly string[]): void {
     entry.told = told
     if (told === 'applied') entry.operation.answered = performance.now()
     if (found !== undefined) entry.operation.found = found

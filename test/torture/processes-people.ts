@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Random } from '../../src-shared/base/random.ts'
 import { replacing } from '../../src-shared/notes/replicated/splice.ts'
 import type { ApiResponse } from '../support/headless-device.ts'
-import { type Chronicle, type Entry, marksIn, type Told } from './processes-chronicle.ts'
+import { type Acknowledgement, type Chronicle, type Entry, marksIn } from './processes-chronicle.ts'
 import type { Box } from './processes-scene.ts'
 
 /** Above the longest `wait` that is asked for; a process that is stopped answers later. */
@@ -79,7 +79,7 @@ export class Person {
       title,
       body: `${mark}\n`,
     })
-    const told = toldBy(response)
+    const told = acknowledgementOf(response)
     this.#chronicle.end(text, told)
     this.#chronicle.end(naming, told)
     if (response !== null && response.status < 300)
@@ -100,14 +100,14 @@ export class Person {
     const change = { baseRev: rev, changes: replacing(body.length, at, at, `${mark}\n`) }
     const isWhole = this.#random.below(4) === 0
     const response = await this.#call(isWhole ? 'PUT' : 'PATCH', path, isWhole ? whole : change)
-    this.#chronicle.end(entry, toldBy(response))
+    this.#chronicle.end(entry, acknowledgementOf(response))
   }
 
   async #rename(id: string): Promise<void> {
     const title = this.#chronicle.title()
     const entry = this.#renames(id, title)
     const response = await this.#call('PATCH', `/v1/notes/${id}?wait=${this.#wait()}`, { title })
-    this.#chronicle.end(entry, toldBy(response))
+    this.#chronicle.end(entry, acknowledgementOf(response))
   }
 
   #begins(id: string | null, token: string): Entry {
@@ -133,7 +133,7 @@ export class Person {
 }
 
 /** Who was refused for a reason of his own has changed nothing; a device in trouble may do it later. */
-function toldBy(response: ApiResponse | null): Told {
+function acknowledgementOf(response: ApiResponse | null): Acknowledgement {
   if (response === null || response.status >= 500) return 'nothing'
   if (response.status === 202) return 'saved'
   return response.status < 300 ? 'applied' : 'refused'

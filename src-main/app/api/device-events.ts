@@ -56,18 +56,18 @@ export class DeviceEvents {
   /** False during log replay, whose events would be older than the cached rows on the screen. */
   #hasBegun = false
   #changed = new Set<NoteId>()
-  #toldStatus = ''
-  readonly #toldMembers = new Map<string, string>()
+  #emittedStatus = ''
+  readonly #emittedMembers = new Map<string, string>()
 
   constructor(ports: DeviceEventsPorts) {
     this.#ports = ports
-    this.#status = new Coalesced(ports.clock, listGapMs, () => this.#tellStatus())
-    this.#notes = new Coalesced(ports.clock, listGapMs, () => this.#tellNotes())
+    this.#status = new Coalesced(ports.clock, listGapMs, () => this.#emitStatus())
+    this.#notes = new Coalesced(ports.clock, listGapMs, () => this.#emitNotes())
     this.#files = new Coalesced(ports.clock, listGapMs, () =>
-      this.tell({ name: 'files', event: null }),
+      this.emit({ name: 'files', event: null }),
     )
     this.#presence = new Coalesced(ports.clock, cursorGapMs, () =>
-      this.tell({ name: 'presence', event: ports.presence() }),
+      this.emit({ name: 'presence', event: ports.presence() }),
     )
   }
 
@@ -87,7 +87,7 @@ export class DeviceEvents {
     }
   }
 
-  tell(event: DeviceEvent): void {
+  emit(event: DeviceEvent): void {
     for (const [listener, names] of [...this.#listeners]) {
       if (names === null || names.includes(event.name)) listener(event)
     }
@@ -123,26 +123,26 @@ export class DeviceEvents {
     return false
   }
 
-  #tellStatus(): void {
+  #emitStatus(): void {
     if (!this.#hasListeners('status') && !this.#hasListeners('member')) return
     const status = this.#ports.status()
     const text = JSON.stringify(status)
-    if (text === this.#toldStatus) return
-    this.#toldStatus = text
-    this.tell({ name: 'status', event: status })
-    for (const member of status.members) this.#tellMember(member)
+    if (text === this.#emittedStatus) return
+    this.#emittedStatus = text
+    this.emit({ name: 'status', event: status })
+    for (const member of status.members) this.#emitMember(member)
   }
 
   /** Ignores fields that change with every edit. */
-  #tellMember(member: MemberStatus): void {
+  #emitMember(member: MemberStatus): void {
     const { id, name, role, online, isLeader, removed } = member
     const text = JSON.stringify([name, role, online, isLeader, removed])
-    if (this.#toldMembers.get(id) === text) return
-    this.#toldMembers.set(id, text)
-    this.tell({ name: 'member', event: member })
+    if (this.#emittedMembers.get(id) === text) return
+    this.#emittedMembers.set(id, text)
+    this.emit({ name: 'member', event: member })
   }
 
-  #tellNotes(): void {
+  #emitNotes(): void {
     const ids = this.#changed
     this.#changed = new Set()
     const changed: NoteSummary[] = []
@@ -152,6 +152,6 @@ export class DeviceEvents {
       if (summary === null) gone.push(id)
       else changed.push(summary)
     }
-    this.tell({ name: 'notes', event: { changed, gone } })
+    this.emit({ name: 'notes', event: { changed, gone } })
   }
 }

@@ -45,7 +45,7 @@ export interface PairingPorts {
   isGuessedAt(): boolean
   guessedAt(isGuessedAt: boolean): void
   /** Emits the `pairing` event. */
-  tell(state: PairingState): void
+  emit(state: PairingState): void
 }
 
 const beingAdded: ApiError = userError(
@@ -67,7 +67,7 @@ export class PairingApi {
 
   constructor(ports: PairingPorts) {
     this.#ports = ports
-    const { clock, random, log, listener, channel, memberships, neighbourhood, name, tell } = ports
+    const { clock, random, log, listener, channel, memberships, neighbourhood, name, emit } = ports
     const announce = () => neighbourhood.announce()
     const changed = () => {
       void this.#listening.look()
@@ -91,7 +91,7 @@ export class PairingApi {
       guessedAt: ports.guessedAt,
       join: (joining) => joinGroup(memberships, joining),
       entering: () => memberships.entering,
-      tell,
+      emit,
       changed,
     })
     this.#hosting = new Hosting({
@@ -103,7 +103,7 @@ export class PairingApi {
       member,
       inviting: () => this.#inviting(member()),
       asAdding: (work) => this.#asAdding(work),
-      tell,
+      emit,
       changed,
       isGuessedAt: ports.isGuessedAt,
       guessedAt: ports.guessedAt,

@@ -111,8 +111,8 @@ export class WindowsApi {
   }
 
   /** Sets the window's note and cursors; null: it has no note open. */
-  tellPresence(where: WindowPlace | null, window: WindowId): void {
-    this.#ports.current().presence.tell(window, where)
+  reportPresence(where: WindowPlace | null, window: WindowId): void {
+    this.#ports.current().presence.report(window, where)
   }
 
   turnPresence(on: boolean): Presence {
@@ -124,7 +124,7 @@ export class WindowsApi {
   windowGone(window: WindowId): void {
     void this.#ports.member().then(({ documents, presence, links }) => {
       links.titles.closed(window)
-      presence.tell(window, null)
+      presence.report(window, null)
       documents.windowGone(window)
     })
   }

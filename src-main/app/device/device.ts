@@ -193,13 +193,13 @@ export class Device {
       isPortAutomatic: ports.isPortAutomatic,
       portChanged: () => {
         this.#keep({ peerPort: listener.port })
-        this.#events.tell({ name: 'device', event: { id: this.id } })
+        this.#events.emit({ name: 'device', event: { id: this.id } })
       },
       isGuessedAt: () => this.#settings.isGuessedAt,
       guessedAt: (isGuessedAt) => {
         if (this.#settings.isGuessedAt !== isGuessedAt) this.#keep({ isGuessedAt })
       },
-      tell: (event) => this.#events.tell({ name: 'pairing', event }),
+      emit: (event) => this.#events.emit({ name: 'pairing', event }),
     })
     const port = () => this.pairing.port
     this.group = new GroupApi({ ...access, dataDir, memberships, neighbourhood, name, port })
@@ -352,8 +352,8 @@ export class Device {
       events: {
         notes: (ids) => this.#events.notes(ids),
         status: () => this.#statusMoved(),
-        stepped: (event, windows) => this.#events.tell({ name: 'note', event, windows }),
-        applied: (id, rev) => this.#events.tell({ name: 'applied', event: { id, rev } }),
+        stepped: (event, windows) => this.#events.emit({ name: 'note', event, windows }),
+        applied: (id, rev) => this.#events.emit({ name: 'applied', event: { id, rev } }),
         presence: () => this.#events.presence(),
         files: () => this.#events.files(),
         removed: (removal) => this.#keep({ removals: [...this.#settings.removals, removal] }),
@@ -398,13 +398,13 @@ export class Device {
   }
 
   #startLinks({ links }: Membership): void {
-    links.start((event) => this.#events.tell({ name: 'links', event }))
+    links.start((event) => this.#events.emit({ name: 'links', event }))
   }
 
   #replaced(before: Membership, now: Membership): void {
     this.#startLinks(now)
     this.#ports.log.info(`app: this device is ${now.selfId} now`)
-    this.#events.tell({ name: 'device', event: { id: now.selfId } })
+    this.#events.emit({ name: 'device', event: { id: now.selfId } })
     this.#events.notes([...before.machine.state.notes.keys(), ...now.machine.state.notes.keys()])
     this.#events.status()
     this.#neighbourhood.announce()

@@ -151,7 +151,7 @@ function createCallHandlers(device: Device): CallHandlers {
     },
     'presence/get': async () => device.windows.presence(),
     'presence/tell': async (request, window) => {
-      device.windows.tellPresence(request, window)
+      device.windows.reportPresence(request, window)
       return null
     },
     'presence/turn': async ({ on }) => device.windows.turnPresence(on),

@@ -39,7 +39,7 @@ export async function joinGroup(
   try {
     const { member, host, ended } = await begin(memberships, joining)
     const look = () => arrivedAt(member)
-    const isOver = await arrival({ clock, over: ended, idleMs, look, tell: progressed })
+    const isOver = await arrival({ clock, over: ended, idleMs, look, emit: progressed })
     return isOver ? ended : fail(noResponseMessage(host))
   } catch (error) {
     await forgetJoining(disk).catch(() => undefined) // the next start cleans up

@@ -21,7 +21,7 @@ export function machineEvents(
   const { events, log } = member.options
   const allNotesChanged = () => events.notes(machine.state.notes.keys())
   return {
-    applied: (applied, at) => tellOf(applied, at, member, views),
+    applied: (applied, at) => emitApplied(applied, at, member, views),
     settled: () => {
       member.documents.log.settle()
       member.renames.lateArrivals.tick()
@@ -53,7 +53,7 @@ export function machineEvents(
   }
 }
 
-function tellOf(applied: Applied, at: LogPlace, member: Parts, views: NoteObserver): void {
+function emitApplied(applied: Applied, at: LogPlace, member: Parts, views: NoteObserver): void {
   const { events } = member.options
   const { outbox, store } = member.files
   const { attachments, documents, history } = member

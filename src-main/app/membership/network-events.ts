@@ -38,8 +38,8 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (id === member.self.leaderId) member.proposer.lost()
     },
     onStatus: (from, table) => {
-      member.ticker.told(table.heartbeatMs ?? 0, from === member.self.leaderId)
-      if (table.hours !== undefined) return member.files.hours.told(from, table.hours)
+      member.ticker.setPeerHeartbeat(table.heartbeatMs ?? 0, from === member.self.leaderId)
+      if (table.hours !== undefined) return member.files.hours.recordReported(from, table.hours)
       if (from !== member.self.leaderId) return
       member.progress.receive(table)
       receiveUptime(member, table)
@@ -50,7 +50,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.conditions.check()
       member.reaching.record(from, addresses)
       const others = members.filter(({ id }) => id !== from && id !== member.selfId)
-      const isMoved = member.files.hints.told(others)
+      const isMoved = member.files.hints.recordReported(others)
       if (member.roster.learn(members) || isMoved) member.network.membersChanged()
       member.options.events.status()
     },
@@ -136,7 +136,7 @@ async function receiveSnapshot(
 function receiveUptime(member: Parts, { rows }: StatusTable): void {
   for (const { id, hours, silence } of rows) {
     if (id === member.selfId) continue
-    if (hours !== undefined) member.files.hours.told(id, hours)
-    if (silence !== undefined) member.files.hours.toldSilence(id, silence)
+    if (hours !== undefined) member.files.hours.recordReported(id, hours)
+    if (silence !== undefined) member.files.hours.recordSilence(id, silence)
   }
 }

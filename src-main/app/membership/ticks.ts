@@ -25,8 +25,8 @@ export function createTicks(member: Parts): Ticks {
   })
   const isLeader = () => member.self.leaderId === member.selfId
   const report = (): void => {
-    if (isLeader()) member.progress.tell()
-    else member.progress.tellHours(member.replica.basicStatus()?.hardState.term ?? 0)
+    if (isLeader()) member.progress.report()
+    else member.progress.reportUptime(member.replica.basicStatus()?.hardState.term ?? 0)
   }
   const tick = (): void => {
     const { replica, holdings } = member

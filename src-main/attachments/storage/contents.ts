@@ -303,7 +303,7 @@ export class Contents {
       await makeDurableDir(this.#disk, damagedDir)
       await this.#disk.rename(fileOf(hash), `${damagedDir}/${hash}`)
     } finally {
-      for (const tell of this.onDamage) tell()
+      for (const notify of this.onDamage) notify()
     }
     return false
   }

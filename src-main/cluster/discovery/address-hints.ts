@@ -65,7 +65,7 @@ export class AddressHints {
   }
 
   /** Records addresses reported by a third member. Unknown ones go first, as they may be newer. True if any is new. */
-  told(members: readonly MemberRecord[]): boolean {
+  recordReported(members: readonly MemberRecord[]): boolean {
     let isNews = false
     for (const { id, addresses, removedAt } of members) {
       const known = this.of(id)

@@ -108,11 +108,11 @@ export class Neighbourhood {
   announce(): void {
     this.#switch?.setNeeded(this.#ports.expectsPeers())
     const address = parseAddress(this.#ports.listener.addresses[0] ?? '')
-    const told = this.#ports.announced()
-    if (!address.ok || told === null) return this.#discovery?.announce(null)
+    const reported = this.#ports.announced()
+    if (!address.ok || reported === null) return this.#discovery?.announce(null)
     const { clusterId } = this.#ports.member().identity
     const { host, port } = address.value
-    this.#discovery?.announce({ clusterId, ...told, host, port })
+    this.#discovery?.announce({ clusterId, ...reported, host, port })
   }
 
   /** Devices that could be added; for a device that is out of its group, also the members that offer to let it in. */

@@ -45,7 +45,7 @@ export class Reaching {
     ports.peers.on(addressesRequest, addressesSchema, ({ id, addresses }) => {
       const record = this.#other(id)
       if (record === null) return ok(null)
-      const isNews = ports.hints.told([{ ...record, addresses }])
+      const isNews = ports.hints.recordReported([{ ...record, addresses }])
       if (isNews) ports.network.membersChanged()
       return ok(null)
     })
@@ -53,7 +53,7 @@ export class Reaching {
 
   /** A member says where it listens. */
   record(id: DeviceId, addresses: readonly string[]): void {
-    if (this.#ports.hints.record(id, addresses)) this.#tell(id, addresses)
+    if (this.#ports.hints.record(id, addresses)) this.#notify(id, addresses)
   }
 
   /** Tries an address typed by the user and describes the result. An address that does not answer is kept and retried. */
@@ -124,7 +124,7 @@ export class Reaching {
       : record
   }
 
-  #tell(id: DeviceId, addresses: readonly string[]): void {
+  #notify(id: DeviceId, addresses: readonly string[]): void {
     const { peers } = this.#ports
     for (const other of peers.online()) {
       // A peer that misses this gets the addresses in the next hello.

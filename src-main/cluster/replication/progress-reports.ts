@@ -37,33 +37,33 @@ export interface ProgressReportsPorts {
 export class ProgressReports {
   readonly #ports: ProgressReportsPorts
   #ticks = 0
-  #told = ''
+  #reported = ''
 
   constructor(ports: ProgressReportsPorts) {
     this.#ports = ports
   }
 
   /** Called on the leader at each tick. */
-  tell(): void {
+  report(): void {
     const table = this.#table()
     if (table === null) return
     this.receive(table)
     const text = JSON.stringify(table)
     this.#ticks++
-    if (text === this.#told && this.#ticks < statusTicks) return
+    if (text === this.#reported && this.#ticks < statusTicks) return
     this.#ticks = 0
-    this.#told = text
+    this.#reported = text
     this.#ports.broadcast(table)
   }
 
   /** Called on other members at each tick. Broadcasts, because any member may lead next. */
-  tellHours(term: number): void {
+  reportUptime(term: number): void {
     const hours = this.#ports.hours.own
     const text = JSON.stringify(hours)
     this.#ticks++
-    if (text === this.#told && this.#ticks < hoursTicks) return
+    if (text === this.#reported && this.#ticks < hoursTicks) return
     this.#ticks = 0
-    this.#told = text
+    this.#reported = text
     this.#ports.broadcast({
       term,
       commit: 0,
@@ -75,7 +75,7 @@ export class ProgressReports {
 
   /** Forces the next report, even if nothing changed. */
   hurry(): void {
-    this.#told = ''
+    this.#reported = ''
   }
 
   /** Takes a leader's report, our own included. */

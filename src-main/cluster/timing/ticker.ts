@@ -88,7 +88,7 @@ export class Ticker {
   }
 
   /** Takes another member's `heartbeatMs`. Any member can wake the group; only the leader can let it rest. */
-  told(heartbeatMs: number, isByLeader: boolean): void {
+  setPeerHeartbeat(heartbeatMs: number, isByLeader: boolean): void {
     const { tickMs, isIdle, announce } = this.#ports
     if (heartbeatMs <= heartbeatTicks * tickMs) {
       if (this.#isResting) this.wake()

@@ -25,7 +25,7 @@ export class Report {
     for (const line of warnings) this.#warnings.push(line)
   }
 
-  get told(): ImportReport {
+  get summary(): ImportReport {
     const { created, changed, unchanged, attached, trashed } = this
     return {
       imported: created.length + changed.length,

@@ -257,7 +257,7 @@ async function takeAll(
     report.add(await intake.take(counted(items())))
     changes.push(intake.changes)
   }
-  return { report: report.told, changes: changes.flat() }
+  return { report: report.summary, changes: changes.flat() }
 }
 
 function describe(opened: readonly OpenedImport[]): {

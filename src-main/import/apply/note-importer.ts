@@ -130,7 +130,7 @@ export class NoteIntake {
       await this.#ports.files.settle()
     }
     if (failures.length > 0) throw failures[0]
-    return report.told
+    return report.summary
   }
 
   async #file({ path: given, bytes, modifiedAt }: SourceFile, report: Report): Promise<void> {

@@ -7,15 +7,15 @@ export const diskRetryMs = 1_000
 /** Tracks a period in which the disk refuses writes. */
 export class DiskRetry {
   readonly #clock: Clock
-  readonly #told: (why: TransientFailure | null) => void
+  readonly #onFailure: (why: TransientFailure | null) => void
   /** Time of the last attempt; null: the disk accepts writes. */
   #triedAt: number | null = null
   readonly #waiting = new Set<() => void>()
 
-  /** `told` is called when the blockage begins and ends. */
-  constructor(clock: Clock, told: (why: TransientFailure | null) => void) {
+  /** `onFailure` is called when the blockage begins and ends. */
+  constructor(clock: Clock, onFailure: (why: TransientFailure | null) => void) {
     this.#clock = clock
-    this.#told = told
+    this.#onFailure = onFailure
   }
 
   get isOn(): boolean {
@@ -25,7 +25,7 @@ export class DiskRetry {
   recordFailure(why: TransientFailure): void {
     const isNew = !this.isOn
     this.#triedAt = this.#clock.now()
-    if (isNew) this.#told(why)
+    if (isNew) this.#onFailure(why)
   }
 
   /** True when it is time for the next attempt. */
@@ -38,7 +38,7 @@ export class DiskRetry {
 
   end(): void {
     this.#triedAt = null
-    this.#told(null)
+    this.#onFailure(null)
   }
 
   /** Resolves when the blockage ends, or the proposer stops. */

@@ -91,7 +91,7 @@ export class PresenceExchange {
   }
 
   /** Sets a window's note and cursors; null: it has no note open. */
-  tell(window: WindowId, where: WindowPlace | null): void {
+  report(window: WindowId, where: WindowPlace | null): void {
     const document = where === null ? undefined : this.#ports.document(where.id)
     const agreed =
       where === null || document === undefined

@@ -198,13 +198,13 @@ export class Writes {
     document: Document,
   ): { readonly waiter: Waiter; fate(ms: number): Promise<Fate | null> } {
     let known: Fate | null = null
-    let tell: (fate: Fate | null) => void = () => undefined
+    let notify: (fate: Fate | null) => void = () => undefined
     const seq = document.pending.commands.at(-1)?.seq ?? 0
     const waiter: Waiter = {
       seq,
       settle: (fate) => {
         known = fate
-        tell(fate)
+        notify(fate)
       },
     }
     if (seq === 0)
@@ -214,9 +214,9 @@ export class Writes {
       if (known !== null || ms <= 0) return Promise.resolve(known)
       return new Promise((resolve) => {
         const stopClock = this.#ports.clock.after(ms, () => resolve(null))
-        tell = (told) => {
+        notify = (result) => {
           stopClock()
-          resolve(told)
+          resolve(result)
         }
       })
     }

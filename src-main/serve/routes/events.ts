@@ -24,9 +24,10 @@ export function eventRoutes(app: Api, device: Device): void {
           }
           const timer = setInterval(() => send(': still here\n\n'), keepAliveMs)
           const unsubscribe = device.subscribe((event) => {
-            const told = toldOf(event)
-            if (told !== null) send(`event: ${told.name}\ndata: ${JSON.stringify(told.data)}\n\n`)
-          }, toldNames)
+            const streamEvent = toStreamEvent(event)
+            if (streamEvent !== null)
+              send(`event: ${streamEvent.name}\ndata: ${JSON.stringify(streamEvent.data)}\n\n`)
+          }, streamedEvents)
           stop = () => {
             clearInterval(timer)
             unsubscribe()
@@ -43,9 +44,9 @@ export function eventRoutes(app: Api, device: Device): void {
   })
 }
 
-const toldNames = ['applied', 'status', 'member'] as const
+const streamedEvents = ['applied', 'status', 'member'] as const
 
-function toldOf(event: DeviceEvent): { name: string; data: unknown } | null {
+function toStreamEvent(event: DeviceEvent): { name: string; data: unknown } | null {
   switch (event.name) {
     case 'applied':
       return { name: 'note', data: event.event }

@@ -1,5 +1,5 @@
 import { EditorView } from '@codemirror/view'
-import { type PresenceStore, tellTypingMs } from '../session/presence-store.ts'
+import { type PresenceStore, typingReportGapMs } from '../session/presence-store.ts'
 import type { NoteSession } from '../session/session.ts'
 import { type KeptPlace, keepPlace, placeOf } from './cursor-memory.ts'
 import { busyWith, watchHangs } from './hang-mark.ts'
@@ -29,12 +29,13 @@ export function showEditor(
       if (transactions.some((each) => each.docChanged || each.selection !== undefined)) busy()
       target.update(transactions)
       session.took(target.state, transactions)
-      if (transactions.some((each) => each.docChanged)) tell(tellTypingMs)
-      else if (transactions.some((each) => each.selection !== undefined)) tell()
+      if (transactions.some((each) => each.docChanged)) report(typingReportGapMs)
+      else if (transactions.some((each) => each.selection !== undefined)) report()
     },
   })
-  const tell = (withinMs?: number): void => presence.tell(() => whereIs(session, view), withinMs)
-  const moved = (): void => tell()
+  const report = (withinMs?: number): void =>
+    presence.report(() => whereIs(session, view), withinMs)
+  const moved = (): void => report()
   const unsubscribe = presence.subscribe(() => showOthers(session, presence, view))
   session.attach(view)
   restoreCursor(view, kept)
@@ -46,14 +47,14 @@ export function showEditor(
   view.contentDOM.addEventListener('blur', moved)
   view.scrollDOM.addEventListener('scroll', busy, { capture: true })
   showOthers(session, presence, view)
-  tell()
+  report()
   onView(view)
   return () => {
     if (session.id !== null) keepPlace(session.id, placeIn(view))
     view.contentDOM.removeEventListener('compositionend', ended)
     unsubscribe()
     unwatch()
-    presence.tell(() => null)
+    presence.report(() => null)
     onView(null)
     session.detach()
     view.destroy()
@@ -61,12 +62,12 @@ export function showEditor(
 }
 
 /** Maximum number of cursors per note that are sent to other devices. */
-const cursorsToldMax = 8
+const reportedCursorsMax = 8
 
 function whereIs(session: NoteSession, view: EditorView) {
   const { id, version, state } = session
   if (id === null) return null
-  return { id, version, cursors: view.hasFocus ? inMainText(state, cursorsToldMax) : [] }
+  return { id, version, cursors: view.hasFocus ? inMainText(state, reportedCursorsMax) : [] }
 }
 
 /** Ignores cursors reported for another version of the text; an update will follow soon. */

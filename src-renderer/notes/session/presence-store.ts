@@ -8,14 +8,14 @@ export interface PresenceStore extends Readable<Presence> {
   /** By note: the names of the devices that have it open. Cursor moves do not change the map's identity. */
   readonly open: Readable<ReadonlyMap<string, string>>
   /** Reports this window's note and cursors within `withinMs`. Only the latest position is sent. */
-  tell(where: () => Calls['presence/tell']['params'], withinMs?: number): void
+  report(where: () => Calls['presence/tell']['params'], withinMs?: number): void
   turn(on: boolean): void
 }
 
 /** Throttles reports to the main process, in ms: the cursor moves with every key, and a delay is harmless. */
-export const tellGapMs = 100
+export const reportGapMs = 100
 /** A longer interval while typing: other devices already move the cursor along with the typed text. */
-export const tellTypingMs = 1_500
+export const typingReportGapMs = 1_500
 
 export function createPresence(bridge: WindowBridge): PresenceStore {
   const store = createStore<Presence>({ on: true, present: [] })
@@ -38,7 +38,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
   const follow = (): void => {
     if (bridge.connection.get().kind !== 'open') return store.merge({ present: [] })
     bridge.call('presence/get', null).then(store.set).catch(unlessLost)
-    sayWithin(tellGapMs)
+    sayWithin(reportGapMs)
   }
   bridge.hear('presence', store.set)
   bridge.connection.subscribe(follow)
@@ -48,8 +48,8 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
     get: store.get,
     subscribe: store.subscribe,
     open: createMapOf(store, openOn),
-    tell: (told, withinMs = tellGapMs) => {
-      where = told
+    report: (reported, withinMs = reportGapMs) => {
+      where = reported
       sayWithin(withinMs)
     },
     turn: (on) => {

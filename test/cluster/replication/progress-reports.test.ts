@@ -46,7 +46,7 @@ test('a new leader does not report entries that are not yet on its disk', async 
     notes: () => undefined,
     status: () => undefined,
   })
-  standing.tell()
+  standing.report()
   expect(told[0]?.rows.map((row) => [row.id, row.match])).toEqual([
     ['1', match],
     ['2', held],

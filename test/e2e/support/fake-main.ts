@@ -71,7 +71,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
   const windows = new Set<WebSocket>()
   const opened = new Map<WebSocket, Set<string>>()
   let isListening = true
-  const tell = <N extends keyof Events>(hear: N, event: Events[N]): void => {
+  const emit = <N extends keyof Events>(hear: N, event: Events[N]): void => {
     for (const window of windows) {
       const isFor = hear !== 'note' || opened.get(window)?.has((event as Events['note']).id)
       if (isFor) window.send(JSON.stringify({ hear, event }))
@@ -83,7 +83,7 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
     else void servePage(request, response, token)
   })
   const main: FakeMain = {
-    notes: new FakeNotes(tell),
+    notes: new FakeNotes(emit),
     state: {
       status,
       pairing: closedPairing,
@@ -99,15 +99,15 @@ export async function startFakeMain(status: StatusNow): Promise<FakeMain> {
     open: '',
     setStatus: (part) => {
       main.state.status = { ...main.state.status, ...part }
-      tell('status', steadied(main.state.status))
+      emit('status', steadied(main.state.status))
     },
     setPairing: (part) => {
       main.state.pairing = { ...main.state.pairing, ...part }
-      tell('pairing', main.state.pairing)
+      emit('pairing', main.state.pairing)
     },
     setPresence: (part) => {
       main.state.presence = { ...main.state.presence, ...part }
-      tell('presence', main.state.presence)
+      emit('presence', main.state.presence)
     },
     cut: () => {
       isListening = false

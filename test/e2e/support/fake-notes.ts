@@ -49,18 +49,18 @@ export interface NewFakeNote extends Partial<FieldValues> {
   readonly reviews?: number
 }
 
-type Tell = <N extends keyof Events>(name: N, event: Events[N]) => void
+type Emit = <N extends keyof Events>(name: N, event: Events[N]) => void
 
 export class FakeNotes {
   readonly all = new Map<NoteId, FakeNote>()
-  readonly #tell: Tell
+  readonly #notify: Emit
   /** What a fresh edit is: replaced by tests that look at the badge. */
   durabilityOfEdit: Durability = { state: 'all', holders: 3, members: 3 }
   #last = 0
   #lives = 1
 
-  constructor(tell: Tell) {
-    this.#tell = tell
+  constructor(emit: Emit) {
+    this.#notify = emit
   }
 
   add(note: NewFakeNote): NoteId {
@@ -109,7 +109,7 @@ export class FakeNotes {
       note.steps.push(update)
     }
     this.touched(note)
-    this.#tell('note', { id, version, steps })
+    this.#notify('note', { id, version, steps })
     return ok({ version: versionOf(note) })
   }
 
@@ -160,7 +160,7 @@ export class FakeNotes {
 
   purge(ids: readonly NoteId[]): Outcome<null, CallError> {
     for (const id of ids) this.all.delete(id)
-    this.#tell('notes', { changed: [], gone: ids })
+    this.#notify('notes', { changed: [], gone: ids })
     return ok(null)
   }
 
@@ -182,13 +182,13 @@ export class FakeNotes {
     const note = this.#get(id)
     note.durability = durability
     note.pending = pending
-    this.#tell('notes', { changed: [summaryOf(note)], gone: [] })
+    this.#notify('notes', { changed: [summaryOf(note)], gone: [] })
   }
 
   touched(note: FakeNote): void {
     note.updatedAt = new Date().toISOString()
     note.durability = this.durabilityOfEdit
-    this.#tell('notes', { changed: [summaryOf(note)], gone: [] })
+    this.#notify('notes', { changed: [summaryOf(note)], gone: [] })
   }
 
   #get(id: NoteId): FakeNote {

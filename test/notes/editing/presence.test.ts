@@ -65,11 +65,11 @@ const said = (at: number) => ({ places: [{ note: noteId, rev: 1, cursors: [[at, 
 
 test('[E13] a moving cursor is sent at once, then at most ten times a second, newest only', async () => {
   const { clock, presence, asked, here, answerAll } = scene()
-  for (let at = 0; at < 5; at++) presence.tell('w', here(at))
+  for (let at = 0; at < 5; at++) presence.report('w', here(at))
   clock.advance(0)
   expect(asked.map(({ body }) => body)).toEqual([said(4)])
   await answerAll()
-  for (let at = 5; at < 9; at++) presence.tell('w', here(at))
+  for (let at = 5; at < 9; at++) presence.report('w', here(at))
   clock.advance(presenceGapMs - 1)
   expect(asked).toHaveLength(1)
   clock.advance(1)
@@ -78,10 +78,10 @@ test('[E13] a moving cursor is sent at once, then at most ten times a second, ne
 
 test('an unresponsive member gets no updates, and the newest one once it responds', async () => {
   const { clock, presence, asked, here, answerAll } = scene()
-  presence.tell('w', here(1))
+  presence.report('w', here(1))
   clock.advance(0)
   for (let at = 2; at < 9; at++) {
-    presence.tell('w', here(at))
+    presence.report('w', here(at))
     clock.advance(presenceGapMs)
   }
   expect(asked).toHaveLength(1)
@@ -96,9 +96,9 @@ test('an unresponsive member gets no updates, and the newest one once it respond
 test('updates to two members that respond in turn come to an end', async () => {
   const { clock, presence, asked, state, here } = scene()
   state.online = ['2', '3']
-  presence.tell('w', here(1))
+  presence.report('w', here(1))
   clock.advance(0)
-  presence.tell('w', here(2))
+  presence.report('w', here(2))
   for (let n = 0; n < 20; n++) {
     asked[n]?.answer()
     await turns()
@@ -109,7 +109,7 @@ test('updates to two members that respond in turn come to an end', async () => {
 
 test('presence is refreshed periodically and expires without a refresh', async () => {
   const { clock, presence, hear, asked, state, here, answerAll } = scene()
-  presence.tell('w', here(1))
+  presence.report('w', here(1))
   clock.advance(0)
   await answerAll()
   clock.advance(presenceRenewMs + 1_000)
@@ -143,11 +143,11 @@ test('remote cursors shifted by edits emit throttled events, and none when there
 
 test('closing a window or losing a member removes its cursors', async () => {
   const { clock, presence, hear, asked, here } = scene()
-  presence.tell('w', null)
+  presence.report('w', null)
   clock.advance(0)
   expect(asked).toEqual([])
-  presence.tell('w', here(1))
-  presence.tell('w', null)
+  presence.report('w', here(1))
+  presence.report('w', null)
   clock.advance(0)
   expect(asked.map(({ body }) => body)).toEqual([{ places: [] }])
   await hear(said(5))
@@ -157,7 +157,7 @@ test('closing a window or losing a member removes its cursors', async () => {
 
 test('turning presence off clears it, sends nothing more and shows nobody', async () => {
   const { clock, presence, hear, asked, state, here, answerAll } = scene()
-  presence.tell('w', here(1))
+  presence.report('w', here(1))
   await hear(said(5))
   clock.advance(0)
   await answerAll()
@@ -196,7 +196,7 @@ test('an open note shows on other devices with name and cursor, is not logged, a
   const there = await DeskWindow.open(b, id)
   const here = await DeskWindow.open(a, id)
   const before = (await a.status()).cluster.commitIndex
-  a.windows.tellPresence(
+  a.windows.reportPresence(
     { id, version: here.session.version, cursors: [{ anchor: 3, head: 7 }] },
     'w',
   )
@@ -212,7 +212,7 @@ test('an open note shows on other devices with name and cursor, is not logged, a
   a.windowGone('w')
   await until('it is over', () => b.windows.presence().present.length === 0)
   b.windows.turnPresence(false)
-  a.windows.tellPresence({ id, version: here.session.version, cursors: [] }, 'w')
+  a.windows.reportPresence({ id, version: here.session.version, cursors: [] }, 'w')
   await until(
     'off shows nobody',
     () => !b.windows.presence().on && b.windows.presence().present.length === 0,

@@ -84,8 +84,8 @@ class App extends EventEmitter {
     const file = join(this.getPath('userData'), 'first-instance')
     const holder = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0
     if (isAlive(holder)) {
-      const tell = `require('net').connect(process.argv[1]).end(process.argv[2], () => process.exit())`
-      spawnSync(process.execPath, ['-e', tell, `${file}.socket`, JSON.stringify(process.argv)])
+      const notify = `require('net').connect(process.argv[1]).end(process.argv[2], () => process.exit())`
+      spawnSync(process.execPath, ['-e', notify, `${file}.socket`, JSON.stringify(process.argv)])
       return false
     }
     writeFileSync(file, String(process.pid))

@@ -1,7 +1,7 @@
 import type { ConfState } from '../../../src-main/raft/entry.ts'
 import type { Accuse, Checker, Witnessed } from './witness.ts'
 
-interface Told {
+interface ReportedState {
   readonly term: number
   readonly commit: number
   readonly confState: ConfState
@@ -12,7 +12,7 @@ export function committedIsDurable(
   accuse: Accuse,
   members: () => ReadonlyMap<number, Witnessed>,
 ): Checker {
-  const told = new Map<number, Told>()
+  const told = new Map<number, ReportedState>()
 
   function isHeld(confState: ConfState, commit: number, term: number): boolean {
     return [confState.voters, confState.votersOutgoing].every((half) => {

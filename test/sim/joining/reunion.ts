@@ -49,7 +49,7 @@ async function leave(world: JoiningWorld, { device, name }: Machine): Promise<vo
   )
   for (const { id } of ghosts) await world.ask(device?.group.remove(id), 60_000)
   const left = await world.ask(device?.group.remove(status.device.id), 60_000)
-  world.tell(`${name} leaves: ${left?.ok ? 'done' : left?.error.message}`)
+  world.log(`${name} leaves: ${left?.ok ? 'done' : left?.error.message}`)
 }
 
 async function lookForWords(world: JoiningWorld, { device }: Machine): Promise<void> {

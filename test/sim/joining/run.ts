@@ -10,8 +10,8 @@ import { JoiningWorld } from './world.ts'
 const joiningChanges = 200
 const addingChanges = 70
 
-export async function runJoining(seed: number, tell?: (line: string) => void): Promise<Report> {
-  const world = new JoiningWorld(seed, tell)
+export async function runJoining(seed: number, log?: (line: string) => void): Promise<Report> {
+  const world = new JoiningWorld(seed, log)
   const { dice } = world
   for (let count = dice.pick([2, 2, 3]); count > 0; count--) world.add(undefined, dice.chance(25))
   await world.run(2_000)
@@ -55,7 +55,7 @@ async function act(world: JoiningWorld): Promise<void> {
   const newcomer = dice.pick(kept.filter((each) => each !== host))
   if (newcomer === undefined) return
   const pair = (one: Machine, other: Machine): void => {
-    world.pair(one, other).catch((error: unknown) => world.tell(`pairing threw: ${error}`))
+    world.pair(one, other).catch((error: unknown) => world.log(`pairing threw: ${error}`))
   }
   pair(host, newcomer)
   if (dice.chance(25)) pair(newcomer, host)
@@ -75,7 +75,7 @@ async function act(world: JoiningWorld): Promise<void> {
 
 /** Nothing more goes wrong, and everybody is there who still is. */
 async function heal(world: JoiningWorld): Promise<void> {
-  world.tell('healed')
+  world.log('healed')
   world.isTroubled = false
   world.wires.heal()
   for (const machine of world.machines) machine.changesLeft = Number.POSITIVE_INFINITY

@@ -82,7 +82,7 @@ async function takeWay(
   const status = await statusOf(world, device)
   if (status === null) return
   const way = (await areAllRejected(world)) ? 'recover' : waysNamed(status)[0]
-  world.tell(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
+  world.log(`${name} reads "${status.trouble ?? status.sentence}" and goes: ${way}`)
   switch (way) {
     case undefined:
       // It may have come to rest since, or a dead link may not have timed out yet.
@@ -97,7 +97,7 @@ async function takeWay(
       }
       const would = await world.ask(device?.group.recovering(), 1_000)
       const recovered = await world.ask(device?.group.recover(would?.confirm ?? ''), 30_000)
-      world.tell(`${name} is told: ${recovered?.ok ? 'recovered' : recovered?.error.message}`)
+      world.log(`${name} is told: ${recovered?.ok ? 'recovered' : recovered?.error.message}`)
       return
     }
     case 'code': {

@@ -38,7 +38,7 @@ export class JoiningWorld {
   cuts = 0
   /** Something was lost that a group may need: then a person may have to recover. */
   isMaimed = false
-  readonly #tell: ((line: string) => void) | undefined
+  readonly #log: ((line: string) => void) | undefined
   #written = 0
   /** The first machine that lost its copy of a word. */
   readonly #lostWith = new Map<Word, Machine>()
@@ -47,23 +47,23 @@ export class JoiningWorld {
   /** The last computer that opened a directory of another one. */
   #elsewhere = 100
 
-  constructor(seed: number, tell?: (line: string) => void) {
+  constructor(seed: number, log?: (line: string) => void) {
     this.dice = new Dice(seed)
     this.wires = new Wires(this.schedule, this.dice)
     this.wires.said = (life) => {
       if (this.#replaced.has(life)) this.accuse('who was replaced is silent', `device ${life.id}`)
     }
-    this.#tell = tell
+    this.#log = log
   }
 
   accuse(rule: string, what: string): void {
     this.violations.push(`${rule}: ${what}`)
-    this.tell(`VIOLATION ${rule}: ${what}`)
+    this.log(`VIOLATION ${rule}: ${what}`)
   }
 
-  tell(line: string): void {
+  log(line: string): void {
     this.schedule.note(line)
-    this.#tell?.(`${(this.schedule.now / 1_000_000).toFixed(3)} ${line}`)
+    this.#log?.(`${(this.schedule.now / 1_000_000).toFixed(3)} ${line}`)
   }
 
   /** Machines that a person still has. */
@@ -84,7 +84,7 @@ export class JoiningWorld {
   start(machine: Machine): void {
     if (machine.isLost || machine.life?.isAlive === true) return
     machine.life = newLife(machine)
-    this.tell(`${machine.name} starts`)
+    this.log(`${machine.name} starts`)
     this.#begin(machine, machine.life, machine.host)
   }
 
@@ -95,7 +95,7 @@ export class JoiningWorld {
   ): void {
     const { life, share, name } = machine
     if (share === null || life?.isAlive !== true) return
-    this.tell(`${name} is stopped for ${pausedMs} ms, and its directory opened elsewhere`)
+    this.log(`${name} is stopped for ${pausedMs} ms, and its directory opened elsewhere`)
     life.pausedUntil = Math.max(life.pausedUntil, this.schedule.now + pausedMs * usPerMs)
     this.#begin(machine, newLife(machine), addressOf(++this.#elsewhere))
   }
@@ -117,7 +117,7 @@ export class JoiningWorld {
     life: Life,
   ): Promise<(() => void) | null> {
     const ends = (): void => {
-      this.tell(`${machine.name} finds that another process has taken over, and ends`)
+      this.log(`${machine.name} finds that another process has taken over, and ends`)
       life.isAlive = false
       this.wires.died(life, true)
     }
@@ -133,11 +133,11 @@ export class JoiningWorld {
     if (!life.isAlive || machine.isLost) return
     if (check === null) {
       life.isAlive = false
-      return this.tell(`the directory of ${name} is in use`)
+      return this.log(`the directory of ${name} is in use`)
     }
     if (machine.life !== life) {
       if (machine.life !== null) this.#replaced.add(machine.life)
-      this.tell(`${name} goes on in another process`)
+      this.log(`${name} goes on in another process`)
       Object.assign(machine, { life, host, device: null })
     }
     const { disk } = machine
@@ -145,7 +145,7 @@ export class JoiningWorld {
       if (!reading.has(call.verb)) check()
       return this.#disk(machine, life, call)
     }
-    const say = (line: string): void => this.#tell?.(`  ${name}: ${line}`)
+    const say = (line: string): void => this.#log?.(`  ${name}: ${line}`)
     const log: Log = { debug: () => undefined, info: say, warn: say, error: say }
     const opened = await openLocked({
       options: {
@@ -182,7 +182,7 @@ export class JoiningWorld {
     const { life } = machine
     if (life?.isAlive !== true) return
     const isPower = this.dice.chance(50)
-    this.tell(`${machine.name} ${isPower ? 'has no power' : 'is killed'}`)
+    this.log(`${machine.name} ${isPower ? 'has no power' : 'is killed'}`)
     this.crashes++
     this.end(machine, isPower)
     void this.#checkHasNoVote(machine)
@@ -218,7 +218,7 @@ export class JoiningWorld {
   isolate(machine: Machine): void {
     if (!this.isTroubled) return
     this.cuts++
-    this.tell(`${machine.name} is cut off`)
+    this.log(`${machine.name} is cut off`)
     this.wires.isolate(machine.host)
     const healed = usPerMs * this.dice.below(this.dice.pick([2_000, 60_000]))
     this.schedule.after(healed, 'heals', null, () => this.wires.heal())
@@ -228,7 +228,7 @@ export class JoiningWorld {
   async lose(machine: Machine): Promise<void> {
     if (this.kept.length < 2) return
     await this.#forgive(machine, 0)
-    this.tell(`${machine.name} is lost`)
+    this.log(`${machine.name} is lost`)
     this.end(machine, true)
     machine.isLost = true
     this.isMaimed = true
@@ -237,16 +237,16 @@ export class JoiningWorld {
   /** Its directory is copied. Later the copy is started beside it, on another machine, or in its place, as from a backup. */
   async copy(machine: Machine): Promise<void> {
     const [image, at] = [machine.disk.copy(), this.schedule.now]
-    this.tell(`the directory of ${machine.name} is copied`)
+    this.log(`the directory of ${machine.name} is copied`)
     await this.run(this.dice.below(20_000))
     this.isMaimed = true
     if (this.dice.chance(40)) {
-      this.tell(`the copy of ${machine.name} is started elsewhere`)
+      this.log(`the copy of ${machine.name} is started elsewhere`)
       this.add(image)
       return
     }
     await this.#forgive(machine, at, image)
-    this.tell(`${machine.name} is as it was`)
+    this.log(`${machine.name} is as it was`)
     this.end(machine, false)
     machine.disk = image
     this.start(machine)
@@ -286,7 +286,7 @@ export class JoiningWorld {
       if (!life.isAlive || !outcome.ok) return
       const { id: noteId } = outcome.value
       this.words.push({ text, noteId, writer: machine, at: this.schedule.now, isForgiven: false })
-      this.tell(`${machine.name} has ${outcome.value.state} ${text}`)
+      this.log(`${machine.name} has ${outcome.value.state} ${text}`)
     })
     received.catch((error: unknown) => this.#threw(life, error))
   }
@@ -298,10 +298,10 @@ export class JoiningWorld {
     if (shown?.ok !== true || shown.value.code === null) return false
     const { code, address } = shown.value
     void this.#noteDesertion(host, newcomer)
-    this.tell(`${host.name} adds ${newcomer.name}`)
+    this.log(`${host.name} adds ${newcomer.name}`)
     const added = await host.device?.pairing.add({ ref: null, address, code, bring: true })
     if (life?.isAlive === true) {
-      this.tell(`${host.name} is told: ${added?.ok ? 'added' : added?.error.message}`)
+      this.log(`${host.name} is told: ${added?.ok ? 'added' : added?.error.message}`)
     }
     return added?.ok === true
   }
@@ -353,7 +353,7 @@ export class JoiningWorld {
       ?.then((given) => {
         response = given
       })
-      .catch((error: unknown) => this.tell(`an ask threw: ${error}`))
+      .catch((error: unknown) => this.log(`an ask threw: ${error}`))
       .finally(() => {
         isOver = true
       })

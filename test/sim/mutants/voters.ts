@@ -38,7 +38,7 @@ export const votersMutants: readonly Mutant[] = [
   {
     name: 'nobody hears from the others how much they are on',
     file: 'src-main/app/membership/network-events.ts',
-    from: 'if (table.hours !== undefined) return member.files.hours.told(from, table.hours)',
+    from: 'if (table.hours !== undefined) return member.files.hours.recordReported(from, table.hours)',
     to: 'if (table.hours !== undefined) return',
     tests: stories,
   },
