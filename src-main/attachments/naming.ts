@@ -163,8 +163,8 @@ export class Naming {
       if (before === undefined || before.state === as || before.state === 'purged') break
       if (!(await conditions.until(() => this.#ports.isLed(), markMs))) break
       const { source, path, changedAt: base } = before
-      const said = { client: selfId, at: clock.wall(), source, path, base, as }
-      this.#propose({ kind: 'files.mark', ...said })
+      const header = { client: selfId, at: clock.wall(), source, path, base, as }
+      this.#propose({ kind: 'files.mark', ...header })
       await conditions.until(() => record()?.changedAt !== base, markMs)
     }
     return record()?.state === as

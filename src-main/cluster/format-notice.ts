@@ -20,7 +20,7 @@ export interface FormatNoticePorts {
  */
 export class FormatNotice {
   readonly #ports: FormatNoticePorts
-  #saidAt = Number.NEGATIVE_INFINITY
+  #announcedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FormatNoticePorts) {
     this.#ports = ports
@@ -30,10 +30,10 @@ export class FormatNotice {
     const { selfId, clock, own, isLed, propose } = this.#ports
     const record = own()
     if (record === undefined || record.removedAt !== null || !isLed()) return
-    if (record.reads === commandVersion || clock.now() - this.#saidAt < formatRetryMs) return
-    this.#saidAt = clock.now()
-    const said = { kind: 'device.reads', client: selfId, reads: commandVersion } as const
-    const entries = encodeCommand({ ...said, at: clock.wall() })
+    if (record.reads === commandVersion || clock.now() - this.#announcedAt < formatRetryMs) return
+    this.#announcedAt = clock.now()
+    const command = { kind: 'device.reads', client: selfId, reads: commandVersion } as const
+    const entries = encodeCommand({ ...command, at: clock.wall() })
     if (entries.ok) propose(entries.value[0])
   }
 }

@@ -45,16 +45,16 @@ export function reviewsOf(past: ReviewedPast, document: Document): readonly Revi
   const { note } = past
   return note.receipts.map((receipt) => {
     const { rev, client: deviceId, at } = receipt
-    const said = { id: reviewId(receipt), rev, deviceId, at }
+    const common = { id: reviewId(receipt), rev, deviceId, at }
     if (receipt.kind === 'title') {
-      return { kind: 'title', ...said, lost: receipt.lost, title: note.title }
+      return { kind: 'title', ...common, lost: receipt.lost, title: note.title }
     }
     const met = metPlaces(past, document, receipt)
     const { text } = document
     const { base, over } = receipt
     const others = authorsOf(past, receipt)
     const places = met === null ? null : met.map((place) => shown(place, text))
-    return { kind: 'text', ...said, base, over, others, places }
+    return { kind: 'text', ...common, base, over, others, places }
   })
 }
 

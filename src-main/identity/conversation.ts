@@ -39,7 +39,7 @@ export class Conversation {
     return this.#over !== null
   }
 
-  say(message: PairingMessage): void {
+  send(message: PairingMessage): void {
     this.link.send(encodePairing(message))
   }
 

@@ -59,12 +59,12 @@ async function prove(
     shownPin: link.pin,
     exported: (label, length) => link.exported(label, length),
   })
-  talk.say({ kind: 'try', share: typed.share })
+  talk.send({ kind: 'try', share: typed.share })
   const shared = await expectReply(talk, 'share', stepMs)
   if (!shared.ok) return shared
   const proof = typed.prove(shared.value.share)
   if (proof === null) return reject('malformed', notOurs)
-  talk.say({ kind: 'proof', proof })
+  talk.send({ kind: 'proof', proof })
   const welcome = await expectReply(talk, 'welcome', stepMs)
   if (!welcome.ok) return welcome
   const { newcomer, proof: theirs } = welcome.value
@@ -72,26 +72,26 @@ async function prove(
   if (!typed.accepts(theirs)) return reject('malformed', notOurs)
   if (newcomer.pin !== link.pin) return reject('malformed', notOurs)
   if (link.isPeerOutdated()) {
-    talk.say({ kind: 'abandon' })
+    talk.send({ kind: 'abandon' })
     return reject('not-allowed', updateFirst(newcomer.name))
   }
   return ok({
     newcomer,
     confirm: async (host) => {
-      talk.say({ kind: 'confirm', host })
+      talk.send({ kind: 'confirm', host })
       return settled(talk, await expectReply(talk, 'confirmed', stepMs))
     },
     complete: (invitation) => invited(talk, invitation),
     abandon: () => {
-      talk.say({ kind: 'abandon' })
+      talk.send({ kind: 'abandon' })
       talk.close()
     },
     linked: (host) => {
-      talk.say({ kind: 'linked', host })
+      talk.send({ kind: 'linked', host })
       talk.close()
     },
     requestJoin: async (request) => {
-      talk.say({ kind: 'ask-in', ...request })
+      talk.send({ kind: 'ask-in', ...request })
       const received = await talk.next(joinRequestTimeoutMs)
       if (
         received.ok &&
@@ -106,8 +106,8 @@ async function prove(
       return fail({ kind: value.refused, message: value.message, triesLeft: null })
     },
     joined: (error) => {
-      if (error === null) talk.say({ kind: 'joined' })
-      else talk.say({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
+      if (error === null) talk.send({ kind: 'joined' })
+      else talk.send({ kind: 'refused', refused: 'failed', message: error, triesLeft: null })
       talk.close()
     },
   })
@@ -118,7 +118,7 @@ export async function invited(
   talk: Conversation,
   invitation: Invitation,
 ): Promise<Outcome<null, PairingError>> {
-  talk.say({ kind: 'invitation', invitation })
+  talk.send({ kind: 'invitation', invitation })
   const received = await talk.next(joiningMs)
   talk.close()
   if (!received.ok || received.value.kind !== 'refused') return ok(null)

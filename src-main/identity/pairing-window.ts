@@ -131,7 +131,7 @@ export class PairingWindow {
     })
     const share = shown.respond(attempt.value.share)
     if (share === null) return this.#reject(talk, 'wrong-code')
-    talk.say({ kind: 'share', share })
+    talk.send({ kind: 'share', share })
     const response = await talk.next(stepMs)
     if (!response.ok || response.value.kind !== 'proof') return
     const proof = shown.check(response.value.proof)
@@ -142,7 +142,7 @@ export class PairingWindow {
     this.#notify()
     if (this.#rejectIfBlocked(talk)) return
     const newcomer = this.#options.describe()
-    talk.say({ kind: 'welcome', proof, newcomer })
+    talk.send({ kind: 'welcome', proof, newcomer })
     await this.#confirmed(talk, newcomer)
   }
 
@@ -167,7 +167,7 @@ export class PairingWindow {
     if (response.value.kind !== 'confirm') return
     const { host } = response.value
     this.#become({ kind: 'joining', host })
-    talk.say({ kind: 'confirmed' })
+    talk.send({ kind: 'confirmed' })
     const invited = await talk.next(joiningMs)
     if (!invited.ok || invited.value.kind !== 'invitation') {
       return this.#become({ kind: 'failed', reason: unfinished(host.name) })
@@ -187,7 +187,7 @@ export class PairingWindow {
       newcomer,
       bring,
       complete: (invitation) => invited(talk, invitation),
-      linked: (host) => talk.say({ kind: 'linked', host }),
+      linked: (host) => talk.send({ kind: 'linked', host }),
       reject: (message) => this.#reject(talk, 'not-allowed', message),
     })
   }
@@ -204,7 +204,7 @@ export class PairingWindow {
     const joined = await this.#options.join(invitation, host)
     if (joined.ok) {
       this.#become({ kind: 'joined', host })
-      talk.say({ kind: 'joined' })
+      talk.send({ kind: 'joined' })
       return
     }
     this.#reject(talk, 'failed', englishOf(joined.error))
@@ -249,7 +249,7 @@ export class PairingWindow {
     text = pairingErrorMessages[error].text,
   ): void {
     const triesLeft = error === 'wrong-code' ? this.#triesLeft() : null
-    talk.say({ kind: 'refused', refused: error, message: text, triesLeft })
+    talk.send({ kind: 'refused', refused: error, message: text, triesLeft })
   }
 
   /** Null: wrong tries do not use the code up. */

@@ -170,7 +170,7 @@ function isInPlace({ link }: Cursor, head: RecordHead): boolean {
   return head.sequence === link.sequence && head.previous === link.checksum
 }
 
-function sayWhat(cursor: Cursor, head: RecordHead | null): string {
+function describeRecord(cursor: Cursor, head: RecordHead | null): string {
   if (head === null) return 'a record whose header does not match its checksum'
   if (!isInPlace(cursor, head)) return 'a record that does not follow the one before it'
   return 'a record whose payload does not match its checksum'
@@ -183,20 +183,30 @@ function judgeTail(
   { head, isFirst, durable }: { head: RecordHead | null; isFirst: boolean; durable: number },
 ): JournalError | null {
   const { bytes, at, link } = cursor
-  const said = sayWhat(cursor, head)
-  if (!cursor.isLast) return damaged(cursor, replay, said)
+  const description = describeRecord(cursor, head)
+  if (!cursor.isLast) return damaged(cursor, replay, description)
   const inPlace = head !== null && isInPlace(cursor, head) ? head : null
   if (durable >= link.sequence) {
     const isCut = isCutShort(bytes, at, inPlace)
-    return isCut ? cutOff(cursor, replay) : damaged(cursor, replay, `${said}, ${knownToMark}`)
+    return isCut
+      ? cutOff(cursor, replay)
+      : damaged(cursor, replay, `${description}, ${knownToMark}`)
   }
-  if (isFirst) return damaged(cursor, replay, said) // a segment appears with it, or not at all
+  if (isFirst) return damaged(cursor, replay, description) // a segment appears with it, or not at all
   const witness = findWitness(bytes, at + 1, link.sequence)
   if (witness !== null) {
-    return damaged(cursor, replay, `${said}, though the record at ${witness} knows it was durable`)
+    return damaged(
+      cursor,
+      replay,
+      `${description}, though the record at ${witness} knows it was durable`,
+    )
   }
   if (isTorn(bytes, at, inPlace)) return null
-  return damaged(cursor, replay, `${said}, though no piece of it is missing: it has changed since`)
+  return damaged(
+    cursor,
+    replay,
+    `${description}, though no piece of it is missing: it has changed since`,
+  )
 }
 
 const knownToMark = 'though wal/mark knows it was durable'
@@ -225,8 +235,8 @@ function findWitness(bytes: Buffer, from: number, sequence: number): number | nu
   return null
 }
 
-function damaged(cursor: Cursor, replay: Replay, said: string): JournalError {
+function damaged(cursor: Cursor, replay: Replay, description: string): JournalError {
   const entryIndex = lastIndexOf(replay) + 1
   const place = { file: cursor.file.name, offset: cursor.at, entryIndex }
-  return journalError('damaged', place, `There is ${said}.`)
+  return journalError('damaged', place, `There is ${description}.`)
 }

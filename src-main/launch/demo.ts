@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readApiFile } from '../serve/api-file.ts'
 import { type Headless, headlessProgram, startHeadless } from './headless.ts'
-import { speaker } from './say.ts'
+import { createPrinter } from './print.ts'
 
 const program = join(import.meta.dirname, headlessProgram)
 const names = ['Laptop', 'Desktop', 'NAS']
@@ -62,11 +62,11 @@ await startAll().catch((error: Error) => {
   process.stderr.write(`${error.message}\n`)
   return end(1)
 })
-const say = speaker()
-say(
+const print = createPrinter()
+print(
   'Three devices in one group. Type in one and watch the others, or stop one by its process id.\n',
 )
 for (const [at, { ready, process: child }] of devices.entries()) {
-  say(`${(names[at] ?? '').padEnd(8)} ${ready.open}   (process ${child.pid})`)
+  print(`${(names[at] ?? '').padEnd(8)} ${ready.open}   (process ${child.pid})`)
 }
-say('\nPress Ctrl+C to stop them and delete their data.')
+print('\nPress Ctrl+C to stop them and delete their data.')

@@ -12,7 +12,7 @@ export interface Fetching {
   /** Directory of the npm package `electron`. */
   readonly packageDir: string
   readonly env: Readonly<Record<string, string | undefined>>
-  say(line: string): void
+  print(line: string): void
   readonly silentMs?: number
 }
 
@@ -24,7 +24,7 @@ export interface Fetching {
 export async function fetchRuntime({
   packageDir,
   env,
-  say,
+  print,
   silentMs = silentMsMax,
 }: Fetching): Promise<Outcome<null, string>> {
   const { downloadArtifact } = await import('@electron/get')
@@ -33,7 +33,7 @@ export async function fetchRuntime({
     env.electron_use_remote_checksums ?? env.npm_config_electron_use_remote_checksums
   const platform = env.ELECTRON_INSTALL_PLATFORM || env.npm_config_platform || process.platform
   const arch = env.ELECTRON_INSTALL_ARCH || env.npm_config_arch || process.arch
-  const watch = watched(say, silentMs)
+  const watch = watched(print, silentMs)
   try {
     await downloadArtifact({
       version: read('package.json').version,
@@ -57,7 +57,7 @@ export async function fetchRuntime({
   } finally {
     watch.end()
   }
-  say('Unpacking it…')
+  print('Unpacking it…')
   const installed = spawnSync(process.execPath, [join(packageDir, 'install.js')], {
     cwd: packageDir,
     // Pin the architecture: under Rosetta the installer would silently download a different archive.
@@ -74,7 +74,7 @@ interface Progress {
 }
 
 /** Prints progress, and aborts the download when it stalls. */
-function watched(say: (line: string) => void, silentMs: number) {
+function watched(print: (line: string) => void, silentMs: number) {
   const control = new AbortController()
   let timer = setTimeout(() => control.abort(), silentMs)
   let reportedAt = performance.now()
@@ -85,7 +85,7 @@ function watched(say: (line: string) => void, silentMs: number) {
       timer = setTimeout(() => control.abort(), silentMs)
       if (performance.now() - reportedAt < progressIntervalMs) return
       reportedAt = performance.now()
-      say(progressLine(progress))
+      print(progressLine(progress))
     },
     end: (): void => clearTimeout(timer),
   }

@@ -9,14 +9,14 @@ import { findElectron } from './desktop-runtime.ts'
 import { fetchRuntime } from './fetch-runtime.ts'
 import { forwardSignals } from './forward-signals.ts'
 import { headlessProgram, startHeadless } from './headless.ts'
-import { speaker } from './say.ts'
+import { createPrinter } from './print.ts'
 
 const require = createRequire(import.meta.url)
 const { env } = process
 const project = resolve(import.meta.dirname, '../..')
 const packageDir = electronDir()
 const look = { env, packageDir, exists: existsSync, read: readText }
-const say = speaker()
+const print = createPrinter()
 
 // Build in parallel with the download.
 const built = build()
@@ -34,9 +34,9 @@ async function build(): Promise<void> {
 
 async function fetched(): Promise<string | null> {
   if (packageDir === null || env.ELECTRON_OVERRIDE_DIST_PATH) return null
-  say('Downloading Electron (first start only). Press Ctrl+C to cancel.')
-  const outcome = await fetchRuntime({ packageDir, env, say })
-  if (!outcome.ok) say(`Couldn’t download Electron: ${outcome.error}.`)
+  print('Downloading Electron (first start only). Press Ctrl+C to cancel.')
+  const outcome = await fetchRuntime({ packageDir, env, print })
+  if (!outcome.ok) print(`Couldn’t download Electron: ${outcome.error}.`)
   return findElectron(look)
 }
 
@@ -55,7 +55,7 @@ function openDesktop(executable: string): void {
     // If a library, the display or the sandbox is missing, Electron prints an error and exits before our code runs.
     const isUnable = signal !== null || code === 127 || (code !== 0 && !hasScreen())
     if (!isUnable || wasSignalled()) process.exit(code ?? 1)
-    say(`Electron cannot run here (${signal ?? `code ${code}`}).`)
+    print(`Electron cannot run here (${signal ?? `code ${code}`}).`)
     void openInBrowser()
   })
 }
@@ -65,14 +65,14 @@ function hasScreen(): boolean {
 }
 
 async function openInBrowser(): Promise<void> {
-  say('Opening Quire in your browser instead.')
+  print('Opening Quire in your browser instead.')
   const program = join(project, 'dist', headlessProgram)
   const { ready, process: child } = await startHeadless(program, process.argv.slice(2)).catch(
     () => {
       process.exit(1) // the device has printed its error
     },
   )
-  say(`Open ${ready.open}\nPress Ctrl+C to stop.`)
+  print(`Open ${ready.open}\nPress Ctrl+C to stop.`)
   void openBrowser(ready.open)
   child.once('exit', (code) => process.exit(code ?? 1))
   endWith(child, 'SIGTERM')
@@ -81,7 +81,7 @@ async function openInBrowser(): Promise<void> {
 /** The returned function tells whether the user asked to stop. */
 function endWith(child: ChildProcess, as: NodeJS.Signals): () => boolean {
   child.once('error', (error) => {
-    say(`Couldn’t start Quire: ${error.message}`)
+    print(`Couldn’t start Quire: ${error.message}`)
     process.exit(1)
   })
   return forwardSignals(child, as)

@@ -171,13 +171,13 @@ export class Discovery {
   }
 
   #advertise(): void {
-    const said = this.#announcement
-    if (said === null) return this.#session?.advertise(null)
-    const txt = { v: '1', c: said.clusterId, s: said.state, n: shortName(said.name) }
+    const announced = this.#announcement
+    if (announced === null) return this.#session?.advertise(null)
+    const txt = { v: '1', c: announced.clusterId, s: announced.state, n: shortName(announced.name) }
     this.#session?.advertise({
       instance: this.#instance,
-      port: said.port,
-      txt: isLoopback(said.host) ? { ...txt, a: said.host } : txt,
+      port: announced.port,
+      txt: isLoopback(announced.host) ? { ...txt, a: announced.host } : txt,
     })
   }
 
@@ -224,9 +224,9 @@ export class Discovery {
     assert(first !== undefined, 'a device that is listed was heard from somewhere')
     if (others.length === 0) return first
     const nearby = sorted.flatMap(({ addresses }) => addresses.slice(0, 1))
-    const said = sorted.flatMap(({ addresses }) => addresses.slice(1))
+    const announced = sorted.flatMap(({ addresses }) => addresses.slice(1))
     const isSix = (text: string) => Number(text.startsWith('['))
-    const all = [...nearby.sort((a, b) => isSix(a) - isSix(b)), ...said]
+    const all = [...nearby.sort((a, b) => isSix(a) - isSix(b)), ...announced]
     return { ...first, addresses: [...new Set(all)] }
   }
 

@@ -50,7 +50,7 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
   const header = decodeHeader(await bytes.at(0, headerBytes))
   if (header !== null && header.version > formatVersion) return { version: header.version }
   const isWhole = header !== null && header.generation === file.generation
-  const said: Said = { notes: new Map(), agreed: nowhere, behind: new Set() }
+  const replay: OutboxReplay = { notes: new Map(), agreed: nowhere, behind: new Set() }
   const end: End = { isDamaged: !isWhole, bad: isWhole ? null : 0, sequence: 0 }
   let lastFrame: OutboxRead['lastFrame'] = [0, 0]
   let at = headerBytes
@@ -65,27 +65,27 @@ export async function readLog(disk: Disk, file: LogFile): Promise<OutboxRead | N
     if (end.bad !== null) end.isDamaged = true
     // A repeated frame says nothing new.
     if (frame.sequence > end.sequence) {
-      for (const update of frame.updates) take(said, update, frame.sequence)
-      said.agreed = frame.updates.at(-1)?.agreed ?? said.agreed
+      for (const update of frame.updates) take(replay, update, frame.sequence)
+      replay.agreed = frame.updates.at(-1)?.agreed ?? replay.agreed
       end.sequence = frame.sequence
       lastFrame = [at, at + frameHeaderBytes + frame.length]
     }
     at += frameHeaderBytes + frame.length
   }
   return {
-    pending: pendingIn(said),
-    agreed: said.agreed,
+    pending: pendingIn(replay),
+    agreed: replay.agreed,
     state: end.isDamaged ? 'damaged' : end.bad === null ? 'sound' : 'torn',
     offset: end.bad ?? file.size,
     lastFrame,
-    behind: [...said.behind].sort(),
+    behind: [...replay.behind].sort(),
     before: isWhole ? header.before : 'damaged',
   }
 }
 
 export const nowhere: AgreedPlace = { index: 0, term: 0 }
 
-interface Said {
+interface OutboxReplay {
   readonly notes: Map<NoteId, History>
   agreed: AgreedPlace
   readonly behind: Set<NoteId>
@@ -98,7 +98,7 @@ interface History {
   readonly sequence: number
 }
 
-function take({ notes, behind }: Said, update: OutboxChange, sequence: number): void {
+function take({ notes, behind }: OutboxReplay, update: OutboxChange, sequence: number): void {
   const { noteId, after } = update
   const before = notes.get(noteId)
   if (after !== 0 && after !== before?.sequence) {
@@ -124,7 +124,7 @@ function hasCommands({ kept, commands }: OutboxChange): boolean {
   return kept[1] + commands.length > 0
 }
 
-function pendingIn({ notes }: Said): readonly PendingNote[] {
+function pendingIn({ notes }: OutboxReplay): readonly PendingNote[] {
   return [...notes].flatMap(([noteId, history]) =>
     isPending(history) ? [updated(noneOf(noteId), history.updates)] : [],
   )

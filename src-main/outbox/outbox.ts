@@ -96,9 +96,9 @@ async function open(
   const { highestGeneration } = files
   if (newest === undefined) {
     const found = { current: null, size: 0, leftovers: leftoversOf(files, 'sound') }
-    const said = { pending: [], agreed: nowhere }
-    const outbox = new LoggedOutbox(disk, place, { ...found, ...said, highestGeneration })
-    return ok({ outbox, ...said, notices: [] })
+    const replay = { pending: [], agreed: nowhere }
+    const outbox = new LoggedOutbox(disk, place, { ...found, ...replay, highestGeneration })
+    return ok({ outbox, ...replay, notices: [] })
   }
   if (place.isSynced) await syncFound(disk, place.dir, newest.name)
   const read = await readLog(disk, newest)

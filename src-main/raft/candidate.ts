@@ -84,8 +84,8 @@ interface Tally {
 
 /** Only present voters count; in a joint configuration those of both halves (thesis §4.3). */
 function tally(raft: Raft, { votes }: Candidate): Tally {
-  const said = votersOf(raft).flatMap((id) => votes.get(id) ?? [])
-  const granted = said.filter((vote) => vote).length
+  const cast = votersOf(raft).flatMap((id) => votes.get(id) ?? [])
+  const granted = cast.filter((vote) => vote).length
   const result = voteOfJoint(raft.configuration.voters, (id) => votes.get(id))
-  return { granted, rejected: said.length - granted, result }
+  return { granted, rejected: cast.length - granted, result }
 }

@@ -86,7 +86,7 @@ export class DesktopApp {
     })
     device.subscribe((event) => {
       for (const { webContents } of this.#windows.all) sendEvent(webContents, event)
-      if (event.name === 'status') this.#tray.say(event.event)
+      if (event.name === 'status') this.#tray.setStatus(event.event)
     })
     powerMonitor.on('suspend', () => device.sleeping())
     powerMonitor.on('resume', () => device.woke())
@@ -98,7 +98,7 @@ export class DesktopApp {
     await this.#openFirst(wanted)
     if (this.#ending === null) this.#closeChannel = publishChannel(device, notes)
     // The device may still be reading its log; a window shows the list meanwhile.
-    this.#tray.say(await device.status())
+    this.#tray.setStatus(await device.status())
     await takeInbox(notes, device)
   }
 

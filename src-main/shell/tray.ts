@@ -37,7 +37,7 @@ export class TrayIcon {
     if (platform !== 'darwin') this.#tray.on('click', () => acts.open())
   }
 
-  say(status: Status): void {
+  setStatus(status: Status): void {
     const isChanged = status.sentence !== this.#status?.sentence
     this.#status = status
     if (isChanged) this.redraw()

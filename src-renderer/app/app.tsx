@@ -77,7 +77,7 @@ function Shell({ bridge, notes, status, layout, looks }: Models) {
     return (command: CommandId): void => {
       const reason = whyNot(command, parts)
       if (reason === null) acts[command]()
-      else notes.notices.say(reason)
+      else notes.notices.notify(reason)
     }
   }, [parts, notes])
   const changes = useStore(changedShortcuts)

@@ -218,7 +218,7 @@ async function trashList(notes: Notes): Promise<void> {
 
 async function copyLink(id: NoteId, { notices }: Notes): Promise<void> {
   await navigator.clipboard.writeText(noteLink(id))
-  notices.say(t('Link copied. It opens this note on any of your devices with the Quire app.'))
+  notices.notify(t('Link copied. It opens this note on any of your devices with the Quire app.'))
 }
 
 function isInField(): boolean {

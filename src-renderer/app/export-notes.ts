@@ -9,14 +9,14 @@ export async function exportNotes(
   { bridge, notes }: { readonly bridge: WindowBridge; readonly notes: Notes },
   ids: readonly NoteId[] | null,
 ): Promise<void> {
-  notes.notices.say(t('Exporting…'))
+  notes.notices.notify(t('Exporting…'))
   const missing = await bridge.call('files/missing', { ids }).catch(inWords)
-  if (typeof missing === 'string') return notes.notices.say(missing)
+  if (typeof missing === 'string') return notes.notices.notify(missing)
   const exported = await bridge.exportNotes(ids)
   if ('name' in exported) {
     const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
-    notes.notices.say([result, ...missingText(missing)].join(' '))
-  } else if (exported.kind === 'failed') notes.notices.say(exported.message)
+    notes.notices.notify([result, ...missingText(missing)].join(' '))
+  } else if (exported.kind === 'failed') notes.notices.notify(exported.message)
   else notes.notices.clear()
 }
 

@@ -27,7 +27,7 @@ export function writingActs(bridge: WindowBridge, notes: Notes) {
       .then(({ putOnPaper }) =>
         putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
       )
-      .catch((error) => notices.say(inWords(error)))
+      .catch((error) => notices.notify(inWords(error)))
   }
   return {
     'note.print': onPaper('print'),

@@ -40,11 +40,12 @@ export function BackupSettings({ bridge, status }: BackupSettingsProps) {
     busy: string | null,
     done: string | null,
   ): void => {
-    const say = (text: string | null) => setResult(text === null ? null : { text, isError: false })
-    say(busy)
+    const print = (text: string | null) =>
+      setResult(text === null ? null : { text, isError: false })
+    print(busy)
     call.then(
       (outcome) =>
-        outcome.ok ? say(done) : setResult({ text: errorText(outcome.error), isError: true }),
+        outcome.ok ? print(done) : setResult({ text: errorText(outcome.error), isError: true }),
       unlessLost,
     )
   }

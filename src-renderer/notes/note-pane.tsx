@@ -257,7 +257,7 @@ function NoteStrip({
 
 async function keepCopy(notes: ReturnType<typeof useNotes>, text: string): Promise<void> {
   const error = await notes.store.create(text)
-  if (typeof error === 'string') notes.notices.say(error)
+  if (typeof error === 'string') notes.notices.notify(error)
   else notes.open(error.id, 'text')
 }
 

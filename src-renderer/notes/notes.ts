@@ -138,8 +138,8 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
   const sessions = createSessions(bridge, [extensions, tools, links.inText])
   const store = createNotesStore(bridge, (ids) => sessions.gone(ids))
   const browse = createBrowseStore(bridge)
-  const say = (error: WhyNot): boolean => {
-    if (error !== null) notices.say(error)
+  const notifyError = (error: WhyNot): boolean => {
+    if (error !== null) notices.notify(error)
     return error === null
   }
 
@@ -147,7 +147,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     sessions,
     notices,
     exists: (id) => store.get().phase === 'loading' || store.get().byId.has(id),
-    file: (id, notebook) => void store.edit({ id, notebook }).then(say),
+    file: (id, notebook) => void store.edit({ id, notebook }).then(notifyError),
   })
   const { session, editor } = workspace.editors
   const followPage = (): void => {
@@ -174,7 +174,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     const isInText = editor.get()?.hasFocus === true
     if (next !== null) notes.open(next, isInText ? 'text' : undefined)
     else if (isOpen) workspace.open(emptyPage, { focus: false })
-    const isDone = say(await act(ids))
+    const isDone = notifyError(await act(ids))
     if (!isDone) for (const note of taken) leaving.delete(note)
     if (isOpen && !isDone) notes.open(current)
     return isDone
@@ -233,16 +233,17 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     focusText: workspace.focus,
     trash: async (id) => {
       if (!(await takeAway([id], store.trash))) return
-      notices.say(
+      notices.notify(
         t('Moved to Trash.'),
         undoAction(() => {
-          void store.restore([id]).then((error) => say(error) && notes.open(id))
+          void store.restore([id]).then((error) => notifyError(error) && notes.open(id))
         }),
       )
     },
     ensureWholeList: async () => {
       const isWhole = await browse.whole()
-      if (!isWhole) notices.say(t('The search was interrupted, so nothing was changed. Try again.'))
+      if (!isWhole)
+        notices.notify(t('The search was interrupted, so nothing was changed. Try again.'))
       return isWhole
     },
     listed: () => {
@@ -253,14 +254,14 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     trashAll: async (ids) => {
       if (!(await takeAway(ids, store.trash))) return
       organise.picked.set(new Set())
-      notices.say(
+      notices.notify(
         t('Moved {count, plural, one {# note} other {# notes}} to Trash.', { count: ids.length }),
-        undoAction(() => void store.restore(ids).then(say)),
+        undoAction(() => void store.restore(ids).then(notifyError)),
       )
     },
     restore: async (ids) => {
-      if (!say(await store.restore(ids))) return
-      notices.say(
+      if (!notifyError(await store.restore(ids))) return
+      notices.notify(
         t('{count, plural, one {Restored.} other {Restored # notes.}}', { count: ids.length }),
       )
     },

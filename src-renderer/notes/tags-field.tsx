@@ -35,7 +35,7 @@ export function TagsField({
   const { fitting, spare } = useFitting(list, note.tags)
   const edit = async (add: readonly string[], remove: readonly string[]): Promise<void> => {
     const error = await notes.store.edit({ id: note.id, tags: { add, remove } })
-    if (error !== null) notes.notices.say(error)
+    if (error !== null) notes.notices.notify(error)
   }
   useEffect(() => {
     if (openDialog !== 'tags' || notes.organise.picked.get().size > 1) return

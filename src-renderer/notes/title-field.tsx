@@ -71,10 +71,10 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
         )
       })
       if (error === null) return
-      notes.notices.say(errorText(error))
+      notes.notices.notify(errorText(error))
       setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
     } catch (error) {
-      notes.notices.say(inWords(error))
+      notes.notices.notify(inWords(error))
     }
   }
   const keys = (event: KeyboardEvent): void => {

@@ -31,7 +31,7 @@ export function GroupPanel(props: GroupPanelProps) {
   const unsaved = useStore(notSaved)
   const saved = useSentence(status, isLost)
   // Never delayed, in either direction: the badges show the same store at once.
-  const said = unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.why })
+  const settled = unsaved === null ? saved : t('Not saved yet. {reason}', { reason: unsaved.why })
   // At medium widths the device list is collapsed until the user expands it.
   const [isOpen, setOpen] = useState(false)
   const devices = status?.members.filter((member) => !member.removed).length ?? 0
@@ -39,7 +39,7 @@ export function GroupPanel(props: GroupPanelProps) {
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div className="group-sentence" role="status" aria-live="polite">
         {isLost ? <CloudOff size={15} aria-hidden className="group-lost" /> : null}
-        <p>{said ?? t('Checking your devices…')}</p>
+        <p>{settled ?? t('Checking your devices…')}</p>
       </div>
       <div className="group-head">
         <h2 className="side-heading">{t('Devices')}</h2>

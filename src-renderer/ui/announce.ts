@@ -21,7 +21,7 @@ export function undoAction(run: () => void): NoticeAction {
 }
 
 export interface Notices extends Readable<Notice | null> {
-  say(text: string, act?: Notice['act']): void
+  notify(text: string, act?: Notice['act']): void
   clear(): void
 }
 
@@ -32,7 +32,7 @@ export function createNotices(): Notices {
     get: store.get,
     subscribe: store.subscribe,
     clear: () => store.set(null),
-    say: (text, act = null) => {
+    notify: (text, act = null) => {
       last += 1
       store.set({ id: last, text: plainly(text), act })
     },

@@ -7,18 +7,18 @@ export const outdatedMsMax = 3_000
 
 /** Debounces a value. The first value and urgent values are returned at once. */
 export function useSettled<T extends string | null>(value: T, isUrgent = false): T {
-  const [said, say] = useState(value)
+  const [settled, say] = useState(value)
   const outdatedSince = useRef<number | null>(null)
   useEffect(() => {
-    if (value === said) {
+    if (value === settled) {
       outdatedSince.current = null
       return
     }
-    if (isUrgent || said === null) return say(value)
+    if (isUrgent || settled === null) return say(value)
     outdatedSince.current ??= performance.now()
     const left = outdatedSince.current + outdatedMsMax - performance.now()
     const timer = setTimeout(() => say(value), Math.min(settledMs, left))
     return () => clearTimeout(timer)
-  }, [value, said, isUrgent])
-  return isUrgent ? value : said
+  }, [value, settled, isUrgent])
+  return isUrgent ? value : settled
 }

@@ -69,21 +69,23 @@ export function shownFields(fields: Readonly<Record<string, unknown>>): FieldVal
 }
 
 /** Picks the properties that are note fields. */
-export function fieldsIn<Said extends Partial<FieldValues>>(said: Said): Pick<Said, FieldName> {
-  const given = fieldNames.filter((name) => said[name] !== undefined)
-  return Object.fromEntries(given.map((name) => [name, said[name]])) as Pick<Said, FieldName>
+export function fieldsIn<FieldInput extends Partial<FieldValues>>(
+  input: FieldInput,
+): Pick<FieldInput, FieldName> {
+  const given = fieldNames.filter((name) => input[name] !== undefined)
+  return Object.fromEntries(given.map((name) => [name, input[name]])) as Pick<FieldInput, FieldName>
 }
 
 /** One setting for each given field. A default value unsets the field. */
-export function settingsOf(said: Partial<FieldValues>): readonly FieldSetting[] {
-  return Object.entries(fieldsIn(said)).map(([field, value]) => {
+export function settingsOf(input: Partial<FieldValues>): readonly FieldSetting[] {
+  return Object.entries(fieldsIn(input)).map(([field, value]) => {
     return { field, value: value === rowOf(field)?.unset ? null : value }
   })
 }
 
 /** The given fields in the form that a note stores. */
-export function keptFields(said: Partial<FieldValues>): FieldMap {
-  return settingsOf(said).reduce(withField, {})
+export function keptFields(input: Partial<FieldValues>): FieldMap {
+  return settingsOf(input).reduce(withField, {})
 }
 
 /** Fields unknown to this app version use last-writer-wins. */

@@ -187,8 +187,8 @@ async function snapshots(directory: string, print: Print): Promise<void> {
 }
 
 function pin(id: string, seq: number, pinned: boolean): NoteCommand {
-  const said = { noteId: id, client: '7', seq, at: '2026-01-01T00:00:00.000Z' }
-  return { kind: 'note.set', ...said, field: 'pinned', value: pinned || null, merge: 'last' }
+  const header = { noteId: id, client: '7', seq, at: '2026-01-01T00:00:00.000Z' }
+  return { kind: 'note.set', ...header, field: 'pinned', value: pinned || null, merge: 'last' }
 }
 
 const confState = {

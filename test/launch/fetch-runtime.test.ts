@@ -36,7 +36,7 @@ async function fetched(listener: RequestListener, silentMs: number, checksum = s
   vi.stubEnv('ELECTRON_MIRROR', `http://127.0.0.1:${port}/`)
   const packageDir = packageWith(checksum)
   const env = { electron_config_cache: join(packageDir, 'cache') }
-  return fetchRuntime({ packageDir, env, silentMs, say: () => undefined })
+  return fetchRuntime({ packageDir, env, silentMs, print: () => undefined })
 }
 
 const sum = createHash('sha256').update(archive).digest('hex')

@@ -40,7 +40,7 @@ async function scene(): Promise<{ clock: HandClock; a: Device }> {
 /** Somebody at device 1 who has said a good hello as member 2. */
 async function greeted(a: Device, options: object = {}): Promise<RawPeer> {
   const peer = await rawPeer(a.address, options)
-  peer.say({ kind: 'hello', hello: hello('2') })
+  peer.send({ kind: 'hello', hello: hello('2') })
   await until(() => peer.received.some(({ kind }) => kind === 'hello'))
   return peer
 }
@@ -162,7 +162,7 @@ test('members do not count against the limit of unauthenticated connections', as
   a.table = Array.from({ length: 12 }, (_, at) => member(String(at + 1)))
   for (let id = 2; id <= 12; id++) {
     const peer = await rawPeer(a.address, {}, memberProtocol, String(id))
-    peer.say({ kind: 'hello', hello: hello(String(id)) })
+    peer.send({ kind: 'hello', hello: hello(String(id)) })
     await until(() => peer.received.length > 0)
   }
   expect(a.table.filter(({ id }) => a.network.isOnline(id))).toHaveLength(11)
@@ -177,8 +177,8 @@ test('[N1] any frame before the hello closes the connection unread', async () =>
   ]
   for (const frame of frames) {
     const peer = await rawPeer(a.address)
-    peer.say(frame)
-    peer.say({ kind: 'hello', hello: hello('2') })
+    peer.send(frame)
+    peer.send({ kind: 'hello', hello: hello('2') })
     await until(() => peer.closed !== null)
     expect(said(peer)).toBe('malformed')
   }
@@ -194,7 +194,7 @@ test('[24] [N1] another cluster and an unknown device are rejected without learn
   ] as const
   for (const [words, reason] of cases) {
     const peer = await rawPeer(a.address)
-    peer.say({ kind: 'hello', hello: words })
+    peer.send({ kind: 'hello', hello: words })
     await until(() => peer.closed !== null)
     expect(peer.received).toEqual([
       { kind: 'bye', bye: { reason, from: null, index: null, by: null } },
@@ -215,8 +215,8 @@ test('[24] [N2] a member that forges a sender or recipient is disconnected and l
   ]
   for (const lie of lies) {
     const peer = await greeted(a)
-    peer.say({ kind: 'raft', message: encodeMessage(lie) })
-    peer.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
+    peer.send({ kind: 'raft', message: encodeMessage(lie) })
+    peer.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
     await until(() => peer.closed !== null)
     expect(said(peer)).toBe('malformed')
     await until(() => !a.network.isOnline('2'))
@@ -245,7 +245,7 @@ test('garbage from a member ends its link: frames of no kind, torn frames, text,
     await until(() => !a.network.isOnline('2'))
   }
   const peer = await greeted(a)
-  peer.say({ kind: 'hello', hello: hello('2') })
+  peer.send({ kind: 'hello', hello: hello('2') })
   await until(() => peer.closed !== null)
   expect(said(peer)).toBe('malformed')
 })
@@ -308,7 +308,7 @@ test('[N4] the side with the higher id lets the other choose a link, and holds a
   // It speaks on the newest and listens to both.
   c.network.send(heartbeat('3', '2'))
   await until(() => third.received.some(({ kind }) => kind === 'raft'))
-  second.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '3')) })
+  second.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '3')) })
   await until(() => c.received.messages.length === 1)
   expect(c.received.presence).toEqual([{ id: '2', online: true }])
 })
@@ -322,7 +322,7 @@ test('[51] a silent link is suspected, alternatives are dialled, and it is close
   await pass(clock, 6_000)
   expect(a.network.isOnline('2')).toBe(false)
   expect(peer.closed).toBe(null)
-  peer.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
+  peer.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
   await until(() => a.network.isOnline('2'))
   await pass(clock, 31_000, 1_000)
   await until(() => peer.closed !== null)
@@ -333,7 +333,7 @@ test('[45] a network change pings every link: responsive ones stay, others are r
   const { clock, a } = await scene()
   await greeted(a, { autoPong: false })
   const other = await rawPeer(a.address, {}, memberProtocol, '3')
-  other.say({ kind: 'hello', hello: hello('3') })
+  other.send({ kind: 'hello', hello: hello('3') })
   await until(() => a.network.isOnline('3'))
   a.network.moved()
   await pass(clock, suspectMs)
@@ -360,8 +360,8 @@ test('[51] after a sleep every link is taken for dead', async () => {
 test('a response to an unknown request is dropped', async () => {
   const { a } = await scene()
   const peer = await greeted(a)
-  peer.say({ kind: 'answer', id: 77, answer: { ok: true, value: 1 } })
-  peer.say({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
+  peer.send({ kind: 'answer', id: 77, answer: { ok: true, value: 1 } })
+  peer.send({ kind: 'raft', message: encodeMessage(heartbeat('2', '1')) })
   await until(() => a.received.messages.length === 1)
   expect(peer.closed).toBe(null)
 })
@@ -374,7 +374,7 @@ test('a flood of requests gets busy responses while the first ones are still han
     return new Promise(() => undefined)
   }
   const peer = await greeted(a)
-  for (let id = 1; id <= 100; id++) peer.say({ kind: 'ask', id, name: 'n', body: null })
+  for (let id = 1; id <= 100; id++) peer.send({ kind: 'ask', id, name: 'n', body: null })
   await until(() => peer.received.filter(({ kind }) => kind === 'answer').length === 36)
   expect(asked).toBe(64)
 })
@@ -384,7 +384,7 @@ test('a flooding member is paused for a while and then read again', async () => 
   const peer = await greeted(a)
   const beat: PeerFrame = { kind: 'raft', message: encodeMessage(heartbeat('2', '1')) }
   const flood = 4 * framesAtOnceMax
-  for (let at = 0; at < flood; at++) peer.say(beat)
+  for (let at = 0; at < flood; at++) peer.send(beat)
   await until(() => a.received.messages.length >= framesAtOnceMax)
   await quiet()
   const received = a.received.messages.length

@@ -54,7 +54,7 @@ function byeOf(peer: RawPeer) {
 /** What a caller with this key, who says this, is told in the end. */
 async function responseTo(a: Device, key: string, says: PeerFrame): Promise<RawPeer> {
   const peer = await rawPeer(a.address, {}, memberProtocol, key)
-  peer.say(says)
+  peer.send(says)
   await until(() => peer.closed !== null)
   return peer
 }
@@ -106,7 +106,7 @@ test('[N11] a replayed hello is rejected under another key', async () => {
   const { a } = await scene()
   const words: PeerFrame = { kind: 'hello', hello: hello('2') }
   const honest = await rawPeer(a.address)
-  honest.say(words)
+  honest.send(words)
   await until(() => a.network.isOnline('2'))
   const replayed = await responseTo(a, '3', words)
   expect(byeOf(replayed)?.reason).toBe('wrong-key')

@@ -32,7 +32,7 @@ export class RawPeer {
     socket.on('error', () => undefined)
   }
 
-  say(frame: PeerFrame): void {
+  send(frame: PeerFrame): void {
     this.socket.send(encodeFrame(frame))
   }
 }

@@ -74,11 +74,11 @@ test('a burst in a note of two megabytes writes a few hundred bytes, online', as
 
 test('typing on behind a long pasted text writes a few hundred bytes, offline', async () => {
   const { outbox, written, disk } = await counted()
-  const said = { noteId: id, client: '7', seq: 1, at: '2026-01-01T00:00:00.000Z' }
+  const header = { noteId: id, client: '7', seq: 1, at: '2026-01-01T00:00:00.000Z' }
   let pending = pendingNote(id, { baseText: 'short', commands: [] })
   const put = (at: number, text: string) => {
     const length = 5 + at
-    pending = addChanges(pending, said, replacing(length, length, length, text))
+    pending = addChanges(pending, header, replacing(length, length, length, text))
     return written(() => outbox.put(pending))
   }
   const pasted = 'a line of a long paste\n'.repeat(20_000)

@@ -23,8 +23,8 @@ function entriesOf(command: NoteCommand): readonly Uint8Array[] {
 }
 
 function create(n: number, body = `note ${n}`): NoteCommand {
-  const said = { noteId: id(n), client: '7', seq: 1, at }
-  return { kind: 'note.create', ...said, title: null, body, tags: [], fields: {}, origin: null }
+  const header = { noteId: id(n), client: '7', seq: 1, at }
+  return { kind: 'note.create', ...header, title: null, body, tags: [], fields: {}, origin: null }
 }
 
 class Bench {

@@ -39,18 +39,18 @@ export async function tortureCrashImages(options: TortureOptions): Promise<Tortu
   const counts = { prefixes: 0, images: 0, 'crashes while recovering': 0, lives: 0 }
   const tally = { counts, failures: new Failures() }
   const { recorded, models, ops } = await record(isShort ? 25 : 200, random)
-  options.say(`recorded ${ops.length} operations, ${recorded.length} steps`)
+  options.print(`recorded ${ops.length} operations, ${recorded.length} steps`)
   const share = isShort ? 60 : 1
   for (const sector of [512, 4096]) {
     // Larger sectors make fewer images, most of them among the others: a part of them will do.
     const some = sector === 512 ? share : 4 * share
     await imagesOf({ recorded, models, ops, sector, share: some }, random, tally)
-    options.say(`sectors of ${sector}: ${counts.images} images`)
+    options.print(`sectors of ${sector}: ${counts.images} images`)
   }
   if (!isShort) {
     const each = Math.ceil(randomImages / recorded.length)
     await imagesOf({ recorded, models, ops, sector: 512, share: -each }, random, tally)
-    options.say(`at random: ${counts.images} images`)
+    options.print(`at random: ${counts.images} images`)
   }
   for (let n = 0; n < { short: 25, full: 1_000, long: 20_000 }[options.effort]; n++)
     await live(random, tally)

@@ -56,7 +56,7 @@ export async function tortureEnospc(options: TortureOptions): Promise<TortureRes
     disk.isReadOnly = false
     disk.capacity = Number.POSITIVE_INFINITY
     model = afterOp(model, op)
-    if (counts.positions % 20 === 0) options.say(`${counts.positions} positions`)
+    if (counts.positions % 20 === 0) options.print(`${counts.positions} positions`)
     if (random.below(40) > 0) continue
     await journal.close()
     clock = new StillClock()
@@ -134,7 +134,7 @@ async function onTmpfs(options: TortureOptions, random: Random, tally: Tally): P
   const mounted = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=256k', 'quire', mount])
   if (mounted.status !== 0) {
     rmSync(mount, { recursive: true, force: true })
-    options.say('a real tmpfs was not tried: mounting one needs a privilege that is not there')
+    options.print('a real tmpfs was not tried: mounting one needs a privilege that is not there')
     return
   }
   try {

@@ -23,7 +23,7 @@ type Titles = ReadonlyMap<string, string>
  * group or there are two, each can agree or says what to do, and every note that was acknowledged is there.
  */
 export async function tortureJoining(options: TortureOptions): Promise<TortureResult> {
-  const { seed, effort, say, moments } = options
+  const { seed, effort, print, moments } = options
   const scene = new Scene(mkdtempSync(join(tmpdir(), 'quire-joining-')))
   const random = seededRandom(seed)
   const failures = new Failures()
@@ -33,7 +33,7 @@ export async function tortureJoining(options: TortureOptions): Promise<TortureRe
       const many = moments ?? most
       const spec = await scene.specimen(Number(notes))
       const wholeMs = await scene.wholeJoining(spec)
-      say(`${notes} notes: a joining takes ${Math.round(wholeMs)} ms; ${many} moments`)
+      print(`${notes} notes: a joining takes ${Math.round(wholeMs)} ms; ${many} moments`)
       for (let at = 0; at < many; at++) {
         const ms = ((at + random.below(1_000) / 1_000) / many) * wholeMs
         const { groups, stuck, lost } = await scene.kill(spec, ms)
@@ -45,7 +45,7 @@ export async function tortureJoining(options: TortureOptions): Promise<TortureRe
           failures.add(`killed after ${Math.round(ms)} ms, ${notes} notes: ${words}`)
         }
         const verdict = `${groups} group(s), stuck: ${stuck.length}, lost: ${lost.length}`
-        say(`${notes} notes, killed after ${Math.round(ms)} ms: ${verdict}`)
+        print(`${notes} notes, killed after ${Math.round(ms)} ms: ${verdict}`)
       }
     }
     return { counts, failures: failures.shown }
@@ -153,23 +153,23 @@ class Scene {
   async #write(device: HeadlessDevice): Promise<[string, string] | string> {
     const body = `written ${++this.#written}`
     let note: [string, string] | null = null
-    let said = 'nothing'
+    let printed = 'nothing'
     const isGood = async (): Promise<boolean> => {
       if (note === null) {
         const path = '/v1/notes?wait=0'
         const response = await device.call<{ id: string; detail?: string }>('POST', path, { body })
-        said = response.body.detail ?? ''
+        printed = response.body.detail ?? ''
         if (response.status !== 201 && response.status !== 202) return false // it changes groups just now
         note = [response.body.id, body]
       }
       const { cluster, sentence } = await statusOf(device)
-      said = sentence
+      printed = sentence
       return cluster.leaderId !== null || (/wake/.test(sentence) && /Recover/.test(sentence))
     }
     await until('a way on', isGood, patienceMs).catch(() => {
       note = null
     })
-    return note ?? `${device.name} says: ${said}`
+    return note ?? `${device.name} says: ${printed}`
   }
 }
 

@@ -40,7 +40,7 @@ export async function tortureKillPoints(options: TortureOptions): Promise<Tortur
     const bench = await prepare(directory, options)
     if (bench === null) return { counts: { ...counts, lost: 0 }, failures: [] }
     counts.points = await countCalls(bench)
-    options.say(`${bench.ops.length} operations make ${counts.points} calls`)
+    options.print(`${bench.ops.length} operations make ${counts.points} calls`)
     const random = seededRandom(options.seed)
     const runs: { at: number; deed: Deed }[] = []
     for (let at = 1; at <= counts.points; at++) {
@@ -56,7 +56,7 @@ export async function tortureKillPoints(options: TortureOptions): Promise<Tortur
         if (run.deed === 'kill') counts['killed before'] += 1
         else if (run.deed === 'half') counts['killed within'] += 1
         else counts['failed with EIO'] += 1
-        if (runs.length % 200 === 0) options.say(`${runs.length} runs to go`)
+        if (runs.length % 200 === 0) options.print(`${runs.length} runs to go`)
       }
     }
     await Promise.all(Array.from({ length: workersAtOnce }, lane))
@@ -72,7 +72,7 @@ async function prepare(directory: string, options: TortureOptions): Promise<Benc
   const source = join(import.meta.dirname, 'kill-shim.c')
   const compiled = spawnSync('cc', ['-shared', '-fPIC', '-O1', '-o', shim, source, '-ldl'])
   if (process.platform !== 'linux' || compiled.status !== 0) {
-    options.say('not tried: it needs Linux and a C compiler (cc), and one of them is not here')
+    options.print('not tried: it needs Linux and a C compiler (cc), and one of them is not here')
     return null
   }
   await build({

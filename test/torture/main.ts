@@ -45,7 +45,7 @@ async function main(): Promise<number> {
     effort: values.short ? 'short' : values.long ? 'long' : 'full',
     ...(values.minutes === undefined ? {} : { minutes: Number(values.minutes) }),
     ...(values.moments === undefined ? {} : { moments: Number(values.moments) }),
-    say: (line) => console.log(`${name}: ${line}`),
+    print: (line) => console.log(`${name}: ${line}`),
   })
   for (const failure of result.failures) console.log(`${name}: ${failure}`)
   console.log(`${name}: seed ${values.seed}, ${Math.round((performance.now() - started) / 1000)} s`)

@@ -18,7 +18,7 @@ const endMsMax = 20_000
 export interface TroubleOptions {
   readonly scene: Scene
   readonly random: Random
-  readonly say: (line: string) => void
+  readonly print: (line: string) => void
   /** Something that should not be. */
   readonly fail: (words: string) => void
 }
@@ -64,7 +64,7 @@ export class TroubleMaker {
 
   async #kill(boxes: readonly Box[]): Promise<void> {
     this.counts.kills += boxes.length
-    this.#options.say(`kill ${boxes.map(({ name }) => name).join(', ')}`)
+    this.#options.print(`kill ${boxes.map(({ name }) => name).join(', ')}`)
     await Promise.all(
       boxes.map(async (box) => {
         await box.end('SIGKILL')
@@ -77,7 +77,7 @@ export class TroubleMaker {
   async #stop(box: Box): Promise<void> {
     this.counts.stops += 1
     const ms = 300 + this.#below(this.#below(4) === 0 ? 8_000 : 2_000)
-    this.#options.say(`stop ${box.name} for ${ms} ms`)
+    this.#options.print(`stop ${box.name} for ${ms} ms`)
     box.device.signal('SIGSTOP')
     await wait(ms)
     box.device.signal('SIGCONT')
@@ -85,7 +85,7 @@ export class TroubleMaker {
 
   async #restart(box: Box): Promise<void> {
     this.counts.restarts += 1
-    this.#options.say(`restart ${box.name}`)
+    this.#options.print(`restart ${box.name}`)
     const code = await Promise.race([box.end('SIGTERM'), wait(endMsMax, 'nothing')])
     if (code !== 0) this.#options.fail(`${box.name} was asked to end, and ended with ${code}`)
     await this.#start(box)
@@ -102,9 +102,9 @@ export class TroubleMaker {
   /** One device alone, or one way between two. */
   async #partition(): Promise<void> {
     this.counts.partitions += 1
-    const { scene, say } = this.#options
+    const { scene, print } = this.#options
     const pairs = this.#pairs()
-    say(`cut ${pairs.map(([a, b]) => `${a}|${b}`).join(' ')}`)
+    print(`cut ${pairs.map(([a, b]) => `${a}|${b}`).join(' ')}`)
     for (const [a, b] of pairs) scene.cut(a, b)
     await wait(300 + this.#below(4_000))
     for (const [a, b] of pairs) scene.heal(a, b)
@@ -112,11 +112,11 @@ export class TroubleMaker {
 
   async #silence(): Promise<void> {
     this.counts.silences += 1
-    const { scene, say } = this.#options
+    const { scene, print } = this.#options
     const pairs = this.#pairs().map(([a, b]): [number, number] =>
       this.#below(2) === 0 ? [a, b] : [b, a],
     )
-    say(`silence ${pairs.map(([a, b]) => `${a}>${b}`).join(' ')}`)
+    print(`silence ${pairs.map(([a, b]) => `${a}>${b}`).join(' ')}`)
     for (const [a, b] of pairs) scene.silence(a, b)
     await wait(300 + this.#below(6_000))
     for (const [a, b] of pairs) scene.heal(a, b)
@@ -124,7 +124,7 @@ export class TroubleMaker {
 
   async #fillDisk(box: Box): Promise<void> {
     this.counts['full disks'] += 1
-    this.#options.say(`fill the disk of ${box.name}`)
+    this.#options.print(`fill the disk of ${box.name}`)
     box.fill()
     await wait(300 + this.#below(3_000))
     box.clear()

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { tortureProcesses } from './processes.ts'
 
 test('[scenario 50] real devices that are killed, stopped, cut off and filled lose nothing, and their reads are linearizable', async () => {
-  const said: string[] = []
+  const printed: string[] = []
   const { counts, failures } = await tortureProcesses({
     seed: 1,
     effort: 'short',
-    say: (line) => said.push(line),
+    print: (line) => printed.push(line),
   })
-  expect(failures, said.join('\n')).toEqual([])
+  expect(failures, printed.join('\n')).toEqual([])
   expect(counts).toMatchObject({ lost: 0, linearizable: true })
   expect(counts['acknowledged writes']).toBeGreaterThan(10)
   expect(counts['linearizable reads']).toBeGreaterThan(10)
-  for (const line of said) if (line.includes('not tried')) console.log(line)
+  for (const line of printed) if (line.includes('not tried')) console.log(line)
 })

@@ -18,17 +18,17 @@ const restMsMax = 60_000
  * read at all of them. At the end everything that was acknowledged is there once, on all, and the history is linearizable.
  */
 export async function tortureProcesses(options: TortureOptions): Promise<TortureResult> {
-  const { seed, effort, say, minutes } = options
+  const { seed, effort, print, minutes } = options
   const random = seededRandom(seed)
   const failures = new Failures()
   const chronicle = new Chronicle()
   const scene = await Scene.open(['Laptop', 'Desktop', 'NAS'])
-  if (!scene.hasDisks) say('full disks are not tried: no small disk can be mounted here')
+  if (!scene.hasDisks) print('full disks are not tried: no small disk can be mounted here')
   const fail = (words: string): void => {
-    say(words)
+    print(words)
     failures.add(words)
   }
-  const troubles = new TroubleMaker({ scene, random, say, fail })
+  const troubles = new TroubleMaker({ scene, random, print, fail })
   const person = (name: string, box: Box): Person =>
     new Person(name, box, { chronicle, random: seededRandom(random.below(2 ** 31)) })
   const readers = scene.boxes.map((box) => person('reader', box))
@@ -36,7 +36,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
   try {
     const seconds = minutes === undefined ? secondsOf[effort] : minutes * 60
     await live({ scene, troubles, writers, readers }, seconds)
-    say('healed')
+    print('healed')
     await comeToRest(scene, fail)
     for (const id of chronicle.ids) for (const reader of readers) await reader.readNote(id)
     const notes = await Promise.all(scene.boxes.map(notesOf))
@@ -47,7 +47,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     for (const words of violations) fail(words)
     const { committed, saved, unknown, reads } = chronicle.counts()
     const verdict = `lost: ${lost.length}, linearizable: ${violations.length === 0}`
-    say(`${troubles.counts.kills} kills, ${committed + saved} acknowledged writes, ${verdict}`)
+    print(`${troubles.counts.kills} kills, ${committed + saved} acknowledged writes, ${verdict}`)
     return {
       counts: {
         ...troubles.counts,
@@ -63,7 +63,7 @@ export async function tortureProcesses(options: TortureOptions): Promise<Torture
     }
   } finally {
     const isBad = failures.count > 0
-    if (isBad) say(`what was written and told is kept in ${keep(scene, chronicle)}`)
+    if (isBad) print(`what was written and told is kept in ${keep(scene, chronicle)}`)
     await scene.close()
   }
 }

@@ -9,7 +9,7 @@ export interface TortureOptions {
   readonly minutes?: number
   /** How often something is killed, for each way to do it, instead of the effort. */
   readonly moments?: number
-  say(line: string): void
+  print(line: string): void
 }
 
 export interface TortureResult {

@@ -44,11 +44,11 @@ export async function tortureWal(options: TortureOptions): Promise<TortureResult
     await tortureFiles(specimen, tally, { random, isShort })
     await tortureRecords(specimen, tally)
     await tortureWholeFiles(specimen, tally)
-    options.say(`${shape.entries} entries, ${shape.snapshots.length} snapshots: done`)
+    options.print(`${shape.entries} entries, ${shape.snapshots.length} snapshots: done`)
   }
   for (const leftAs of ['idle', 'killed'] as const) {
     await tortureEnd(leftAs, isShort ? 6 : 40, tally, random)
-    options.say(`a log that was ${leftAs}: done`)
+    options.print(`a log that was ${leftAs}: done`)
   }
   if (options.effort === 'long') await patternsOnMany(tally, random, options)
   return {
@@ -105,7 +105,7 @@ async function patternsOnMany(
         await attempt(specimen, tally, { kind: 'patterns', name, at, content: changed })
       }
     }
-    options.say(`500 entries, ${name}: done`)
+    options.print(`500 entries, ${name}: done`)
   }
 }
 

@@ -85,7 +85,7 @@ export class PresenceExchange {
 
   constructor(ports: PresencePorts) {
     this.#ports = ports
-    ports.peers.on(presenceRequest, schema, (said, from) => this.#onPeerPresence(from, said))
+    ports.peers.on(presenceRequest, schema, (report, from) => this.#onPeerPresence(from, report))
     this.#stopClock = ports.clock.every(1_000, () => this.#look())
     this.#moved = new Coalesced(ports.clock, presenceMovedMs, () => ports.changed())
   }
@@ -103,9 +103,9 @@ export class PresenceExchange {
     this.#speakSoon()
   }
 
-  #onPeerPresence(from: DeviceId, said: z.infer<typeof schema>): PeerReply {
+  #onPeerPresence(from: DeviceId, report: z.infer<typeof schema>): PeerReply {
     if (!this.#ports.isOn() || this.#isClosed) return ok(null)
-    const places = said.places.map(({ note, rev, cursors }) => ({
+    const places = report.places.map(({ note, rev, cursors }) => ({
       note,
       rev,
       cursors: cursors.map(([anchor, head]) => ({ anchor, head })),

@@ -13,9 +13,10 @@ export function attachmentRoutes(app: Api, { files }: Device): void {
     const query = queryOf(c.req.url)
     const note = query.get('note')
     if (note !== null && !isNoteId(note)) return problemResponse('malformed', 'note: not an id')
-    const said = query.get('unused')
-    const unused = said === null ? null : yesOrNo(said)
-    if (said !== null && unused === null) return problemResponse('malformed', 'unused: true, false')
+    const unusedParam = query.get('unused')
+    const unused = unusedParam === null ? null : yesOrNo(unusedParam)
+    if (unusedParam !== null && unused === null)
+      return problemResponse('malformed', 'unused: true, false')
     return json({ files: (await files.list({ note, unused })).map(listed) })
   })
 

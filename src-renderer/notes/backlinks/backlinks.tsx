@@ -79,7 +79,7 @@ function Mentions({ id, onLinked }: { readonly id: NoteId; readonly onLinked: ()
     const error = await errorMessageOf(
       device.call('links/link-mention', { id, note, from, to, match }),
     )
-    if (error !== null) notices.say(error)
+    if (error !== null) notices.notify(error)
     onLinked()
     await refresh()
   }

@@ -20,10 +20,10 @@ export function openToday(notes: Notes): Promise<void> {
     const opened = await notes.device
       .call('daily/open', localTimeOf(new Date()))
       .finally(() => left?.focus())
-    if (!opened.ok) return notes.notices.say(errorText(opened.error))
+    if (!opened.ok) return notes.notices.notify(errorText(opened.error))
     const { id, state } = opened.value
     notes.openAt(id, id === current ? {} : { at: atEnd })
-    if (state === 'restored') notes.notices.say(t('Restored today’s note from Trash.'))
+    if (state === 'restored') notes.notices.notify(t('Restored today’s note from Trash.'))
   })
 }
 
@@ -49,7 +49,7 @@ export function applyTemplate(notes: Notes, template: NoteId): Promise<void> {
     if (add.length === 0) return
     const id = await session.ensureNote()
     const error = await notes.store.edit({ id, tags: { add, remove: [] } })
-    if (error !== null) notes.notices.say(error)
+    if (error !== null) notes.notices.notify(error)
   })
 }
 
@@ -63,7 +63,7 @@ export function createFromTemplate(
     const tags = notes.store.get().byId.get(template)?.tags ?? []
     const created = await notes.device.call('notes/create', { ...place, body, tags })
     if (created.ok) notes.openAt(created.value.id, { at: atEnd })
-    else notes.notices.say(errorText(created.error))
+    else notes.notices.notify(errorText(created.error))
   })
 }
 
@@ -77,6 +77,6 @@ async function reporting({ notices }: Notes, act: () => Promise<void>): Promise<
   try {
     await act()
   } catch (error) {
-    notices.say(inWords(error))
+    notices.notify(inWords(error))
   }
 }

@@ -29,7 +29,7 @@ export async function openDailyTemplate(notes: Notes): Promise<void> {
   if (id !== undefined) return notes.openAt(id)
   const template = { title: 'Daily', notebook: 'Templates', body: '# {{date}}\n\n' }
   const created = await notes.device.call('notes/create', template).catch(inWords)
-  if (typeof created === 'string') notes.notices.say(created)
+  if (typeof created === 'string') notes.notices.notify(created)
   else if (created.ok) notes.openAt(created.value.id, { at: { offset: template.body.length } })
-  else notes.notices.say(errorText(created.error))
+  else notes.notices.notify(errorText(created.error))
 }

@@ -166,10 +166,10 @@ export async function addFiles(
     errors.set(errorText(error), [])
   }
   session.change((state) => state.update({ effects: end.of(id) }))
-  const said = [...errors].map(([why, names]) =>
+  const messages = [...errors].map(([why, names]) =>
     names.length === 0 ? why : `${names.join(', ')}: ${why}`,
   )
-  return said.join(' ') || null
+  return messages.join(' ') || null
 }
 
 function inside(state: EditorState, at: number): number {

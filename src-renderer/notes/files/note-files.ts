@@ -43,7 +43,7 @@ export function createNoteFiles(
   const enlarged: NoteFiles['enlarged'] =
     createStore<ReturnType<NoteFiles['enlarged']['get']>>(null)
   const notifyIfError = (error: string | null): void => {
-    if (error !== null) notices.say(error)
+    if (error !== null) notices.notify(error)
   }
   const save = (file: FileFacts): void => void store.save(file).then(notifyIfError)
   const openOutside = (file: FileFacts): void => void store.open(file).then(notifyIfError)
@@ -61,7 +61,7 @@ export function createNoteFiles(
     const note = session?.id ?? null
     if (session === null || note === null) return
     const linking = adding(note).then((added) => {
-      if (typeof added === 'string') return notices.say(added)
+      if (typeof added === 'string') return notices.notify(added)
       session.change((state) => {
         const changes = relinking(state.doc.toString(), (link) =>
           isMeant(note, link) ? added.link : null,
@@ -83,10 +83,10 @@ export function createNoteFiles(
     )
   const mark: NoteFiles['mark'] = async (file, as) => {
     const error = await store.mark(file, as)
-    if (error !== null) notices.say(error)
+    if (error !== null) notices.notify(error)
     else if (as === 'trashed') {
       const back = undoAction(() => void mark(file, 'kept'))
-      notices.say(t('Deleted {name}.', { name: nameOf(file) }), back)
+      notices.notify(t('Deleted {name}.', { name: nameOf(file) }), back)
     }
   }
   const attach = async (files: readonly File[], at?: number): Promise<void> => {
@@ -94,7 +94,7 @@ export function createNoteFiles(
     if (session === null || files.length === 0) return
     const place = at ?? session.state.selection.main.head
     const error = await track(session, addFiles(session, store, { files, at: place }))
-    if (error !== null) notices.say(error)
+    if (error !== null) notices.notify(error)
   }
   const inText = [
     addingFiles({ take: (files, at) => void attach(files, at) }),
@@ -104,7 +104,7 @@ export function createNoteFiles(
       save,
       open: openOutside,
       keep,
-      say: (text) => notices.say(text),
+      notify: (text) => notices.notify(text),
     }),
   ]
   return { store, additions, enlarged, inText, save, open: openOutside, replace, mark, attach }

@@ -30,7 +30,7 @@ export function PictureDialog() {
       <DialogActions>
         <span className="file-size">{sizeWords(file.size)}</span>
         {url === null ? null : (
-          <Button onClick={() => void copied(url).then((words) => notices.say(words))}>
+          <Button onClick={() => void copied(url).then((words) => notices.notify(words))}>
             {t('Copy')}
           </Button>
         )}

@@ -22,7 +22,7 @@ import { isOnWeb, WebPictureWidget } from './web-picture-widget.ts'
 export interface ShownFilesPorts extends FilePorts {
   /** Stores a web picture as a file of this note. */
   keep(address: string): void
-  say(text: string): void
+  notify(text: string): void
 }
 
 const filePorts = Facet.define<ShownFilesPorts, ShownFilesPorts | undefined>({
@@ -104,7 +104,7 @@ export function followToFile(
     const file = fileOf(state, link, note)
     if (file) openFile(file, ports)
     else if (!hasFileEnding(link.path)) openNote()
-    else ports?.say(t('Couldn’t find the attachment “{name}”.', { name: nameOf(link) }))
+    else ports?.notify(t('Couldn’t find the attachment “{name}”.', { name: nameOf(link) }))
   }
   whenKnown(state, () => fileOf(state, link, note) !== undefined, follow)
 }
@@ -112,8 +112,8 @@ export function followToFile(
 function openFile(file: FileFacts, ports: ShownFilesPorts | undefined): void {
   const name = nameOf(file)
   if (file.isTrashed)
-    ports?.say(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
-  else if (!file.isHere) ports?.say(t('“{name}” hasn’t synced to this device yet.', { name }))
+    ports?.notify(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
+  else if (!file.isHere) ports?.notify(t('“{name}” hasn’t synced to this device yet.', { name }))
   else if (ports?.store.opens(file)) ports.open(file)
   else ports?.save(file)
 }

@@ -20,7 +20,7 @@ export function ForgetDialog({ note, sitting, kept, onClose, onForgotten }: Forg
   const notes = useNotes()
   const forget = async (): Promise<void> => {
     const forgotten = await notes.past.forget(note.id, sitting.oldest.rev)
-    notes.notices.say(forgotten.ok ? forgottenSentence(sitting) : errorText(forgotten.error))
+    notes.notices.notify(forgotten.ok ? forgottenSentence(sitting) : errorText(forgotten.error))
   }
   return (
     <Confirm

@@ -136,10 +136,10 @@ async function bringBack(
   { note, version }: { readonly note: string; readonly version: NoteVersion },
 ): Promise<void> {
   const found = await past.version(note, version.rev)
-  if (!found.ok) return notices.say(errorText(found.error))
+  if (!found.ok) return notices.notify(errorText(found.error))
   const text = textOf(found.value.text)
   session.change((state) => actOf(state, difference(state.doc, text)))
-  notices.say(
+  notices.notify(
     t('Restored the version saved {time}.', { time: relativeTimeInWords(version.at, Date.now()) }),
   )
 }

@@ -29,7 +29,7 @@ export function ReviewStrip({ note, closed, nameOf }: ReviewStripProps) {
   const isByHand = edited === review.id
   const resolve = async (as: ResolvedAs, places?: readonly PlaceChoice[]): Promise<void> => {
     const resolved = await notes.past.resolve(note.id, review.id, as, places)
-    if (!resolved.ok) notes.notices.say(errorText(resolved.error))
+    if (!resolved.ok) notes.notices.notify(errorText(resolved.error))
     setEdited(null)
   }
   return (

@@ -60,7 +60,7 @@ export function createFollowing(
     if (link.name === '') return
     const created = await create(from, link.name)
     if (isNoteId(created)) openAt(created, { where: whereFor(event) })
-    else notices.say(created)
+    else notices.notify(created)
   }
   /** One after the other, so that a double click creates one note. */
   let last = Promise.resolve()
@@ -69,7 +69,7 @@ export function createFollowing(
     follow: (from, link, event) => {
       last = last
         .then(() => follow(from, link, event))
-        .catch((error) => notices.say(inWords(error)))
+        .catch((error) => notices.notify(inWords(error)))
     },
     openAddress: (address, event) => {
       const id = noteInLink(address.split('#')[0] ?? '')

@@ -129,7 +129,7 @@ function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blo
         const block = randomHex(3)
         inserting(`${name}#^${block}`, null)(...where)
         void errorMessageOf(bridge.call('links/name-block', { id, paragraph, block })).then(
-          (error) => error !== null && notices.say(error),
+          (error) => error !== null && notices.notify(error),
         )
       }
       return { label: labelOf(paragraph), apply }

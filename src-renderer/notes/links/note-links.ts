@@ -48,7 +48,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
   const titleLeft = async (id: NoteId): Promise<void> => {
     await sent(ports.sessions(), id)
     const renamed = await bridge.call('links/title-left', { id })
-    if (!renamed.ok) notices.say(errorText(renamed.error))
+    if (!renamed.ok) notices.notify(errorText(renamed.error))
     else if (renamed.value.updated.length > 0)
       announceRename(bridge, notices, t('Renamed.'), renamed.value)
   }
@@ -57,7 +57,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
     const matches = await bridge.call('links/names', { query, limit: nameMatchesMax })
     const name = matches.find((match) => match.id === id)?.link ?? noteLink(id)
     await navigator.clipboard.writeText(`[[${name}#^${block}]]`)
-    notices.say(t('Copied a link to this block.'))
+    notices.notify(t('Copied a link to this block.'))
   }
 
   const inText = [
@@ -73,7 +73,7 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
       },
       copyBlockLink: (block, view) => {
         const id = noteOf(view.state)
-        if (id !== null) copyBlockLink(id, block).catch((error) => notices.say(inWords(error)))
+        if (id !== null) copyBlockLink(id, block).catch((error) => notices.notify(inWords(error)))
       },
       searchTag: (tag) => ports.showTag(tag),
     }),

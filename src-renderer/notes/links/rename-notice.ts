@@ -15,12 +15,12 @@ export function announceRename(
     updated.length === 0
       ? ''
       : ` ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count: updated.length })}`
-  if (undo === null) return notices.say(done + links)
+  if (undo === null) return notices.notify(done + links)
   const run = (): void => {
     bridge.call('links/undo', { undo }).then(
-      (undone) => undone.ok || notices.say(errorText(undone.error)),
-      (error: unknown) => notices.say(inWords(error)),
+      (undone) => undone.ok || notices.notify(errorText(undone.error)),
+      (error: unknown) => notices.notify(inWords(error)),
     )
   }
-  notices.say(done + links, undoAction(run))
+  notices.notify(done + links, undoAction(run))
 }

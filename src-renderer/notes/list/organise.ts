@@ -49,15 +49,15 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const before = edits.map((edit) => undoing(edit, store.get().byId.get(edit.id)))
     const [was, names] = [browse.get().filter, empty.get()]
     const error = edits.length === 0 ? null : await store.editAll(edits)
-    if (error !== null) return notices.say(error)
+    if (error !== null) return notices.notify(error)
     if (place !== undefined) browse.show(place)
-    notices.say(
+    notices.notify(
       done,
       undoAction(() => {
         keep(names)
         if (place !== undefined) browse.show(was)
         if (before.length === 0) return
-        void store.editAll(before).then((again) => again !== null && notices.say(again))
+        void store.editAll(before).then((again) => again !== null && notices.notify(again))
       }),
     )
   }
@@ -67,20 +67,20 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     const renamed = (name: string) => renamedName(name, change, isSameName)
     const [was, names, notes] = [browse.get().filter, empty.get(), every()]
     const error = await store.renameAll(change)
-    if (error !== null) return notices.say(error)
+    if (error !== null) return notices.notify(error)
     if (what === 'notebook') keep(names.map(renamed))
     browse.show(what === 'tag' ? { kind: 'tag', tag: to } : { kind: 'notebook', notebook: to })
     const undo = async (): Promise<void> => {
       keep(names)
       browse.show(was)
       const unrestored = what === 'tag' ? await store.restoreInlineTags() : null
-      if (unrestored !== null) return notices.say(unrestored)
+      if (unrestored !== null) return notices.notify(unrestored)
       const again = isMerge(notes, change)
         ? await store.editAll(notes.flatMap((note) => unrenaming(note, what, renamed)))
         : await store.renameAll({ what, from: to, to: from })
-      if (again !== null) notices.say(again)
+      if (again !== null) notices.notify(again)
     }
-    notices.say(
+    notices.notify(
       t('Renamed “{from}” to “{to}”.', { from, to }),
       undoAction(() => void undo()),
     )
@@ -147,7 +147,7 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
         .filter((note) => isOff || !has(note))
         .map(({ id, tags }) => ({ id, tags: retagging(tags, tag, isOff ? null : tag) }))
       const count = edits.length
-      if (count === 0) return Promise.resolve(notices.say(t('Already tagged “{tag}”.', { tag })))
+      if (count === 0) return Promise.resolve(notices.notify(t('Already tagged “{tag}”.', { tag })))
       return act(
         edits,
         isOff

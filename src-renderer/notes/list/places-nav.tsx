@@ -188,9 +188,11 @@ function useNotebookDrag(notebooks: readonly TreeRow[]) {
       if (to === null) return
       const isTaken = notebooks.some(({ path }) => isSameName(path, to))
       if (isTaken)
-        return notices.say(t('Couldn’t move the notebook. “{name}” already exists.', { name: to }))
+        return notices.notify(
+          t('Couldn’t move the notebook. “{name}” already exists.', { name: to }),
+        )
       if (notebookFault(to) !== null)
-        return notices.say(t('Couldn’t move the notebook. Its full name would be too long.'))
+        return notices.notify(t('Couldn’t move the notebook. Its full name would be too long.'))
       void organise.renameNotebook(from, to)
     },
   })

@@ -49,7 +49,7 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       if (search === undefined) return
       list.set(list.get().filter((each) => each !== search))
       const undo = undoAction(() => list.set([...list.get(), search]))
-      notices.say(t('Removed the saved search “{name}”.', { name: search.name }), undo)
+      notices.notify(t('Removed the saved search “{name}”.', { name: search.name }), undo)
     },
   }
 }

@@ -93,9 +93,9 @@ export async function putOnPaper(
       ? ''
       : ` ${t('{count, plural, one {# image} other {# images}} couldn’t be included: {names}.', { count: missing.length, names })}`
   const report = (saved: Exported): void => {
-    if (saved.kind === 'failed') notices.say(errorText(saved))
+    if (saved.kind === 'failed') notices.notify(errorText(saved))
     else if (saved.kind !== 'cancelled')
-      notices.say(t('Saved as {name}.', { name: saved.name }) + lacks)
+      notices.notify(t('Saved as {name}.', { name: saved.name }) + lacks)
   }
   if (format === 'html') return report(await bridge.saveHtml(title, htmlFile(title, page)))
   const paper = await mount(page)
@@ -103,7 +103,7 @@ export async function putOnPaper(
     return report(await bridge.savePdf(title).finally(() => paper.remove()))
   }
   const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
-  if (hint + lacks !== '') notices.say((hint + lacks).trim())
+  if (hint + lacks !== '') notices.notify((hint + lacks).trim())
   // The dialog stops the page, which must show the notice first.
   await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)))
   addEventListener('afterprint', () => paper.remove(), { once: true })

@@ -87,7 +87,7 @@ export function keepWords(ports: Ports): Keeping {
       const made = await bridge.call('notes/create', { id, body: session.text })
       if (!made.ok) return
       session.letGo()
-      notices.say(
+      notices.notify(
         t('This note was deleted on another device. Your changes were saved as a new note.'),
         {
           label: t('Show'),
@@ -106,7 +106,7 @@ export function keepWords(ports: Ports): Keeping {
     const session = sessions.restore(words)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
-    notices.say(t('Your unsaved changes were recovered and saved.'), {
+    notices.notify(t('Your unsaved changes were recovered and saved.'), {
       label: t('Show'),
       run: () => ports.open(words.note),
     })

@@ -23,22 +23,22 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
   let dueAt = Number.POSITIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
 
-  const say = (): void => {
+  const report = (): void => {
     dueAt = Number.POSITIVE_INFINITY
     const request = where?.()
     if (request !== undefined) bridge.call('presence/tell', request).catch(unlessLost)
   }
-  const sayWithin = (ms: number): void => {
+  const reportWithin = (ms: number): void => {
     const at = performance.now() + ms
     if (at >= dueAt) return
     clearTimeout(timer)
     dueAt = at
-    timer = setTimeout(say, ms)
+    timer = setTimeout(report, ms)
   }
   const follow = (): void => {
     if (bridge.connection.get().kind !== 'open') return store.merge({ present: [] })
     bridge.call('presence/get', null).then(store.set).catch(unlessLost)
-    sayWithin(reportGapMs)
+    reportWithin(reportGapMs)
   }
   bridge.hear('presence', store.set)
   bridge.connection.subscribe(follow)
@@ -50,7 +50,7 @@ export function createPresence(bridge: WindowBridge): PresenceStore {
     open: createMapOf(store, openOn),
     report: (reported, withinMs = reportGapMs) => {
       where = reported
-      sayWithin(withinMs)
+      reportWithin(withinMs)
     },
     turn: (on) => {
       bridge.call('presence/turn', { on }).then(store.set).catch(unlessLost)

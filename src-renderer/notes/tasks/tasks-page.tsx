@@ -125,7 +125,7 @@ function TaskRow({ task, tasks, today, closed, namesNote }: TaskRowProps) {
           aria-label={plainly(text)}
           checked={isDone}
           onChange={() =>
-            closed === null ? void tasks.tick(task, !isDone) : notes.notices.say(closed)
+            closed === null ? void tasks.tick(task, !isDone) : notes.notices.notify(closed)
           }
           onKeyDown={(event) => {
             if (event.key !== 'Enter') return

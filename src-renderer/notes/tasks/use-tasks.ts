@@ -35,7 +35,7 @@ export function useTasks(request: TasksRequest): Tasks {
       setPending((old) => new Map(old).set(id, change))
       const tick = { id: task.noteId, key: task.key, done }
       const error = await errorMessageOf(device.call('tasks/tick', tick))
-      if (error !== null) notices.say(error)
+      if (error !== null) notices.notify(error)
       else if (done) ticked.current.add(id)
       else ticked.current.delete(id)
       await refresh()

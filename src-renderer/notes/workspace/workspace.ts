@@ -144,9 +144,9 @@ export function createWorkspace({ sessions, notices, exists, file }: WorkspacePo
     editors.whenShown(store.get().active, (view) => {
       if (revealTarget(view, target)) return
       if ('heading' in target)
-        notices.say(t('This note has no heading “{heading}”.', { heading: target.heading }))
+        notices.notify(t('This note has no heading “{heading}”.', { heading: target.heading }))
       else if ('block' in target)
-        notices.say(t('This note has no block “^{block}”.', { block: target.block }))
+        notices.notify(t('This note has no block “^{block}”.', { block: target.block }))
     })
   const open: Workspace['open'] = (page, { at, where = 'here', focus: isFocused = true } = {}) => {
     change((state) => opened(state, page, where, at !== undefined))

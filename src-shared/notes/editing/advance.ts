@@ -175,11 +175,22 @@ function becomeEdits(walk: Walk, create: CreateNote, rest: readonly NoteCommand[
   const { note } = walk
   const both = union(note.body, create.body)
   const { noteId, client, at, tags, title } = create
-  const said = { noteId, client, at, seq: 0 }
+  const header = { noteId, client, at, seq: 0 }
   const edits: NoteCommand[] = [
-    { kind: 'note.change', ...said, base: 0, changes: both.fromTheirs, ...unrelated(create, note) },
-    { kind: 'note.tags', ...said, add: tags.filter((tag) => !note.tags.includes(tag)), remove: [] },
-    { kind: 'note.title', ...said, title, before: null },
+    {
+      kind: 'note.change',
+      ...header,
+      base: 0,
+      changes: both.fromTheirs,
+      ...unrelated(create, note),
+    },
+    {
+      kind: 'note.tags',
+      ...header,
+      add: tags.filter((tag) => !note.tags.includes(tag)),
+      remove: [],
+    },
+    { kind: 'note.title', ...header, title, before: null },
   ]
   const mapped = mapOver(rest, both.fromMine, create.body)
   const isNews = (edit: NoteCommand) =>

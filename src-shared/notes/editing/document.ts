@@ -96,7 +96,7 @@ function weight({ changes }: TextStep): number {
 }
 
 /** The header of the next command. */
-export function saying(document: Document): {
+export function nextHeader(document: Document): {
   readonly noteId: NoteId
   readonly client: DeviceId
   readonly seq: number

@@ -5,7 +5,7 @@
 import type { NoteCommand } from '../replicated/command.ts'
 import { type NameChange, renamedName } from '../replicated/renaming.ts'
 import { isSameName } from '../scope.ts'
-import { type Document, draftOfDocument, isGone, saying } from './document.ts'
+import { type Document, draftOfDocument, isGone, nextHeader } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { usesNames } from './preconditions.ts'
 import { withCommands } from './queue.ts'
@@ -51,7 +51,7 @@ function withMove(
 ): Document {
   const draft = isGone(document) ? null : draftOfDocument(document)
   if (draft === null || !namesOf(draft, what).includes(from)) return document
-  const header = { ...saying(document), ...marks, replaces: from }
+  const header = { ...nextHeader(document), ...marks, replaces: from }
   const move: NoteCommand =
     what === 'tag'
       ? { kind: 'note.tags', ...header, add: [to], remove: [from] }

@@ -28,7 +28,7 @@ export function nextSeq(pending: PendingNote, lastSeq: number): number {
 /** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no receipt. */
 export function addChanges(
   pending: PendingNote,
-  said: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,
+  header: Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>,
   changes: Changes,
   merged?: MergedFrom,
 ): PendingNote {
@@ -36,12 +36,12 @@ export function addChanges(
   const last = pending.commands.at(-1)
   const mayJoin = merged === undefined && last !== undefined
   if (mayJoin && pending.commands.length > pending.sentCount) {
-    const joined = joinedTo(last, changes, said.at)
+    const joined = joinedTo(last, changes, header.at)
     if (joined !== null) return withCommands(pending, [...pending.commands.slice(0, -1), joined])
   }
   const pieces = split(changes, splitSectionsMax)
   const added = pieces.map((piece, place): ChangeNote => {
-    const command: ChangeNote = { kind: 'note.change', ...said, base: 0, changes: piece }
+    const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes: piece }
     return merged === undefined || place < pieces.length - 1
       ? command
       : { ...command, receipt: merged }
@@ -67,12 +67,12 @@ export function addCommand(pending: PendingNote, command: NoteCommand): PendingN
   const waiting = pending.commands.slice(pending.sentCount)
   if (command.kind === 'note.purge') return withCommands(pending, [...sent, command])
   const last = waiting.at(-1)
-  const isReplaced = last !== undefined && isSaidAnew(last, command)
+  const isReplaced = last !== undefined && isSuperseded(last, command)
   const kept = isReplaced ? waiting.slice(0, -1) : waiting
   return withCommands(pending, [...sent, ...kept, isReplaced ? following(last, command) : command])
 }
 
-function isSaidAnew(last: NoteCommand, command: NoteCommand): boolean {
+function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
   if (last.kind === 'note.set' && command.kind === 'note.set') return last.field === command.field
   return last.kind === 'note.title' && command.kind === 'note.title'
 }

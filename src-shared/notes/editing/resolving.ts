@@ -4,7 +4,7 @@ import { fail, type Outcome, ok } from '../../base/outcome.ts'
 import { reviewedAlready } from '../replicated/apply.ts'
 import type { ChangeNote, NoteCommand, ReviewChoice } from '../replicated/command.ts'
 import { type Changes, invert, isIdle, misfit, removedBy, splice } from '../replicated/splice.ts'
-import { type Document, type EditError, isGone, saying, withSteps } from './document.ts'
+import { type Document, type EditError, isGone, nextHeader, withSteps } from './document.ts'
 import { emptyCommand } from './empty-command.ts'
 import { addCommand, mapOver, withCommands } from './queue.ts'
 
@@ -27,16 +27,16 @@ export function resolve(
   if (!isOpen || pending.commands.some((command) => resolvedBy(command) === receipt)) {
     return fail({ kind: 'refused', reason: reviewedAlready })
   }
-  const said = { ...saying(document), at }
+  const header = { ...nextHeader(document), at }
   if (changes === null || isIdle(changes)) {
-    const after = addCommand(pending, { kind: 'note.resolve', ...said, receipt, as })
+    const after = addCommand(pending, { kind: 'note.resolve', ...header, receipt, as })
     return ok({ ...document, pending: after })
   }
   const fault = misfit(changes, text)
   if (fault !== null) return fail({ kind: 'refused', reason: fault })
   // A separate command: it is undone if another device resolves the receipt first, and typed text must survive that.
   const resolves = { receipt, as }
-  const command: ChangeNote = { kind: 'note.change', ...said, base: 0, changes, resolves }
+  const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }
   return ok({
     ...withSteps(document, [{ author: document.client, changes }]),
     pending: withCommands(pending, [...pending.commands, command]),

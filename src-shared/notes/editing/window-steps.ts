@@ -20,7 +20,7 @@ import {
   type Document,
   type EditError,
   isGone,
-  saying,
+  nextHeader,
   type TextStep,
   withSteps,
 } from './document.ts'
@@ -72,7 +72,7 @@ export function push(
   if (!insertsWithin(edit, bodyBytesMax)) return fail(tooLarge)
   const text = splice(document.text, edit)
   if (length > document.text.length && !fitsInBytes(text, mergedBodyBytesMax)) return fail(tooLarge)
-  const pending = addChanges(document.pending, { at, ...saying(document) }, edit, merged)
+  const pending = addChanges(document.pending, { at, ...nextHeader(document) }, edit, merged)
   return ok({ ...shown, pending, text })
 }
 

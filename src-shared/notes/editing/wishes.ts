@@ -8,7 +8,7 @@ import { type FieldSetting, withField } from '../replicated/field-map.ts'
 import { forgetting, keptFrom } from '../replicated/forgetting.ts'
 import { tagsMax } from '../replicated/limits.ts'
 import type { Note, Origin } from '../replicated/note.ts'
-import { type Document, draftOfDocument, type EditError, isGone, saying } from './document.ts'
+import { type Document, draftOfDocument, type EditError, isGone, nextHeader } from './document.ts'
 import type { NoteDraft } from './draft.ts'
 import { addCommand, textOf, withCommands } from './queue.ts'
 
@@ -97,26 +97,26 @@ function commandFor(
   wanted: Wish,
   seen: { readonly at: string; readonly title: string | null },
 ): NoteCommand {
-  const said = { ...saying(document), at: seen.at }
+  const header = { ...nextHeader(document), at: seen.at }
   switch (wanted.kind) {
     case 'title':
-      return { kind: 'note.title', ...said, title: wanted.title, before: seen.title }
+      return { kind: 'note.title', ...header, title: wanted.title, before: seen.title }
     case 'set': {
       const { field, value } = wanted
-      return { kind: 'note.set', ...said, field, value, merge: mergeRuleOf(field) }
+      return { kind: 'note.set', ...header, field, value, merge: mergeRuleOf(field) }
     }
     case 'origin':
-      return { kind: 'note.origin', ...said, origin: wanted.origin }
+      return { kind: 'note.origin', ...header, origin: wanted.origin }
     case 'dates': {
       const { kind: _kind, ...dates } = wanted
-      return { kind: 'note.dates', ...said, ...dates }
+      return { kind: 'note.dates', ...header, ...dates }
     }
     case 'forget':
-      return { kind: 'note.forget', ...said, before: wanted.before, text: wanted.text }
+      return { kind: 'note.forget', ...header, before: wanted.before, text: wanted.text }
     case 'tags':
-      return { kind: 'note.tags', ...said, add: wanted.add, remove: wanted.remove }
+      return { kind: 'note.tags', ...header, add: wanted.add, remove: wanted.remove }
     default:
-      return { kind: `note.${wanted.kind}`, ...said }
+      return { kind: `note.${wanted.kind}`, ...header }
   }
 }
 

@@ -42,7 +42,7 @@ export function commandToTuple(command: Command): CommandTuple {
     return ['rename', command.id, command.name, command.base, command.client, command.at]
   }
   const { noteId, client, seq, at } = command
-  const said = (kind: string, ...rest: readonly unknown[]): CommandTuple => [
+  const header = (kind: string, ...rest: readonly unknown[]): CommandTuple => [
     kind,
     noteId,
     client,
@@ -54,30 +54,30 @@ export function commandToTuple(command: Command): CommandTuple {
     case 'note.create': {
       const { title, body, tags, fields, origin } = command
       const from = origin === null ? null : originToTuple(origin)
-      return said('create', title, body, tags, fields, from, ...datesOf(command))
+      return header('create', title, body, tags, fields, from, ...datesOf(command))
     }
     case 'note.origin':
-      return said('origin', originToTuple(command.origin))
+      return header('origin', originToTuple(command.origin))
     case 'note.change':
-      return said('change', command.base, command.changes, ...addedTo(command))
+      return header('change', command.base, command.changes, ...addedTo(command))
     case 'note.title':
-      return said('title', command.title, command.before)
+      return header('title', command.title, command.before)
     case 'note.resolve':
-      return said('resolve', command.receipt, command.as)
+      return header('resolve', command.receipt, command.as)
     case 'note.forget':
-      return said('forget', command.before, command.text)
+      return header('forget', command.before, command.text)
     case 'note.set':
-      return said('set', command.field, command.merge, command.value)
+      return header('set', command.field, command.merge, command.value)
     case 'note.dates':
-      return said('dates', ...datesOf(command))
+      return header('dates', ...datesOf(command))
     case 'note.tags':
-      return said('tags', command.add, command.remove)
+      return header('tags', command.add, command.remove)
     case 'note.trash':
-      return said('trash')
+      return header('trash')
     case 'note.restore':
-      return said('restore')
+      return header('restore')
     case 'note.purge':
-      return said('purge')
+      return header('purge')
   }
 }
 
@@ -112,63 +112,67 @@ export function commandFromTuple(value: unknown): Command | null {
   if (kind === 'files' || kind === 'file') return fileCommandFrom(kind, fields)
   const [noteId, client, seq, at, ...rest] = fields
   if (!isIds(noteId, client) || !isCount(seq) || seq === 0 || !isWallTime(at)) return null
-  const said = { noteId: noteId as NoteId, client: client as DeviceId, seq, at }
-  return noteCommandFrom(kind, said, rest)
+  const header = { noteId: noteId as NoteId, client: client as DeviceId, seq, at }
+  return noteCommandFrom(kind, header, rest)
 }
 
-interface Said {
+interface CommandHeader {
   readonly noteId: NoteId
   readonly client: DeviceId
   readonly seq: number
   readonly at: string
 }
 
-function noteCommandFrom(kind: unknown, said: Said, rest: readonly unknown[]): NoteCommand | null {
+function noteCommandFrom(
+  kind: unknown,
+  header: CommandHeader,
+  rest: readonly unknown[],
+): NoteCommand | null {
   const [first, second, third] = rest
   switch (kind) {
     case 'create':
-      return createFrom(said, rest)
+      return createFrom(header, rest)
     case 'change':
-      return changeFrom(said, rest)
+      return changeFrom(header, rest)
     case 'title':
       if (rest.length !== 2 || !isTitle(first) || !isTitle(second)) return null
-      return { kind: 'note.title', ...said, title: first, before: second }
+      return { kind: 'note.title', ...header, title: first, before: second }
     case 'resolve': {
       const resolution = rest.length === 2 ? resolutionFrom(rest) : null
-      return resolution === null ? null : { kind: 'note.resolve', ...said, ...resolution }
+      return resolution === null ? null : { kind: 'note.resolve', ...header, ...resolution }
     }
     case 'set':
       if (rest.length !== 3 || !isFieldName(first) || !isMergeRule(second)) return null
       if (third !== null && !isFieldValue(third)) return null
-      return { kind: 'note.set', ...said, field: first, merge: second, value: third }
+      return { kind: 'note.set', ...header, field: first, merge: second, value: third }
     case 'origin': {
       const origin = rest.length === 1 ? originFrom(first) : null
-      return origin ? { kind: 'note.origin', ...said, origin } : null
+      return origin ? { kind: 'note.origin', ...header, origin } : null
     }
     case 'forget':
       if (rest.length !== 2 || !isCount(first) || typeof second !== 'string') return null
-      return { kind: 'note.forget', ...said, before: first, text: second }
+      return { kind: 'note.forget', ...header, before: first, text: second }
     case 'dates': {
       const dates = rest.length === 2 ? datesFrom(rest) : null
-      return dates === null ? null : { kind: 'note.dates', ...said, ...dates }
+      return dates === null ? null : { kind: 'note.dates', ...header, ...dates }
     }
     case 'tags':
       if (rest.length !== 2 || !isTexts(first) || !isTexts(second)) return null
-      return { kind: 'note.tags', ...said, add: first, remove: second }
+      return { kind: 'note.tags', ...header, add: first, remove: second }
     case 'trash':
     case 'restore':
     case 'purge':
-      return rest.length === 0 ? { kind: `note.${kind}`, ...said } : null
+      return rest.length === 0 ? { kind: `note.${kind}`, ...header } : null
     default:
       return null
   }
 }
 
-function changeFrom(said: Said, rest: readonly unknown[]): NoteCommand | null {
+function changeFrom(header: CommandHeader, rest: readonly unknown[]): NoteCommand | null {
   const [base, value, merged, resolution] = rest
   const changes = parseChanges(value)
   if ((rest.length !== 2 && rest.length !== 4) || !isCount(base) || changes === null) return null
-  const command: ChangeNote = { kind: 'note.change', ...said, base, changes }
+  const command: ChangeNote = { kind: 'note.change', ...header, base, changes }
   if (rest.length === 2) return command
   const receipt = merged === null ? undefined : mergedFrom(merged)
   const resolves = resolution === null ? undefined : resolutionFrom(resolution)
@@ -204,14 +208,14 @@ function resolutionFrom(value: unknown): Resolution | null {
   return isCount(receipt) && isChoice(as) ? { receipt, as } : null
 }
 
-function createFrom(said: Said, rest: readonly unknown[]): NoteCommand | null {
+function createFrom(header: CommandHeader, rest: readonly unknown[]): NoteCommand | null {
   const [title, body, tags, map, from, ...dated] = rest
   const origin = originFrom(from)
   const fields = readFieldMap(map)
   const dates = dated.length === 0 ? {} : datesFrom(dated)
   if (origin === undefined || fields === null || dates === null || dated.length > 2) return null
   if (!isTitle(title) || typeof body !== 'string' || !isTexts(tags)) return null
-  return { kind: 'note.create', ...said, title, body, tags, fields, origin, ...dates }
+  return { kind: 'note.create', ...header, title, body, tags, fields, origin, ...dates }
 }
 
 function datesFrom([createdAt, updatedAt]: readonly unknown[]): Dates | null {

@@ -4,7 +4,7 @@ import type { Origin } from './note.ts'
 import type { Changes } from './splice.ts'
 
 /** The header of a note command. `seq` counts from 1 per (client, note), across all kinds. `at` is never used for ordering. */
-interface Said {
+interface CommandHeader {
   readonly noteId: NoteId
   readonly client: DeviceId
   readonly seq: number
@@ -21,7 +21,7 @@ interface Said {
   readonly renameId?: string
 }
 
-export interface CreateNote extends Said {
+export interface CreateNote extends CommandHeader {
   readonly kind: 'note.create'
   readonly title: string | null
   readonly body: string
@@ -34,7 +34,7 @@ export interface CreateNote extends Said {
 }
 
 /** The note's file was imported again. */
-export interface SetOrigin extends Said {
+export interface SetOrigin extends CommandHeader {
   readonly kind: 'note.origin'
   readonly origin: Origin
 }
@@ -56,7 +56,7 @@ export interface Resolution {
 }
 
 /** Compare-and-set: applied only when `base` is the note's rev. */
-export interface ChangeNote extends Said {
+export interface ChangeNote extends CommandHeader {
   readonly kind: 'note.change'
   readonly base: number
   readonly changes: Changes
@@ -65,7 +65,7 @@ export interface ChangeNote extends Said {
   readonly resolves?: Resolution
 }
 
-export interface SetTitle extends Said {
+export interface SetTitle extends CommandHeader {
   readonly kind: 'note.title'
   readonly title: string | null
   /** The title that the author saw. If the note has another title by then, that one is saved in a receipt. */
@@ -73,46 +73,46 @@ export interface SetTitle extends Said {
 }
 
 /** Ends a review without a text change. For a title receipt, `theirs` restores the overwritten title. */
-export interface ResolveReceipt extends Said, Resolution {
+export interface ResolveReceipt extends CommandHeader, Resolution {
   readonly kind: 'note.resolve'
 }
 
 /** Sets any field, including fields that only newer app versions know. */
-export interface SetField extends Said, FieldSetting {
+export interface SetField extends CommandHeader, FieldSetting {
   readonly kind: 'note.set'
   readonly merge: MergeRule
 }
 
 /** Sets the original dates of a note that was written elsewhere. An absent date is unchanged. ISO 8601 UTC. */
-export interface DateNote extends Said {
+export interface DateNote extends CommandHeader {
   readonly kind: 'note.dates'
   readonly createdAt?: string
   readonly updatedAt?: string
 }
 
 /** Tags are added and removed, never replaced: two devices that tag at once keep both tags. */
-export interface EditTags extends Said {
+export interface EditTags extends CommandHeader {
   readonly kind: 'note.tags'
   readonly add: readonly string[]
   readonly remove: readonly string[]
 }
 
-export interface TrashNote extends Said {
+export interface TrashNote extends CommandHeader {
   readonly kind: 'note.trash'
 }
 
-export interface RestoreNote extends Said {
+export interface RestoreNote extends CommandHeader {
   readonly kind: 'note.restore'
 }
 
-export interface PurgeNote extends Said {
+export interface PurgeNote extends CommandHeader {
   readonly kind: 'note.purge'
   /** Only in the outbox: the chain of the note that the author saw. */
   readonly chain?: string
 }
 
 /** Every device deletes the revisions before `before`. `text` is the hash of the text at that revision, from the proposer. */
-export interface ForgetPast extends Said {
+export interface ForgetPast extends CommandHeader {
   readonly kind: 'note.forget'
   readonly before: number
   readonly text: string

@@ -117,13 +117,13 @@ function params<T>(method: string, url: string, body: unknown, token?: string): 
   }
   return new Promise((settle, reject) => {
     const sent = request(url, { method, agent, headers }, (response) => {
-      let said = ''
+      let output = ''
       response.on('data', (part) => {
-        said += part
+        output += part
       })
       response.on('end', () => {
-        if (response.statusCode === 200 || response.statusCode === 201) settle(JSON.parse(said))
-        else reject(new Error(`${method} ${url}: ${response.statusCode} ${said}`))
+        if (response.statusCode === 200 || response.statusCode === 201) settle(JSON.parse(output))
+        else reject(new Error(`${method} ${url}: ${response.statusCode} ${output}`))
       })
     })
     sent.on('error', reject)

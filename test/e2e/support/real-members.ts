@@ -91,14 +91,14 @@ async function launch(
   if (port !== 0) args.push('--api-port', String(port))
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })
   own.child = child
-  let said = ''
+  let output = ''
   child.stderr?.on('data', (data) => {
-    said += String(data)
+    output += String(data)
   })
   for await (const line of createInterface({ input: child.stdout! })) {
     if (line.startsWith('{')) return JSON.parse(line) as Ready
   }
-  throw new Error(`${name} did not start: ${said}`)
+  throw new Error(`${name} did not start: ${output}`)
 }
 
 async function end(own: { child: ChildProcess | null }, signal: NodeJS.Signals): Promise<void> {

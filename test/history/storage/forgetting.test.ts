@@ -285,8 +285,8 @@ test('purging a note after pruning leaves no files', async () => {
   const disk = new LyingDisk()
   const { history } = openHistory(disk)
   const author = writeUpTo(begun(history), 5, history).forget(4, history)
-  const said = { noteId, client: '1001', seq: author.seq(), at: author.note.createdAt }
-  author.do({ kind: 'note.purge', ...said }, history)
+  const header = { noteId, client: '1001', seq: author.seq(), at: author.note.createdAt }
+  author.do({ kind: 'note.purge', ...header }, history)
   await history.flush()
   expect(await disk.list('history')).toEqual([])
 })

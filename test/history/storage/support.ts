@@ -62,16 +62,16 @@ export class Author {
   edit(from: number, to: number, text: string, ...listening: readonly History[]): this {
     const { rev, body } = this.note
     const changes = replacing(body.length, from, to, text)
-    const said = { noteId, client: one, seq: this.seq(), at }
-    this.do({ kind: 'note.change', ...said, base: rev, changes }, ...listening)
+    const header = { noteId, client: one, seq: this.seq(), at }
+    this.do({ kind: 'note.change', ...header, base: rev, changes }, ...listening)
     return this
   }
 
   /** Has every version before this one forgotten. */
   forget(before: number, ...listening: readonly History[]): this {
     const text = textHash(this.texts[before] as string)
-    const said = { noteId, client: one, seq: this.seq(), at }
-    this.do({ kind: 'note.forget', ...said, before, text }, ...listening)
+    const header = { noteId, client: one, seq: this.seq(), at }
+    this.do({ kind: 'note.forget', ...header, before, text }, ...listening)
     return this
   }
 

@@ -10,16 +10,16 @@ import { scenarios } from './scenarios.ts'
 
 /** Answers how many scenarios failed. `words`: only those whose name has them. */
 export async function real(words: string): Promise<number> {
-  const say = (line: string) => void process.stdout.write(`${line}\n`)
+  const print = (line: string) => void process.stdout.write(`${line}\n`)
   const why = whyNoNamespaces()
   if (why !== null) {
-    say(`nothing was tried: ${why}`)
+    print(`nothing was tried: ${why}`)
     return 1
   }
-  installPrograms(say)
+  installPrograms(print)
   const table = new Table()
   const chosen = Object.entries(scenarios).filter(([name]) => name.includes(words))
   for (const [name, scenario] of chosen) await table.step(name, scenario)
-  say(`scenarios: ${chosen.length}, broken: ${table.broken}`)
+  print(`scenarios: ${chosen.length}, broken: ${table.broken}`)
   return chosen.length === 0 ? 1 : table.broken
 }

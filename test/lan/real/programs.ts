@@ -13,12 +13,12 @@ const packages: Readonly<Record<string, string>> = {
 }
 
 /** Installs what is missing, and says so. For a machine of its own: some of these start with the machine from then on. */
-export function installPrograms(say: (line: string) => void): void {
+export function installPrograms(print: (line: string) => void): void {
   const missing = Object.entries(packages)
     .filter(([, path]) => !isThere(path))
     .map(([name]) => name)
   if (missing.length === 0) return
-  say(`installing ${missing.join(', ')} with apt-get`)
+  print(`installing ${missing.join(', ')} with apt-get`)
   const options: ExecFileSyncOptions = { stdio: ['ignore', 'ignore', 'inherit'], env: quietly }
   const patient = ['-y', '-q', '-o', 'DPkg::Lock::Timeout=300']
   execFileSync('apt-get', ['update', ...patient], options)

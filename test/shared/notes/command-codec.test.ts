@@ -42,7 +42,7 @@ function through(command: Command): Command {
   return long.value
 }
 
-const said = { noteId, client: one, seq: 7, at }
+const header = { noteId, client: one, seq: 7, at }
 const tags = fc.array(text(2), { maxLength: 3 })
 /** Known, and not. */
 const fieldName = fc.constantFrom('pinned', 'notebook', 'icon', 'valueOf')
@@ -57,34 +57,36 @@ const fields = fc.dictionary(fieldName, fieldValue, { noNullPrototype: true }).m
 const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   fc
     .record({ title: fc.option(text(3)), body: text(), tags, fields })
-    .map((facts): NoteCommand => ({ kind: 'note.create', ...said, ...facts, origin: null })),
+    .map((facts): NoteCommand => ({ kind: 'note.create', ...header, ...facts, origin: null })),
   text().map((path): NoteCommand => create({ origin: originAt(path, true) })),
   text()
     .chain(changesOf)
-    .map((changes): NoteCommand => ({ kind: 'note.change', ...said, base: 3, changes })),
+    .map((changes): NoteCommand => ({ kind: 'note.change', ...header, base: 3, changes })),
   fc
     .tuple(fc.option(text()), fc.option(text()))
-    .map(([title, before]): NoteCommand => ({ kind: 'note.title', ...said, title, before })),
+    .map(([title, before]): NoteCommand => ({ kind: 'note.title', ...header, title, before })),
   fc
     .tuple(fc.option(text().chain(changesOf)), fc.nat(), fc.boolean())
     .map(([changes, receipt, isChoice]): NoteCommand => {
       const over = [receipt, receipt + 1] as const
       const resolves = { receipt, as: 'mine' as const }
       const added = isChoice ? { resolves } : { receipt: { base: 2, changes, over } }
-      return { kind: 'note.change', ...said, base: 3, changes: [4], ...added }
+      return { kind: 'note.change', ...header, base: 3, changes: [4], ...added }
     }),
   fc
     .constantFrom('mine' as const, 'theirs' as const, 'both' as const, 'done' as const)
-    .map((as): NoteCommand => ({ kind: 'note.resolve', ...said, receipt: 12, as })),
+    .map((as): NoteCommand => ({ kind: 'note.resolve', ...header, receipt: 12, as })),
   fc
     .tuple(fieldName, fc.option(fieldValue))
-    .map(([field, value]) => ({ kind: 'note.set', ...said, field, value, merge: 'last' }) as const),
+    .map(
+      ([field, value]) => ({ kind: 'note.set', ...header, field, value, merge: 'last' }) as const,
+    ),
   fc
     .tuple(tags, tags)
-    .map(([add, remove]): NoteCommand => ({ kind: 'note.tags', ...said, add, remove })),
+    .map(([add, remove]): NoteCommand => ({ kind: 'note.tags', ...header, add, remove })),
   fc
     .constantFrom('note.trash' as const, 'note.restore' as const, 'note.purge' as const)
-    .map((kind): NoteCommand => ({ kind, ...said })),
+    .map((kind): NoteCommand => ({ kind, ...header })),
   text().map((name): Command => {
     return { kind: 'device.rename', id: '5', name, base: 9, client: one, at }
   }),

@@ -61,8 +61,8 @@ test('before the first version there is nothing to forget: the note stays as it 
 
 test('the hash of the first retained text must be well-formed', () => {
   for (const text of ['', 'a'.repeat(63), 'A'.repeat(64), 'g'.repeat(64), 'a'.repeat(65)]) {
-    const said = { client: two, seq: 1, before: 2, text }
-    expect(written().apply(command('note.forget', said)).result.kind, text).toBe('invalid')
+    const header = { client: two, seq: 1, before: 2, text }
+    expect(written().apply(command('note.forget', header)).result.kind, text).toBe('invalid')
   }
 })
 

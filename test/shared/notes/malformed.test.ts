@@ -44,19 +44,23 @@ function* spoiled(value: unknown): Iterable<unknown> {
 
 const receipt = { base: 0, changes: [5, [0, '!']], over: [1, 1] } as const
 const from = originAt('a.md', true)
-const said = { noteId, client: one, seq: 2, at }
+const header = { noteId, client: one, seq: 2, at }
 
 const commands: readonly Command[] = [
   create({ title: 'T', tags: ['x'], origin: from }),
   change({ receipt }),
   change({ resolves: { receipt: 3, as: 'both' } }),
-  { kind: 'note.title', ...said, title: 'T', before: 'S' },
-  { kind: 'note.tags', ...said, add: ['x'], remove: ['y'] },
-  ...[setting('pinned', true, said), setting('notebook', 'N', said), setting('icon', 'N', said)],
-  { kind: 'note.dates', ...said, createdAt: at, updatedAt: at },
-  { kind: 'note.resolve', ...said, receipt: 3, as: 'mine' },
-  { kind: 'note.forget', ...said, before: 2, text: 'f'.repeat(64) },
-  { kind: 'note.purge', ...said },
+  { kind: 'note.title', ...header, title: 'T', before: 'S' },
+  { kind: 'note.tags', ...header, add: ['x'], remove: ['y'] },
+  ...[
+    setting('pinned', true, header),
+    setting('notebook', 'N', header),
+    setting('icon', 'N', header),
+  ],
+  { kind: 'note.dates', ...header, createdAt: at, updatedAt: at },
+  { kind: 'note.resolve', ...header, receipt: 3, as: 'mine' },
+  { kind: 'note.forget', ...header, before: 2, text: 'f'.repeat(64) },
+  { kind: 'note.purge', ...header },
   { kind: 'device.rename', id: two, name: 'Desk', base: 1, client: one, at },
   { kind: 'device.voters', most: 5, base: 1, client: one, at },
 ]

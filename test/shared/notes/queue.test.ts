@@ -24,7 +24,7 @@ import {
 import { at, create, Log, noteId, one } from './commands.ts'
 import { Desk } from './desk.ts'
 
-const said = { noteId, client: one, seq: 1, at }
+const header = { noteId, client: one, seq: 1, at }
 
 function waiting(length: number): PendingNote {
   return { noteId, base: 1, baseText: 'x'.repeat(length), commands: [], sentCount: 0 }
@@ -86,32 +86,32 @@ test('a note whose creation has left is purged for everyone, not only here', () 
 
 test('typing joins the last command up to a size limit, then starts a new one', () => {
   const text = 'x'.repeat(composedWeightMax - 3)
-  const begun = addChanges(waiting(1), said, [[0, text], 1])
-  const joined = addChanges(begun, said, [[0, 'y'], text.length + 1])
+  const begun = addChanges(waiting(1), header, [[0, text], 1])
+  const joined = addChanges(begun, header, [[0, 'y'], text.length + 1])
   expect(joined.commands).toMatchObject([{ changes: [[0, `y${text}`], 1] }])
-  expect(addChanges(joined, said, [[0, 'z'], text.length + 2]).commands.length).toBe(2)
+  expect(addChanges(joined, header, [[0, 'z'], text.length + 2]).commands.length).toBe(2)
 })
 
 test('a long paste that is taken back before it left leaves nothing behind', () => {
   const text = 'x'.repeat(2 * composedWeightMax)
-  const pasted = addChanges(waiting(1), said, [[0, text], 1])
-  const typed = addChanges(pasted, said, [text.length, [0, 'y'], 1])
+  const pasted = addChanges(waiting(1), header, [[0, text], 1])
+  const typed = addChanges(pasted, header, [text.length, [0, 'y'], 1])
   expect(typed.commands.length).toBe(2)
-  const back = addChanges(typed, said, [text.length, [1], 1])
-  expect(addChanges(back, said, [[text.length], 1]).commands).toEqual([])
+  const back = addChanges(typed, header, [text.length, [1], 1])
+  expect(addChanges(back, header, [[text.length], 1]).commands).toEqual([])
 })
 
 test('an edit with too many sections is split, and the last part carries its conflict record', () => {
   const merged: MergedFrom = { base: 0, changes: null, over: [1, 1] }
   const places = splitSectionsMax / 2
-  const { commands } = addChanges(waiting(places + 1), said, scattered(places), merged)
+  const { commands } = addChanges(waiting(places + 1), header, scattered(places), merged)
   const receipts = commands.map((each) => (each.kind === 'note.change' ? each.receipt : null))
   expect(receipts).toEqual([undefined, merged])
 })
 
 /** The text after both changes, reached in both orders. */
 function bothWays(text: string, own: Changes, foreign: Changes): readonly string[] {
-  const command = { kind: 'note.change', ...said, base: 1, changes: own } as const
+  const command = { kind: 'note.change', ...header, base: 1, changes: own } as const
   const mapped = mapOver([command], foreign, text)
   return [
     textAfter(splice(text, foreign), mapped.commands),

@@ -145,8 +145,8 @@ export class JoiningWorld {
       if (!reading.has(call.verb)) check()
       return this.#disk(machine, life, call)
     }
-    const say = (line: string): void => this.#log?.(`  ${name}: ${line}`)
-    const log: Log = { debug: () => undefined, info: say, warn: say, error: say }
+    const print = (line: string): void => this.#log?.(`  ${name}: ${line}`)
+    const log: Log = { debug: () => undefined, info: print, warn: print, error: print }
     const opened = await openLocked({
       options: {
         dataDir: name,

@@ -3,7 +3,7 @@ import { type Item, match, type Pair } from './matching.ts'
 import type { Piece, TextVersion } from './pieces.ts'
 import { isBreakBefore, sharesLineWith, textOfRange } from './pieces.ts'
 import { isListed, keyOf, levelOf, type Segment } from './segments.ts'
-import { begins, isTicked, saidByItem, tokensOf, withoutEnd } from './tokens.ts'
+import { begins, isTicked, itemComparisonKey, tokensOf, withoutEnd } from './tokens.ts'
 
 export interface Addition {
   readonly pieces: readonly Piece[]
@@ -60,9 +60,9 @@ export function additionOf(
 export function lineOf(version: TextVersion, at: number): string | null {
   const segment = version.segments[at] as Segment
   if (segment.indent > 0) return null
-  if (isListed(segment)) return saidByItem(segment.text).toLowerCase()
+  if (isListed(segment)) return itemComparisonKey(segment.text).toLowerCase()
   const isAlone = !sharesLineWith(version, at, at + 1) && !sharesLineWith(version, at, at - 1)
-  return segment.form === 'sentence' && isAlone ? saidByItem(segment.text) : null
+  return segment.form === 'sentence' && isAlone ? itemComparisonKey(segment.text) : null
 }
 
 function introducedBy(version: TextVersion, from: number): string {
@@ -162,7 +162,8 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
   let [lead, head] = [-1, -1]
   return additions.map((addition) => {
     const { closes, introduces, isInside, isLine } = addition
-    const said = addition.line ?? addition.pieces.map(({ text }) => saidByItem(text)).join('\n')
+    const keys =
+      addition.line ?? addition.pieces.map(({ text }) => itemComparisonKey(text)).join('\n')
     // A version of an existing segment does not belong to a new entry that one side inserted before it.
     const isVersion = addition.pieces.some(({ isVersion }) => isVersion)
     if (isVersion) headings.length = 0
@@ -171,14 +172,14 @@ function itemsFor(names: Map<string, number>, additions: readonly Addition[]): r
     while (isHeading(addition) && (headings.at(-1)?.closes ?? Infinity) <= closes) {
       lead = headings.pop()?.name ?? lead
     }
-    const key = `${lead} ${isInside ? head : ''} ${said}${introduces}`
+    const key = `${lead} ${isInside ? head : ''} ${keys}${introduces}`
     const name = names.get(key) ?? names.size
     names.set(key, name)
     if (isHeading(addition) && !isVersion) headings.push({ closes, name })
     if (!isInside) head = name
     const isInList = isLine && (addition.isInOldList || lead >= 0)
     if (!isInside && !isInList && !isVersion && addition.key === null) lead = name
-    return { name, weight: said.length + 1 }
+    return { name, weight: keys.length + 1 }
   })
 }
 

@@ -144,36 +144,36 @@ function withMoves(
   for (const range of became) if (range !== null) isTaken.fill(1, range.from, range.to)
   const words = side.map((segment, at) => (isTaken[at] === 1 ? '' : wordsIn(segment)))
   const newOnes = new Map<string, number[]>()
-  words.forEach((said, at) => {
-    if (said === '') return
-    const places = newOnes.get(said)
-    if (places === undefined) newOnes.set(said, [at])
+  words.forEach((key, at) => {
+    if (key === '') return
+    const places = newOnes.get(key)
+    if (places === undefined) newOnes.set(key, [at])
     else places.push(at)
   })
   const found = ranges.map(({ from, to }, at) => {
     const known = became[at] ?? null
     if (known !== null) return known
-    const said = base.slice(from, to).map(wordsIn)
-    const places = newOnes.get(said[0] ?? '') ?? []
+    const key = base.slice(from, to).map(wordsIn)
+    const places = newOnes.get(key[0] ?? '') ?? []
     while (isTaken[places[0] ?? -1] === 1) places.shift()
     const place = places[0]
     const isThere = (each: string, index: number) =>
       isTaken[(place ?? 0) + index] === 0 && each === words[(place ?? 0) + index]
-    if (place === undefined || !said.every(isThere)) return null
+    if (place === undefined || !key.every(isThere)) return null
     isTaken.fill(1, place, place + to - from)
     return { from: place, to: place + to - from, isMoved: true }
   })
-  const free = words.flatMap((said, at) => (said === '' || isTaken[at] === 1 ? [] : at))
+  const free = words.flatMap((key, at) => (key === '' || isTaken[at] === 1 ? [] : at))
   if (free.length * found.filter((each) => each === null).length > movedPairsMax) return found
   return ranges.map(({ from, to }, at) => {
     const [known = null, segment] = [found[at], base[from] as Segment]
     if (known !== null || to - from > 1) return known
-    const said = wordsIn(segment)
+    const key = wordsIn(segment)
     const [place, rival] = free.filter(
       (each) =>
         isTaken[each] === 0 &&
         side[each]?.form === segment.form &&
-        isWrittenInto(said, words[each] as string),
+        isWrittenInto(key, words[each] as string),
     )
     if (place === undefined || rival !== undefined) return null
     isTaken[place] = 1
@@ -184,10 +184,10 @@ function withMoves(
 /** Pairs of a deleted and a new segment that are compared, to find segments that were moved and written into. */
 export const movedPairsMax = 10_000
 
-/** Whether `longer` has all words of `said` in order, and at most one more for every three of them. */
-function isWrittenInto(said: string, longer: string): boolean {
-  if (longer.length <= said.length) return false
-  const [words, others] = [said.split(' '), longer.split(' ')]
+/** Whether `longer` has all words of `key` in order, and at most one more for every three of them. */
+function isWrittenInto(key: string, longer: string): boolean {
+  if (longer.length <= key.length) return false
+  const [words, others] = [key.split(' '), longer.split(' ')]
   const matched = others.reduce((count, word) => count + Number(word === words[count]), 0)
   return matched === words.length && 3 * others.length <= 4 * words.length
 }

@@ -4,7 +4,7 @@ import type { TextVersion, TextVersions } from './pieces.ts'
 import { isBreakBefore, textOfRange } from './pieces.ts'
 import { isListed, levelOf, type Segment } from './segments.ts'
 import { countsOf } from './stray-words.ts'
-import { isWord, saidBy, tokensOf } from './tokens.ts'
+import { comparisonKey, isWord, tokensOf } from './tokens.ts'
 
 type Side = 'committed' | 'own'
 
@@ -90,7 +90,8 @@ function keptFor(
       textOfRange(versions.base, block),
       textOfRange(versions[editor], edited),
     ]
-    const isChanged = before !== after && saidBy(tokensOf(before)) !== saidBy(tokensOf(after))
+    const isChanged =
+      before !== after && comparisonKey(tokensOf(before)) !== comparisonKey(tokensOf(after))
     if (isElsewhere(block, edited)) {
       // A heading that moved past a line is too little reason to keep the line beside its rewritten form.
       // Nor is a moved line kept if the other side has all its words in another line.

@@ -3,10 +3,10 @@ import { isCorrection, isNumber } from './correspondence.ts'
 import { type Item, match } from './matching.ts'
 import {
   begins,
+  comparisonKey,
   isWord,
   lettersOf,
   runTogether,
-  saidBy,
   type Token,
   textOf,
   tokensOf,
@@ -119,15 +119,15 @@ function editsIn(old: readonly Token[], whole: Stretch, isCommitted: boolean): r
   const before = old.slice(from, to)
   const words = placesOf(before)
   const newWords = placesOf(put)
-  const said = { isCommitted, isWordForWord: words.length === 0 }
-  if (put.length === 0) return byLine(old, from, to).map((line) => ({ ...line, put, ...said }))
-  if (words.length !== newWords.length) return [{ from, to, put, ...said }]
+  const common = { isCommitted, isWordForWord: words.length === 0 }
+  if (put.length === 0) return byLine(old, from, to).map((line) => ({ ...line, put, ...common }))
+  if (words.length !== newWords.length) return [{ from, to, put, ...common }]
   if (words.length === 0) {
-    if (before.length !== put.length) return [{ from, to, put, ...said }]
+    if (before.length !== put.length) return [{ from, to, put, ...common }]
     return put.flatMap((token, at) =>
       token.text === before[at]?.text
         ? []
-        : [{ from: from + at, to: from + at + 1, put: [token], ...said }],
+        : [{ from: from + at, to: from + at + 1, put: [token], ...common }],
     )
   }
   const edits: Edit[] = []
@@ -308,7 +308,7 @@ function after(old: readonly Token[], group: Group, isCommitted: boolean): reado
 
 /** Ignores white space and the case of the x in a checkbox. */
 function isSame(one: readonly Token[], other: readonly Token[]): boolean {
-  return saidBy(one) === saidBy(other)
+  return comparisonKey(one) === comparisonKey(other)
 }
 
 function withoutBoth(old: readonly Token[], { from, to, edits }: Group): readonly Token[] {
@@ -335,8 +335,8 @@ function listOfBoth(
   if (!edits.every(isInsertion)) return null
   const [parts, ownParts] = [partsOf(committed), partsOf(own)]
   if (parts === null || ownParts === null) return null
-  const said = new Set(parts.map(saidBy))
-  return [...parts, ...ownParts.filter((part) => !said.has(saidBy(part)))].flat()
+  const keys = new Set(parts.map(comparisonKey))
+  return [...parts, ...ownParts.filter((part) => !keys.has(comparisonKey(part)))].flat()
 }
 
 /** Splits the tokens into inline list elements; null if they do not start with a separator or tag. */

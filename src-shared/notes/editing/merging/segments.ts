@@ -127,8 +127,8 @@ function sentencesOf(line: Line): readonly Segment[] {
   const { text } = line
   let from = 0
   const cut = (to: number) => {
-    const said = text.slice(from, to)
-    const start = from === 0 ? 0 : from + said.length - said.trimStart().length
+    const content = text.slice(from, to)
+    const start = from === 0 ? 0 : from + content.length - content.trimStart().length
     if (start < to) segments.push(sentence(line, start, to))
     from = to
   }

@@ -70,16 +70,16 @@ export function isWord({ kind }: Token): boolean {
 }
 
 /** A comparison key that ignores white space and the case of the x in a checkbox. */
-export function saidBy(tokens: readonly Token[]): string {
+export function comparisonKey(tokens: readonly Token[]): string {
   return tokens
     .filter((token) => !isBlank(token))
     .map(({ kind, text }) => (kind === 'box' ? text.toLowerCase() : text))
     .join('\0')
 }
 
-/** Like `saidBy`, but also ignores whether a checkbox is ticked. */
-export function saidByItem(text: string): string {
-  return saidBy(tokensOf(text)).replaceAll('[x]', '[ ]')
+/** Like `comparisonKey`, but also ignores whether a checkbox is ticked. */
+export function itemComparisonKey(text: string): string {
+  return comparisonKey(tokensOf(text)).replaceAll('[x]', '[ ]')
 }
 
 export function isTicked(text: string): boolean {
