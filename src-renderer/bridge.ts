@@ -303,7 +303,7 @@ function bearer(token: string): Record<string, string> {
 const noResponseMessage = t('Quire isn’t responding. Try again in a moment.')
 
 /** The message to show the user for any error. */
-export function inWords(error: unknown): string {
+export function errorMessage(error: unknown): string {
   if (error instanceof LostConnection) {
     return noResponseMessage
   }
@@ -318,7 +318,7 @@ export async function errorMessageOf(pending: Promise<Outcome<null, CallError>>)
     const response = await pending
     return response.ok ? null : errorText(response.error)
   } catch (error) {
-    return inWords(error)
+    return errorMessage(error)
   }
 }
 

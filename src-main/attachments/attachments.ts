@@ -375,7 +375,7 @@ export class Attachments {
   /** Stores bytes without a name. The caller must call `named` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteSource): Promise<Outcome<Content, ApiError>> {
     const added = await this.#ports.contents.add(name, bytes)
-    if (!added.ok) return fail(inWords(name, added.error))
+    if (!added.ok) return fail(addErrorMessage(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
     if (error !== null) this.named(added.value.hash)
     return error === null ? added : fail(error)
@@ -433,7 +433,7 @@ const notAgreed: ApiError = userError(
   ),
 )
 
-function inWords(name: string, error: AddFileError): ApiError {
+function addErrorMessage(name: string, error: AddFileError): ApiError {
   switch (error.kind) {
     case 'too-large':
       return userError(
@@ -451,11 +451,11 @@ function inWords(name: string, error: AddFileError): ApiError {
         }),
       )
     case 'disk':
-      return userError('stopped', diskWords(name, error.failure))
+      return userError('stopped', diskErrorMessage(name, error.failure))
   }
 }
 
-function diskWords(
+function diskErrorMessage(
   name: string,
   failure: Extract<AddFileError, { kind: 'disk' }>['failure'],
 ): Message {

@@ -193,12 +193,12 @@ export function unsyncedSentence(pending: number): Message {
 }
 
 /** Warning on quit about edits that only this device has; null if none is needed. */
-export function leavingWords(pending: number, members: number): string | null {
+export function quitWarning(pending: number, members: number): string | null {
   if (pending === 0 || members <= 1) return null
   return `${edits(pending)} ${pending === 1 ? 'is' : 'are'} only on this device.`
 }
 
-/** Shown after `leavingWords`. */
+/** Shown after `quitWarning`. */
 export const leavingDetail =
   'They are saved here and will sync the next time Quire connects to another device.'
 

@@ -24,7 +24,7 @@ import {
   mirrorDir,
 } from './layout.ts'
 import { litterIn } from './stale-files.ts'
-import { lossWords, unsentMissing } from './unsent-mark.ts'
+import { lossMessage, unsentMissing } from './unsent-mark.ts'
 
 /**
  * Read-only check of a data directory that no process is using. `examineJournal` checks the log and its snapshots; this function
@@ -106,8 +106,8 @@ async function identityFindings(disk: Disk): Promise<JournalFinding[]> {
   if (!read.ok) {
     const { kind, file, message } = read.error
     if (kind === 'locked') return [note(file, `Its key was not checked: ${message}.`)]
-    const words = `The device’s identity cannot be read: ${message}.`
-    return [damaged(file, words, kind === 'newer' ? updateAdvice : restoreAdvice)]
+    const text = `The device’s identity cannot be read: ${message}.`
+    return [damaged(file, text, kind === 'newer' ? updateAdvice : restoreAdvice)]
   }
   if (read.value === null && present.has('wal')) {
     return [damaged('identity', 'It is missing, though there is a log.', restoreAdvice)]
@@ -133,7 +133,7 @@ async function outboxFindings(disk: Disk): Promise<JournalFinding[]> {
   return [
     ...(missing === 0
       ? []
-      : [damaged('outbox', lossWords(missing, [])?.text ?? '', missingAdvice)]),
+      : [damaged('outbox', lossMessage(missing, [])?.text ?? '', missingAdvice)]),
     ...notices.flatMap(({ kind, file, offset, message }): JournalFinding[] => {
       if (kind === 'torn' && missing > 0) return [] // Edits are missing, so this is not a torn write.
       if (kind === 'torn') return [{ ...repairable(file, message), offset }]
@@ -177,8 +177,8 @@ async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
       if (isTorn) findings.push({ ...repairable(file, versionsBehind), offset: size })
     } catch (cause) {
       if (!(cause instanceof NewerHistory)) throw cause
-      const words = 'It was written by a newer version of Quire.'
-      findings.push(damaged(file, words, updateAdvice))
+      const message = 'It was written by a newer version of Quire.'
+      findings.push(damaged(file, message, updateAdvice))
     }
   }
   return findings
@@ -267,6 +267,6 @@ function note(file: string, message: string): JournalFinding {
 }
 
 function newer(file: string, version: number): JournalFinding {
-  const words = `It was written by a newer version of Quire (format ${version}).`
-  return damaged(file, words, updateAdvice)
+  const message = `It was written by a newer version of Quire (format ${version}).`
+  return damaged(file, message, updateAdvice)
 }

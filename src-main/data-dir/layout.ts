@@ -67,8 +67,8 @@ export async function settleLayout(disk: HostDisk): Promise<void> {
   }
   const intent = JSON.parse(new TextDecoder().decode(bytes)) as Intent
   if (intent.version > intentVersion) {
-    const words = `format ${intent.version} is from a newer version of Quire; update Quire on this device`
-    throw new DiskFailed('broken', intentFile, words)
+    const message = `format ${intent.version} is from a newer version of Quire; update Quire on this device`
+    throw new DiskFailed('broken', intentFile, message)
   }
   await exchange(disk, intent).catch((cause: unknown) => {
     // A file that another program has open must not block the start. The next start wipes the rest.

@@ -21,7 +21,7 @@ import { type Restoring, SnapshotUnreadable, type StateMachine } from '../state/
 import { closedJournal, readForLooking } from '../state/read-only-log.ts'
 import { NoteFileStore } from '../store/file-store.ts'
 import type { NoteStore } from '../store/note-store.ts'
-import { forgetUnsentMark, lossWords, unsentMissing } from './unsent-mark.ts'
+import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
 
 export const notesDir = 'notes'
 
@@ -173,7 +173,7 @@ async function lossOf(disk: Disk, { pending, notices }: OutboxOpened): Promise<M
   const missing = await unsentMissing(disk, pending)
   await forgetUnsentMark(disk)
   const damaged = notices.filter(({ kind }) => kind === 'damaged')
-  return lossWords(
+  return lossMessage(
     missing,
     damaged.map(({ asideAs }) => asideAs),
   )

@@ -40,7 +40,7 @@ export async function unsentMissing(disk: Disk, pending: readonly PendingNote[])
 }
 
 /** Message for the user; null if nothing is known to be lost. `asides`: the new names of the damaged files. */
-export function lossWords(missing: number, asides: readonly string[]): Message | null {
+export function lossMessage(missing: number, asides: readonly string[]): Message | null {
   if (missing === 0 && asides.length === 0) return null
   return sentences(
     message(

@@ -165,7 +165,7 @@ function chosen(
   for (const [at, place] of met.entries()) {
     const { from, to } = place
     const now = text.slice(from, to)
-    const wanted = wordsOf(place, now, typeof as === 'string' ? as : as[at])
+    const wanted = chosenText(place, now, typeof as === 'string' ? as : as[at])
     if (now === wanted) continue
     sections.push(from - done, [to - from, wanted])
     done = to
@@ -175,7 +175,11 @@ function chosen(
     : normalise([...sections, text.length - done])
 }
 
-function wordsOf(place: Conflict, now: string, as: PlaceChoice | ReviewChoice | undefined): string {
+function chosenText(
+  place: Conflict,
+  now: string,
+  as: PlaceChoice | ReviewChoice | undefined,
+): string {
   if (as === 'mine' || as === 'theirs') return place[as]
   return typeof as === 'object' ? as.text : now
 }

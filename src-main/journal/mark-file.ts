@@ -35,18 +35,18 @@ export async function readMark(disk: Disk): Promise<Outcome<MarkRead | null, Jou
   )
   const newer = slots.find((slot) => !slot.ok && slot.error.kind === 'newer-format')
   if (newer !== undefined) {
-    const words = 'It has a format that this version does not know.'
-    return fail(journalError('newer-format', { file: markName, offset: 0 }, words))
+    const message = 'It has a format that this version does not know.'
+    return fail(journalError('newer-format', { file: markName, offset: 0 }, message))
   }
   const marks = slots.flatMap((slot) => (slot.ok ? [slot.value] : []))
   const [first, second = first] = marks
   if (first === undefined || second === undefined || bytes.length !== markFileBytes) {
-    const words = 'It has a wrong length, or neither of its two copies matches its checksum.'
-    return fail(journalError('damaged', { file: markName, offset: 0 }, words))
+    const message = 'It has a wrong length, or neither of its two copies matches its checksum.'
+    return fail(journalError('damaged', { file: markName, offset: 0 }, message))
   }
   if (!first.journal.equals(second.journal)) {
-    const words = 'Its two copies belong to different directories.'
-    return fail(journalError('damaged', { file: markName, offset: 0 }, words))
+    const message = 'Its two copies belong to different directories.'
+    return fail(journalError('damaged', { file: markName, offset: 0 }, message))
   }
   return ok({
     mark: first.sequence >= second.sequence ? first : second,

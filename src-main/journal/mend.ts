@@ -27,8 +27,8 @@ export function noticesOf(survey: Survey): JournalNotice[] {
     notices.push({ kind, file, message })
   }
   if (survey.tornBytes > 0) {
-    const words = `The last ${survey.tornBytes} bytes, from ${log.end} on, are a write that never finished and was never acknowledged.`
-    note('torn-tail', log.last.name, words)
+    const message = `The last ${survey.tornBytes} bytes, from ${log.end} on, are a write that never finished and was never acknowledged.`
+    note('torn-tail', log.last.name, message)
   }
   for (const slot of mark.badSlots) {
     note('mark-repaired', markName, `Copy ${slot + 1} of 2 does not match its checksum.`)

@@ -119,8 +119,8 @@ function checkHeader(
   const read = readSegmentHeader(bytes)
   const place = { file: file.name, offset: 0, entryIndex: file.firstIndex }
   if (!read.ok && read.error.kind === 'newer-format') {
-    const words = `It has format ${read.error.version}, which this version does not know.`
-    return fail(journalError('newer-format', place, words))
+    const message = `It has format ${read.error.version}, which this version does not know.`
+    return fail(journalError('newer-format', place, message))
   }
   if (!read.ok)
     return fail(journalError('damaged', place, 'Its header does not match its checksum.'))

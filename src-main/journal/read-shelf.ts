@@ -87,9 +87,9 @@ async function tryChain(
 }
 
 function snapshotError(flaw: ChainFlaw): JournalError {
-  const words =
+  const message =
     flaw.kind === 'newer-format'
       ? 'It has a format that this version does not know.'
       : `The snapshot is damaged: ${flaw.message}. The log alone does not reach back far enough to do without it.`
-  return journalError(flaw.kind, { file: flaw.file, offset: flaw.offset }, words)
+  return journalError(flaw.kind, { file: flaw.file, offset: flaw.offset }, message)
 }

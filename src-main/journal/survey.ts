@@ -82,8 +82,8 @@ async function survey(
   if (flaw !== null) return fail(flaw)
   const reserve = await readReserve(disk)
   if (reserve === 'newer') {
-    const words = 'It has a format that this version does not know.'
-    return fail(journalError('newer-format', { file: reserveName, offset: 0 }, words))
+    const message = 'It has a format that this version does not know.'
+    return fail(journalError('newer-format', { file: reserveName, offset: 0 }, message))
   }
   return ok({
     kind: 'log',
@@ -120,8 +120,8 @@ function judgeEmpty(
     return ok({ kind: 'unborn', unborn: { leftovers } })
   }
   const entryIndex = mark?.mark.lastIndex ?? null
-  const words = 'The files of the log are missing, though there was one.'
-  return fail(journalError('damaged', { file: 'wal', entryIndex }, words))
+  const message = 'The files of the log are missing, though there was one.'
+  return fail(journalError('damaged', { file: 'wal', entryIndex }, message))
 }
 
 function judgeMark(log: JournalRead, { mark }: MarkRead): JournalError | null {
@@ -134,9 +134,9 @@ function judgeMark(log: JournalRead, { mark }: MarkRead): JournalError | null {
   }
   if (mark.sequence < log.link.sequence) return null
   const last = lastIndexOf(log.replay)
-  const words = `The log ends in good order after entry ${last}, but wal/mark knows that it once reached entry ${mark.lastIndex} (record ${mark.sequence}).`
+  const message = `The log ends in good order after entry ${last}, but wal/mark knows that it once reached entry ${mark.lastIndex} (record ${mark.sequence}).`
   const place = { file: log.last.name, offset: log.end, entryIndex: last + 1 }
-  return journalError('behind-its-mark', place, words)
+  return journalError('behind-its-mark', place, message)
 }
 
 /** Checks that the log is consistent with the snapshot that is restored. */
@@ -146,15 +146,15 @@ function judgeLog(log: JournalRead, snapshot: SnapshotMetadata | null): JournalE
   const start = snapshot?.index ?? 0
   const place = { file: log.last.name, entryIndex: last }
   if (replay.base > start) {
-    const words = `The log begins after entry ${replay.base}, the snapshot ends at ${start}.`
-    return journalError('damaged', { file: 'wal', entryIndex: start + 1 }, words)
+    const message = `The log begins after entry ${replay.base}, the snapshot ends at ${start}.`
+    return journalError('damaged', { file: 'wal', entryIndex: start + 1 }, message)
   }
   const atStart = replay.entries[start - replay.base - 1]
   if (atStart !== undefined && atStart.term !== snapshot?.term) {
-    const words = `Entry ${start} has another term than the snapshot that ends with it.`
-    return journalError('damaged', { ...place, entryIndex: start }, words)
+    const message = `Entry ${start} has another term than the snapshot that ends with it.`
+    return journalError('damaged', { ...place, entryIndex: start }, message)
   }
   if (replay.hardState.commit <= Math.max(last, start)) return null
-  const words = `Entries up to ${replay.hardState.commit} are committed, the log ends at ${last}.`
-  return journalError('damaged', place, words)
+  const message = `Entries up to ${replay.hardState.commit} are committed, the log ends at ${last}.`
+  return journalError('damaged', place, message)
 }

@@ -10,7 +10,7 @@ import { contextOf } from '../../src-shared/links/sentences.ts'
 import type { Edit as TextEdit } from '../../src-shared/markdown/edits.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
-import { plainWords } from '../../src-shared/notes/title.ts'
+import { plainLine } from '../../src-shared/notes/title.ts'
 import type { LinkIndex } from './link-index.ts'
 import { baseOf, linkingNotes, type Slices } from './link-queries.ts'
 import type { NoteReader } from './note-reader.ts'
@@ -61,7 +61,7 @@ export async function findBacklinks<T>(
 
 export function withSentences({ source, text, links }: Backlink): LinkingNote {
   const contexts = links.slice(0, contextsMax).map((link) => {
-    const shown = link.kind === 'wiki' ? link.label : plainWords(link.label ?? '')
+    const shown = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
     const context = contextOf(text, link, shown || link.destination.replaceAll('#', ' › '))
     if (!link.isInFrontMatter) return context
     // Shows the property's name instead of quotes and list marks.

@@ -71,7 +71,7 @@ export class LinksApi {
     await index.named()
     const written = await write(mention.note, (document, at) => {
       const edits = mentionEdits(index, document.text, mention)
-      return edits.length === 0 ? fail(wordsGone) : withTextEdits(document, edits, at)
+      return edits.length === 0 ? fail(mentionChanged) : withTextEdits(document, edits, at)
     })
     return written.ok ? ok(null) : written
   }
@@ -79,7 +79,7 @@ export class LinksApi {
   async nameBlock(request: Request<'links/name-block'>): Promise<Outcome<null, ApiError>> {
     const written = await (await this.#links()).write(request.id, (document, at) => {
       const found = paragraphsOf(document.text).find(({ source }) => source === request.paragraph)
-      if (found === undefined) return fail(wordsGone)
+      if (found === undefined) return fail(mentionChanged)
       const edit = { from: found.to, to: found.to, insert: ` ^${request.block}` }
       return withTextEdits(document, [edit], at)
     })
@@ -148,6 +148,6 @@ export class LinksApi {
   }
 }
 
-const wordsGone = notNow(
+const mentionChanged = notNow(
   message('link.text-gone', 'The note has changed, and this text is no longer in it.'),
 )

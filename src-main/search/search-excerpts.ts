@@ -7,7 +7,7 @@ import {
 import type { Searchable } from '../../src-shared/notes/query.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
 import { TextMemo } from '../../src-shared/notes/text-memo.ts'
-import { onOneLine, plainWords, preview, withoutTitle } from '../../src-shared/notes/title.ts'
+import { onOneLine, plainLine, preview, withoutTitle } from '../../src-shared/notes/title.ts'
 
 /** In UTF-16 units. Short, so that the match is visible in a narrow list. */
 const excerptBefore = 20
@@ -19,10 +19,10 @@ const nearby = 600
 export const excerptParseLengthMax = 65_536
 
 /** Shows the matches that the title does not: the text around the first one, tags, the notebook. */
-export function excerptOf(note: Searchable, words: readonly RegExp[]): string {
+export function excerptOf(note: Searchable, patterns: readonly RegExp[]): string {
   const { title, tags, notebook } = note
-  const excerpt = excerptOfText(note, words)
-  const unseen = words.filter((word) => !word.test(title) && !word.test(excerpt))
+  const excerpt = excerptOfText(note, patterns)
+  const unseen = patterns.filter((word) => !word.test(title) && !word.test(excerpt))
   const places = [...tags.map((tag) => `#${tag}`), notebook ?? ''].filter((place) =>
     unseen.some((word) => word.test(place)),
   )
@@ -31,56 +31,56 @@ export function excerptOf(note: Searchable, words: readonly RegExp[]): string {
 }
 
 /** Shows plain text, unless the match is only in what is hidden: an address, a comment, a property. */
-function excerptOfText(note: Searchable, words: readonly RegExp[]): string {
-  if (words.length === 0) return ''
+function excerptOfText(note: Searchable, patterns: readonly RegExp[]): string {
+  if (patterns.length === 0) return ''
   const { title, text, memo = new TextMemo() } = note
   const matter = frontMatterOf(text)
   const body = text.slice(matter?.end ?? 0)
-  if (text.length > excerptParseLengthMax && firstMatch(body, words) !== null) {
-    return excerptIn(body, words, plainWords) || excerptIn(body, words, onOneLine)
+  if (text.length > excerptParseLengthMax && firstMatch(body, patterns) !== null) {
+    return excerptIn(body, patterns, plainLine) || excerptIn(body, patterns, onOneLine)
   }
-  const read = excerptIn(withoutTitle(memo.plainText(text), title), words, onOneLine)
+  const read = excerptIn(withoutTitle(memo.plainText(text), title), patterns, onOneLine)
   if (read !== '') return read
-  const unnamed = words.filter((word) => !word.test(title))
+  const unnamed = patterns.filter((word) => !word.test(title))
   if (unnamed.length === 0) return ''
   return (matter && excerptOfProperties(matter, unnamed)) || excerptIn(body, unnamed, onOneLine)
 }
 
 /** The matching properties as the panel shows them, without YAML's quotes and dashes: "author: Kevin Kelly · genre: Science". */
-function excerptOfProperties(matter: FrontMatter, words: readonly RegExp[]): string {
-  const isMatch = (text: string) => firstMatch(text, words) !== null
+function excerptOfProperties(matter: FrontMatter, patterns: readonly RegExp[]): string {
+  const isMatch = (text: string) => firstMatch(text, patterns) !== null
   const keys = new Set(
     matter.fields.filter(({ lines }) => isMatch(lines.join('\n'))).map(({ key }) => key),
   )
   const shown = [...keys].slice(0, propertiesMax).map((key) => {
     const values = listUnder(matter, key).map((value) => {
-      const plain = plainWords(value)
+      const plain = plainLine(value)
       return isMatch(value) && !isMatch(plain) ? onOneLine(value.replace(/\[\[|\]\]/g, '')) : plain
     })
     const line = values.join(', ')
-    const value = excerptIn(line, words, onOneLine) || line
+    const value = excerptIn(line, patterns, onOneLine) || line
     return value === '' ? key : `${key}: ${value}`
   })
   const line = shown.join(' · ')
   return line.slice(0, whole(line, excerptMax))
 }
 
-function firstMatch(text: string, words: readonly RegExp[]): number | null {
-  const found = words.map((word) => text.search(word)).filter((at) => at >= 0)
+function firstMatch(text: string, patterns: readonly RegExp[]): number | null {
+  const found = patterns.map((word) => text.search(word)).filter((at) => at >= 0)
   return found.length === 0 ? null : Math.min(...found)
 }
 
 /** "" if there is no match, before or after `onLine`. */
 function excerptIn(
   text: string,
-  words: readonly RegExp[],
+  patterns: readonly RegExp[],
   onLine: (text: string) => string,
 ): string {
-  const at = firstMatch(text, words)
+  const at = firstMatch(text, patterns)
   if (at === null) return ''
   const [start, end] = linesAround(text, at)
   const line = onLine(text.slice(start, end))
-  const match = firstMatch(line, words)
+  const match = firstMatch(line, patterns)
   if (match === null) return ''
   const from = wordStart(line, Math.max(0, match - excerptBefore), match)
   const isCut = from > 0 || text.search(/\S/) < start

@@ -3,10 +3,10 @@ import type { NoteId } from '../../src-shared/base/ids.ts'
 import { type SearchHit, type SearchResult, searchLimitMax } from '../../src-shared/ipc/contract.ts'
 import {
   type Condition,
+  highlightPatterns,
   isFound,
   readQuery,
   type Searchable,
-  wantedWords,
 } from '../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../src-shared/notes/scope.ts'
 import { runsOf, type Signature, SignatureList } from '../../src-shared/notes/signature.ts'
@@ -62,7 +62,7 @@ export async function search(
 ): Promise<SearchResult> {
   const conditions = readQuery(query)
   if (conditions.length === 0) return foundNothing
-  const words = wantedWords(conditions)
+  const terms = highlightPatterns(conditions)
   // A note that its signature lets through nearly always has the wanted words, so the others decide sooner.
   const inOrder = conditions.toSorted((a, b) => Number(a.isWanted) - Number(b.isWanted))
   const found: SearchCandidate[] = []
@@ -89,7 +89,7 @@ export async function search(
   }
   const hits: SearchHit[] = []
   for (const note of found.slice(0, limit)) {
-    hits.push({ id: note.id, excerpt: excerptOf(note, words) })
+    hits.push({ id: note.id, excerpt: excerptOf(note, terms) })
     if (clock.now() - sliceStarted >= searchSliceMs) await pause()
   }
   return { hits, total: found.length, elsewhere, isComplete }
@@ -120,7 +120,7 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
   let hasWords = false
   for (const each of conditions) {
     if (!each.isWanted) continue
-    if (each.kind === 'words' && !each.words.pattern.test(title)) return false
+    if (each.kind === 'words' && !each.term.pattern.test(title)) return false
     hasWords ||= each.kind === 'words'
     hasWords ||= each.kind === 'any' && each.options.some((option) => isNamed(title, option))
   }
@@ -130,10 +130,10 @@ function isNamed(title: string, conditions: readonly Condition[]): boolean {
 /** The positions of the notes that the signatures do not rule out, ascending. */
 export function passing(signatures: SignatureList, conditions: readonly Condition[]): Int32Array {
   const wanted = conditions.filter(({ isWanted }) => isWanted)
-  const words = wanted.flatMap((each) =>
-    each.kind === 'words' ? each.words.text : each.kind === 'property' ? each.key : [],
+  const terms = wanted.flatMap((each) =>
+    each.kind === 'words' ? each.term.text : each.kind === 'property' ? each.key : [],
   )
-  let positions = signatures.mayHold(runsOf(words))
+  let positions = signatures.mayHold(runsOf(terms))
   for (const each of wanted) {
     if (each.kind !== 'any') continue
     const isPassing = new Uint8Array((positions.at(-1) ?? 0) + 1)

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { type Device, openDevice } from '../app/device/open-device.ts'
-import { leavingDetail, leavingWords } from '../cluster/status-sentence.ts'
+import { leavingDetail, quitWarning } from '../cluster/status-sentence.ts'
 import { RewrittenFile } from '../disk/rewritten-file.ts'
 import { systemClock } from '../host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
@@ -91,7 +91,7 @@ async function serveDevice(device: Device, { options, assets, onReady }: ServeMa
   const end = once(async () => {
     await server.close()
     const { outbox, members } = await device.status()
-    const words = leavingWords(outbox.pending, members.filter(({ removed }) => !removed).length)
+    const words = quitWarning(outbox.pending, members.filter(({ removed }) => !removed).length)
     if (words !== null) process.stderr.write(`${words} ${leavingDetail}\n`)
     await device.close()
     await removeApiFile(dataDir)

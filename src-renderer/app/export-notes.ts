@@ -1,6 +1,6 @@
 import type { NoteId } from '../../src-shared/base/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { inWords, type WindowBridge } from '../bridge.ts'
+import { errorMessage, type WindowBridge } from '../bridge.ts'
 import type { Notes } from '../notes/notes.ts'
 import { listed } from '../ui/number-format.ts'
 
@@ -10,7 +10,7 @@ export async function exportNotes(
   ids: readonly NoteId[] | null,
 ): Promise<void> {
   notes.notices.notify(t('Exporting…'))
-  const missing = await bridge.call('files/missing', { ids }).catch(inWords)
+  const missing = await bridge.call('files/missing', { ids }).catch(errorMessage)
   if (typeof missing === 'string') return notes.notices.notify(missing)
   const exported = await bridge.exportNotes(ids)
   if ('name' in exported) {

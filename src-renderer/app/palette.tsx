@@ -22,13 +22,13 @@ export function Palette({ keysOf, blockedOf, run, onClose, onNote }: PaletteProp
   const notes = useNotes()
   const named = useNoteChoices(notesMax)
   const choices = (typed: string): readonly PickerItem[] => {
-    const words = typed.toLowerCase().split(/\s+/)
+    const terms = typed.toLowerCase().split(/\s+/)
     const found = commands
       .filter(({ id }) => id !== 'app.commands')
       .map(({ id, label }) => ({ id, label: t(label), english: label }))
       // The manual names commands in English, so those names find them in every language.
       .filter(({ label, english }) =>
-        words.every((word) => `${label} ${english}`.toLowerCase().includes(word)),
+        terms.every((word) => `${label} ${english}`.toLowerCase().includes(word)),
       )
       .map(({ id, label }) => ({
         key: id,

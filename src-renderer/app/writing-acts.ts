@@ -2,7 +2,7 @@ import { unfoldAll } from '@codemirror/language'
 import type { Command } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
-import { inWords, type WindowBridge } from '../bridge.ts'
+import { errorMessage, type WindowBridge } from '../bridge.ts'
 import { foldAll, toggleFold } from '../notes/editor/folding/fold-ranges.ts'
 import { insertTable, setLineKind } from '../notes/editor/formatting/block-commands.ts'
 import { toggleMark } from '../notes/editor/markdown-keys.ts'
@@ -27,7 +27,7 @@ export function writingActs(bridge: WindowBridge, notes: Notes) {
       .then(({ putOnPaper }) =>
         putOnPaper(source, note.title || t('Untitled'), format, { bridge, notices }),
       )
-      .catch((error) => notices.notify(inWords(error)))
+      .catch((error) => notices.notify(errorMessage(error)))
   }
   return {
     'note.print': onPaper('print'),

@@ -4,7 +4,7 @@ import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t, tIn } from '../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../src-shared/ipc/contract.ts'
 import { Button } from '../ui/button.tsx'
-import { relativeTimeInWords, useNow } from '../ui/time.ts'
+import { relativeTimePhrase, useNow } from '../ui/time.ts'
 import { useDevices } from './devices-store.ts'
 
 const signs = {
@@ -38,7 +38,7 @@ export function Checkup() {
               ))}
             </ul>
             <p className="findings-at">
-              {t('Checked {time}', { time: relativeTimeInWords(report.at, now) })}
+              {t('Checked {time}', { time: relativeTimePhrase(report.at, now) })}
             </p>
           </>
         )}

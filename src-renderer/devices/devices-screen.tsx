@@ -41,7 +41,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
           {isRemoved ? (
             <RemovedPart sentence={fieldText(status, 'sentence')} />
           ) : (
-            <p className="devices-lead">{leadWords(status, members)}</p>
+            <p className="devices-lead">{introText(status, members)}</p>
           )}
           {blocked === null || status === null || isRemoved ? null : (
             <p className="devices-why" role="status">
@@ -77,7 +77,7 @@ export function DevicesScreen({ before }: DevicesScreenProps) {
   )
 }
 
-function leadWords(status: Status | null, members: readonly MemberStatus[]): string {
+function introText(status: Status | null, members: readonly MemberStatus[]): string {
   if (status === null) return t('Checking your devices…')
   if (members.length <= 1) {
     return t(

@@ -15,8 +15,8 @@ import type {
 } from '../../src-shared/ipc/contract.ts'
 import type { VotersMost } from '../../src-shared/members/member.ts'
 import {
+  errorMessage,
   errorMessageOf,
-  inWords,
   LostConnection,
   type WhyNot,
   type WindowBridge,
@@ -88,7 +88,7 @@ export function createDevices(bridge: WindowBridge): Devices {
       if (response.ok) store.merge({ pairing: response.value })
       return response.ok ? null : errorText(response.error)
     } catch (error) {
-      return inWords(error)
+      return errorMessage(error)
     }
   }
   return {
@@ -102,17 +102,17 @@ export function createDevices(bridge: WindowBridge): Devices {
           return { kind: 'has-notes', warning: fieldText(added.error, 'warning') ?? null }
         return { kind: 'refused', message: errorText(added.error) }
       } catch (error) {
-        return { kind: 'refused', message: inWords(error) }
+        return { kind: 'refused', message: errorMessage(error) }
       }
     },
     reach: async (id, address) => {
       try {
         const reached = await bridge.call('devices/reach', { id, address })
         return reached.ok
-          ? { kind: 'done', words: fieldText(reached.value, 'detail') }
-          : { kind: 'refused', words: errorText(reached.error) }
+          ? { kind: 'done', message: fieldText(reached.value, 'detail') }
+          : { kind: 'refused', message: errorText(reached.error) }
       } catch (error) {
-        return { kind: 'refused', words: inWords(error) }
+        return { kind: 'refused', message: errorMessage(error) }
       }
     },
     rename: (id, name) => errorMessageOf(bridge.call('devices/rename', { id, name })),
@@ -120,7 +120,7 @@ export function createDevices(bridge: WindowBridge): Devices {
       try {
         return translated(await bridge.call('devices/consequences', { id }))
       } catch (error) {
-        return { allowed: false, lines: [inWords(error)] }
+        return { allowed: false, lines: [errorMessage(error)] }
       }
     },
     remove: (id, successor) => errorMessageOf(bridge.call('devices/remove', { id, successor })),
@@ -131,25 +131,25 @@ export function createDevices(bridge: WindowBridge): Devices {
     recover: async (confirm) => {
       try {
         const recovered = await bridge.call('devices/recover', { confirm })
-        if (!recovered.ok) return { kind: 'refused', words: errorText(recovered.error) }
+        if (!recovered.ok) return { kind: 'refused', message: errorText(recovered.error) }
         const { backup } = recovered.value
         return {
           kind: 'done',
-          words: t(
+          message: t(
             'This device is now in a new group with all its notes. The previous data is saved in {backup}.',
             { backup },
           ),
         }
       } catch (error) {
-        return { kind: 'refused', words: inWords(error) }
+        return { kind: 'refused', message: errorMessage(error) }
       }
     },
     erasing: () => would(bridge.call('devices/erasing', null)),
     erase: async (confirm) => {
       const error = await errorMessageOf(bridge.call('devices/erase', { confirm }))
       return error === null
-        ? { kind: 'done', words: t('All notes were deleted from this device.') }
-        : { kind: 'refused', words: error }
+        ? { kind: 'done', message: t('All notes were deleted from this device.') }
+        : { kind: 'refused', message: error }
     },
     unsent: async () => {
       try {
@@ -163,7 +163,7 @@ export function createDevices(bridge: WindowBridge): Devices {
       try {
         return await bridge.call('devices/doctor', null)
       } catch (error) {
-        return inWords(error)
+        return errorMessage(error)
       }
     },
     openPairing: () => opened(bridge.call('pairing/open', null)),
@@ -201,7 +201,7 @@ async function would(pending: Promise<Drastic>): Promise<Drastic> {
   try {
     return translated(await pending)
   } catch (error) {
-    return { allowed: false, lines: [inWords(error)], confirm: '' }
+    return { allowed: false, lines: [errorMessage(error)], confirm: '' }
   }
 }
 

@@ -8,8 +8,8 @@ import { richText } from '../ui/rich-text.tsx'
 
 /** The result of an action, with a message for the user. */
 export type Done =
-  | { readonly kind: 'done'; readonly words: string }
-  | { readonly kind: 'refused'; readonly words: string }
+  | { readonly kind: 'done'; readonly message: string }
+  | { readonly kind: 'refused'; readonly message: string }
 
 interface DrasticDialogProps {
   readonly title: string
@@ -59,7 +59,7 @@ export function DrasticDialog({
         <div className="dialog-body" role="status" aria-live="polite">
           {would === null ? <p>{t('Checking…')}</p> : null}
           {isOver ? (
-            <p className="drastic-done">{done.words}</p>
+            <p className="drastic-done">{done.message}</p>
           ) : (
             <ul className="consequences">
               {would?.lines.map((line) => (
@@ -67,7 +67,7 @@ export function DrasticDialog({
               ))}
             </ul>
           )}
-          {done?.kind === 'refused' ? <p className="problem">{done.words}</p> : null}
+          {done?.kind === 'refused' ? <p className="problem">{done.message}</p> : null}
         </div>
         {would?.allowed === true && !isOver ? (
           <ConfirmField name={would.confirm} value={typed} onChange={setTyped} />

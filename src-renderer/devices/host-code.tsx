@@ -53,10 +53,10 @@ export function HostCode({ blocked }: { readonly blocked: string | null }) {
 }
 
 function Ended({ pairing }: { readonly pairing: PairingState }) {
-  const words = fieldText(pairing, 'detail') ?? endings[pairing.state]
-  return words === undefined ? null : (
+  const message = fieldText(pairing, 'detail') ?? endings[pairing.state]
+  return message === undefined ? null : (
     <p className="pairing-last" role="status">
-      {words}
+      {message}
     </p>
   )
 }

@@ -49,7 +49,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
       )}
       {isHere || done === null ? null : (
         <p className={done.kind === 'refused' ? 'problem' : 'member-card-state'} role="status">
-          {done.words}
+          {done.message}
         </p>
       )}
     </>

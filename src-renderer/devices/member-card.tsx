@@ -46,7 +46,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
             {member.isSelf ? <span> {t('this device')}</span> : null}
             {member.isLeader ? <span className="leads">{t('Leader')}</span> : null}
             {member.role === 'learner' && !isLate ? (
-              <span className="copy" title={copyWords}>
+              <span className="copy" title={learnerExplanation}>
                 {t('Non-voting')}
               </span>
             ) : null}
@@ -109,7 +109,7 @@ export function MemberCard({ member, notes }: MemberCardProps) {
 }
 
 /** Explains learners. */
-const copyWords = t(
+const learnerExplanation = t(
   'It keeps a full copy, and starts voting when another device is removed or offline for a day.',
 )
 
@@ -119,7 +119,7 @@ function isOffline({ online, isSelf }: MemberStatus): boolean {
 
 function whyNotLead(member: MemberStatus, isLate: boolean): string | null {
   if (isLate) return t('This device is still catching up.')
-  if (member.role === 'learner') return copyWords
+  if (member.role === 'learner') return learnerExplanation
   return isOffline(member) ? t('This device is offline.') : null
 }
 

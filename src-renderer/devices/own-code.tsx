@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { fieldText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../src-shared/ipc/contract.ts'
-import { joiningWords } from '../../src-shared/ipc/joining-words.ts'
+import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { Button } from '../ui/button.tsx'
 import { useStore } from '../ui/store.ts'
 import { JoinByCode } from './add-device.tsx'
@@ -13,22 +13,22 @@ import { ShownCode } from './shown-code.tsx'
 /** Why this device may join another group. In all other cases it must leave its group first. */
 export type WhyJoin = 'alone' | 'removed' | 'stranded'
 
-const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly words: string }>> = {
+const invitations: Readonly<Record<WhyJoin, { readonly title: string; readonly label: string }>> = {
   alone: {
     title: t('Join your other devices'),
-    words: t(
+    label: t(
       'Already use Quire on another device? Show a code here and enter it there, under Devices. You can keep the notes on this device.',
     ),
   },
   removed: {
     title: t('Add this device again'),
-    words: t(
+    label: t(
       'Show a code here and enter it on one of your devices, under Devices. Your unsynced edits are kept.',
     ),
   },
   stranded: {
     title: t('Join a recovered group'),
-    words: t(
+    label: t(
       'If you recovered on another device, show a code here and enter it there. This device then joins the new group with its notes.',
     ),
   },
@@ -49,7 +49,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
   const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
   // A member must leave its group before it can join another.
   if (why === null && !isOpen) return null
-  const { title, words } = invitations[why ?? 'alone']
+  const { title, label } = invitations[why ?? 'alone']
   return (
     <section className="devices-part">
       <h3>{title}</h3>
@@ -57,7 +57,7 @@ export function OwnCode({ why }: { readonly why: WhyJoin | null }) {
         <Now pairing={pairing} onClose={() => void devices.closePairing()} />
       ) : (
         <>
-          <p>{words}</p>
+          <p>{label}</p>
           <Last pairing={pairing} />
           <Button onClick={() => void open()}>{t('Show a code')}</Button>
           {why === 'alone' ? null : <JoinByCode />}
@@ -88,11 +88,11 @@ function Joined({ pairing, onClose }: NowProps) {
 
 function Last({ pairing }: { readonly pairing: PairingState | null }) {
   if (pairing === null || pairing.state === 'joined') return null
-  const words = fieldText(pairing, 'detail') ?? endings[pairing.state]
-  if (words === null) return null
+  const message = fieldText(pairing, 'detail') ?? endings[pairing.state]
+  if (message === null) return null
   return (
     <p className="pairing-last" role="status">
-      {words}
+      {message}
     </p>
   )
 }
@@ -124,7 +124,8 @@ function Now({ pairing, onClose }: NowProps) {
 /** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
 function Arriving({ pairing }: { readonly pairing: PairingState }) {
   const { progress } = pairing
-  const words = progress === null ? t('Looking for your other devices…') : joiningWords(progress)
+  const message =
+    progress === null ? t('Looking for your other devices…') : formatJoinProgress(progress)
   return (
     <div className="own-code is-arriving">
       <p className="own-code-who" role="status">
@@ -140,7 +141,7 @@ function Arriving({ pairing }: { readonly pairing: PairingState }) {
           max={Math.max(1, progress.total)}
         />
       )}
-      <p className="own-code-more">{words}</p>
+      <p className="own-code-more">{message}</p>
     </div>
   )
 }

@@ -48,9 +48,9 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
             title={blocked ?? undefined}
             onChange={(event) => void choose(event.target.value)}
           >
-            {choices.map(([most, words]) => (
+            {choices.map(([most, label]) => (
               <option key={most} value={String(most)}>
-                {words}
+                {label}
               </option>
             ))}
           </select>

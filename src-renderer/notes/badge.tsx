@@ -11,7 +11,7 @@ import './badge.css'
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */
 export const longWaitMs = 10 * 60_000
 
-export function durabilityWords(durability: Durability): string {
+export function durabilityLabel(durability: Durability): string {
   const { filesOn, members } = durability
   if (filesOn !== undefined)
     return t('Syncing attachments ({synced} of {total})', { synced: filesOn, total: members })
@@ -105,7 +105,7 @@ export function Badge({ note, now, full = false }: BadgeProps) {
   return (
     <span className={classes('badge', settled.state, waits && 'waits')}>
       <BadgeIcon durability={settled} waits={waits} />
-      <span>{durabilityWords(settled)}</span>
+      <span>{durabilityLabel(settled)}</span>
     </span>
   )
 }

@@ -39,11 +39,11 @@ export function NoteIcon({ note, isWritable }: NoteIconProps) {
   const choices = (typed: string): readonly PickerItem[] => {
     const wanted = typed.trim()
     const isOne = wanted !== '' && iconFault(wanted) === null
-    const named = common.filter(([, words]) => words.toLowerCase().includes(wanted.toLowerCase()))
+    const named = common.filter(([, label]) => label.toLowerCase().includes(wanted.toLowerCase()))
     return [
       ...(isOne ? [{ key: wanted, label: wanted, aside: t('Use this character') }] : []),
       ...(icon === null || wanted !== '' ? [] : [none]),
-      ...named.map(([key, words]) => ({ key, label: `${key} ${words}` })),
+      ...named.map(([key, label]) => ({ key, label: `${key} ${label}` })),
     ]
   }
   return (

@@ -6,7 +6,7 @@ import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { Button, IconButton } from '../ui/button.tsx'
 import { plainly } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
-import { exactTime, relativeTimeInWords, useNow } from '../ui/time.ts'
+import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
 import { NotSavedBadge, useNotSaved } from './badge.tsx'
 import { ModeButton } from './editor/mode-button.tsx'
 import { NoteEditor } from './editor/note-editor.tsx'
@@ -38,7 +38,11 @@ export function NotePane(props: NotePaneProps) {
   const session = useStore(notes.session)
   if (session === null) {
     return (
-      <NoNote words={t('No note selected')} before={props.before} keys={props.keysOf('note.new')} />
+      <NoNote
+        message={t('No note selected')}
+        before={props.before}
+        keys={props.keysOf('note.new')}
+      />
     )
   }
   return <OpenNote {...props} session={session} />
@@ -52,8 +56,8 @@ function OpenNote(props: NotePaneProps & { readonly session: NoteSession }) {
   const phase = useSelected(session.status, (status) => status.phase)
   const isEarly = useSelected(session.status, (status) => status.isEarly)
   if (phase === 'missing') {
-    const words = t('This note was deleted on another device.')
-    return <NoNote words={words} before={before} keys={keysOf('note.new')} />
+    const message = t('This note was deleted on another device.')
+    return <NoNote message={message} before={before} keys={keysOf('note.new')} />
   }
   const isWritable = closed === null && note?.trashed !== true && phase !== 'gone' && !isEarly
   return (
@@ -144,7 +148,7 @@ function Edited({ note, session, nameOf }: EditedProps) {
   }
   return (
     <time className="note-edited" dateTime={note.updatedAt} title={exactTime(note.updatedAt)}>
-      {t('Edited {time}', { time: relativeTimeInWords(note.updatedAt, now) })}
+      {t('Edited {time}', { time: relativeTimePhrase(note.updatedAt, now) })}
     </time>
   )
 }
@@ -262,12 +266,12 @@ async function keepCopy(notes: ReturnType<typeof useNotes>, text: string): Promi
 }
 
 interface NoNoteProps {
-  readonly words: string
+  readonly message: string
   readonly before: ReactNode
   readonly keys: string | null
 }
 
-function NoNote({ words, before, keys }: NoNoteProps) {
+function NoNote({ message, before, keys }: NoNoteProps) {
   const notes = useNotes()
   const { phase } = useStore(notes.store)
   return (
@@ -275,7 +279,7 @@ function NoNote({ words, before, keys }: NoNoteProps) {
       <header className="pane-bar note-bar">{before}</header>
       {phase === 'loading' ? null : (
         <div className="no-note">
-          <p>{words}</p>
+          <p>{message}</p>
           <Button onClick={() => notes.newNote()} title={keys ?? undefined}>
             {t('New note')}
           </Button>

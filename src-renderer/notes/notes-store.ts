@@ -5,8 +5,8 @@ import type { Events, FirstRow, NoteEdit, NoteSummary } from '../../src-shared/i
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import {
+  errorMessage,
   errorMessageOf,
-  inWords,
   LostConnection,
   type WhyNot,
   type WindowBridge,
@@ -92,7 +92,7 @@ export function createNotesStore(
         const created = await bridge.call('notes/create', { body })
         return created.ok ? created.value : errorText(created.error)
       } catch (error) {
-        return inWords(error)
+        return errorMessage(error)
       }
     },
     edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),

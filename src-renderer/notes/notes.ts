@@ -20,12 +20,12 @@ import { createOrganise, type Organise } from './list/organise.ts'
 import { createSavedSearches, type SavedSearches } from './list/saved-searches.ts'
 import { createNotesStore, type NotesStore } from './notes-store.ts'
 import { idsInList, neighbour, openSomething } from './open-note.ts'
-import { type Keeping, keepWords } from './session/keeping.ts'
+import { type Keeping, preserveUnsentEdits } from './session/keeping.ts'
 import { createPresence, type PresenceStore } from './session/presence-store.ts'
 import type { NoteSession } from './session/session.ts'
 import { createSessions, type Sessions } from './session/sessions.ts'
 import { keeperIn } from './session/stored-edits.ts'
-import { followUnconfirmed, type UnconfirmedWords } from './session/unconfirmed.ts'
+import { followUnconfirmed, type UnconfirmedEdits } from './session/unconfirmed.ts'
 import type { OpenOptions, Where } from './workspace/open-options.ts'
 import { activePage, emptyPage } from './workspace/tabs.ts'
 import { createWorkspace, type Workspace } from './workspace/workspace.ts'
@@ -62,7 +62,7 @@ export interface Notes {
   readonly store: NotesStore
   readonly browse: BrowseStore
   readonly sessions: Sessions
-  readonly unconfirmed: UnconfirmedWords
+  readonly unconfirmed: UnconfirmedEdits
   readonly keeping: Keeping
   readonly imports: Imports
   readonly presence: PresenceStore
@@ -190,7 +190,7 @@ export function createNotes(bridge: WindowBridge, { notices, nonce, status }: No
     backlinks: createStoredChoice('quire.backlinks', ['closed', 'open']),
     session,
     unconfirmed: followUnconfirmed({ bridge, sessions, status, additions: files.additions }),
-    keeping: keepWords({
+    keeping: preserveUnsentEdits({
       bridge,
       sessions,
       status,

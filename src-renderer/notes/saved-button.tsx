@@ -3,7 +3,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { richText } from '../ui/rich-text.tsx'
 import { useStore } from '../ui/store.ts'
-import { exactTime, relativeTimeInWords, useNow } from '../ui/time.ts'
+import { exactTime, relativeTimePhrase, useNow } from '../ui/time.ts'
 import { Badge, durabilitySentence, isWaitingLong, useNotSaved } from './badge.tsx'
 import { useNotes } from './notes.ts'
 import './saved-button.css'
@@ -70,7 +70,7 @@ function Waiting({ note, now }: { readonly note: NoteSummary; readonly now: numb
       {isWaitingLong(note, now)
         ? t(
             '{count, plural, one {# edit is} other {# edits are}} waiting to sync. The latest was made {time}.',
-            { count, time: relativeTimeInWords(note.updatedAt, now) },
+            { count, time: relativeTimePhrase(note.updatedAt, now) },
           )
         : t('{count, plural, one {# edit is} other {# edits are}} waiting to sync.', { count })}
     </p>

@@ -3,7 +3,7 @@ import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { titleLengthMax } from '../../src-shared/notes/replicated/limits.ts'
-import { inWords } from '../bridge.ts'
+import { errorMessage } from '../bridge.ts'
 import { plainly } from '../ui/number-format.ts'
 import { useSelected, useStore } from '../ui/store.ts'
 import { useNotes } from './notes.ts'
@@ -74,7 +74,7 @@ export function TitleField({ session, note, isWritable }: TitleFieldProps) {
       notes.notices.notify(errorText(error))
       setTyped((since) => since ?? wanted) // so that the user can shorten it or retry
     } catch (error) {
-      notes.notices.notify(inWords(error))
+      notes.notices.notify(errorMessage(error))
     }
   }
   const keys = (event: KeyboardEvent): void => {

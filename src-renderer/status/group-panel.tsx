@@ -7,7 +7,7 @@ import { classes, IconButton } from '../ui/button.tsx'
 import { Dot } from '../ui/dot.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import { relativeTime, useNow } from '../ui/time.ts'
-import { memberWords, withLeader } from './member-words.ts'
+import { memberLabel, withLeader } from './member-label.ts'
 import { useStatusModel } from './status-store.ts'
 import { useSentence } from './use-sentence.ts'
 import './group-panel.css'
@@ -88,7 +88,7 @@ function unsentOf({ outbox, members, steady }: Status): Status['outbox'] | null 
   return !steady.isWaiting || outbox.pending === 0 || isAlone ? null : outbox
 }
 
-function unsentWords({ pending, oldest }: Status['outbox'], now: number): string {
+function unsentMessage({ pending, oldest }: Status['outbox'], now: number): string {
   const edits = t('{count, plural, one {# edit} other {# edits}} not synced', { count: pending })
   return oldest === null ? edits : `${edits} · ${relativeTime(oldest, now)}`
 }
@@ -116,10 +116,10 @@ function MemberLine({ member, total, unsent, now, onOpen }: MemberLineProps) {
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
         {unsent === null ? (
-          <span className="member-words">{memberWords(member, total, now)}</span>
+          <span className="member-words">{memberLabel(member, total, now)}</span>
         ) : (
           <span className="member-words is-waiting">
-            {withLeader(unsentWords(unsent, now), member)}
+            {withLeader(unsentMessage(unsent, now), member)}
           </span>
         )}
       </button>

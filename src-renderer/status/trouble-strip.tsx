@@ -30,15 +30,16 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   const loss = status && fieldText(status, 'loss')
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
   const kept = keptNotes && translate(keptNotes)
-  const words = isLost
-    ? lostWords(hasUnsent)
+  const message = isLost
+    ? disconnectedMessage(hasUnsent)
     : ((status && fieldText(status, 'trouble')) ??
       loss ??
       kept ??
       (status && fieldText(status.diagnostics.store, 'failure')) ??
-      (stranger === null ? null : strangerWords(stranger)))
-  const upgrade = words === null && status ? (fieldText(status, 'upgrade') ?? null) : null
-  const caution = words === null && upgrade === null && status ? fieldText(status, 'caution') : null
+      (stranger === null ? null : otherDeviceMessage(stranger)))
+  const upgrade = message === null && status ? (fieldText(status, 'upgrade') ?? null) : null
+  const caution =
+    message === null && upgrade === null && status ? fieldText(status, 'caution') : null
   return (
     <div className="trouble-place" role="status" aria-live="polite">
       {upgrade === null ? null : (
@@ -55,13 +56,13 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
           <Button onClick={() => model.dismiss('caution')}>{t('OK')}</Button>
         </div>
       )}
-      {words === null ? null : (
+      {message === null ? null : (
         <div className="trouble">
           <CircleAlert size={17} aria-hidden />
-          <p>{words}</p>
+          <p>{message}</p>
           {isLost ? <Button onClick={() => model.retryNow()}>{t('Try again')}</Button> : null}
-          {words === loss || words === kept ? (
-            <Button onClick={() => model.dismiss(words === loss ? 'loss' : 'keptNotes')}>
+          {message === loss || message === kept ? (
+            <Button onClick={() => model.dismiss(message === loss ? 'loss' : 'keptNotes')}>
               {t('OK')}
             </Button>
           ) : null}
@@ -71,14 +72,14 @@ export function TroubleStrip({ unsent, strangers }: TroubleStripProps) {
   )
 }
 
-function strangerWords(device: string): string {
+function otherDeviceMessage(device: string): string {
   return t(
     'This tab has unsaved edits for {device}. Keep it open; they will be saved when that device is back at this address.',
     { device: device || t('another device') },
   )
 }
 
-function lostWords(hasUnsent: boolean): string {
+function disconnectedMessage(hasUnsent: boolean): string {
   return !hasUnsent
     ? t('Lost connection to Quire. All your edits were saved.')
     : t(

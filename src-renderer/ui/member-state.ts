@@ -1,6 +1,6 @@
 import { t } from '../../src-shared/i18n/translate.ts'
 
-import { relativeTimeInWords } from './time.ts'
+import { relativeTimePhrase } from './time.ts'
 
 interface Member {
   readonly isSelf: boolean
@@ -18,7 +18,7 @@ export function memberState(member: Member, total: number, now: number): string 
     if (member.isApart) return t('Blocked by a firewall')
     return lastSeen === null
       ? t('Offline')
-      : t('Offline · last seen {time}', { time: relativeTimeInWords(lastSeen, now) })
+      : t('Offline · last seen {time}', { time: relativeTimePhrase(lastSeen, now) })
   }
   if (holds === null) return member.role === 'learner' ? t('Catching up') : t('Online')
   return holds >= total

@@ -43,7 +43,7 @@ export function relativeTime(iso: string, now: number): string {
 }
 
 /** The same for the middle of a sentence: "just now", "5 min ago", "yesterday", "on 14 Mar". */
-export function relativeTimeInWords(iso: string, now: number): string {
+export function relativeTimePhrase(iso: string, now: number): string {
   const age = ageOf(iso, now)
   switch (age.kind) {
     case 'unknown':

@@ -11,25 +11,25 @@ export const exactRank = 0
 /** Returns the rank of a name in search form: lower is better, null is no match. */
 export function nameRanker(typed: string): (name: string) => number | null {
   const query = searchForm(typed).trim().replace(/\s+/g, ' ')
-  const words = query.split(' ')
-  const letters = [...words.join('')]
+  const terms = query.split(' ')
+  const letters = [...terms.join('')]
   return (name) => {
     if (!hasInOrder(name, letters)) {
-      return words.length > 1 && hasAll(name, words) ? 4 : null
+      return terms.length > 1 && hasAll(name, terms) ? 4 : null
     }
     if (name === query) return exactRank
     const at = name.indexOf(query)
     if (at === 0) return 1
     if (at > 0) return /[\p{L}\p{N}]/u.test(name[at - 1] ?? '') ? 3 : 2
-    return hasAll(name, words) ? 4 : 6
+    return hasAll(name, terms) ? 4 : 6
   }
 }
 
 /** Ranks behind every name that holds all words, and before those that only hold the letters. */
 export const pathRank = 5
 
-function hasAll(name: string, words: readonly string[]): boolean {
-  for (const word of words) if (!name.includes(word)) return false
+function hasAll(name: string, terms: readonly string[]): boolean {
+  for (const word of terms) if (!name.includes(word)) return false
   return true
 }
 

@@ -3,7 +3,7 @@ import type { LinkContext } from '../ipc/links.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
 import { isInsidePair } from '../notes/replicated/splice.ts'
-import { plainWords } from '../notes/title.ts'
+import { plainLine } from '../notes/title.ts'
 
 /** How much of a sentence is shown on each side, in UTF-16 units. */
 export const contextLengthMax = 200
@@ -46,6 +46,6 @@ export function contextOf(text: string, span: Span, match: string): LinkContext 
   const [head, tail] = [text.slice(sentence.from, from), text.slice(to, sentence.to)].map((part) =>
     part.replaceAll(placeholder, ''),
   )
-  const [before = '', after = ''] = plainWords(head + placeholder + tail).split(placeholder)
+  const [before = '', after = ''] = plainLine(head + placeholder + tail).split(placeholder)
   return { from, to, before, match, after }
 }

@@ -1,13 +1,13 @@
 import { fail, type Outcome, ok } from '../base/outcome.ts'
 import { isWellFormed, utf8Length } from '../base/utf8.ts'
 import { type Message, message } from '../i18n/message.ts'
-import { mergedBodyMaxInWords, pathLengthMax } from './replicated/limits.ts'
+import { mergedBodyMaxLabel, pathLengthMax } from './replicated/limits.ts'
 
 /** File systems' limit for one path segment, in UTF-8 bytes. For the whole path see `pathLengthMax`. */
 export const nameBytesMax = 255
 
 export const tooLong = message('import.too-long', 'It is larger than {max}.', {
-  max: mergedBodyMaxInWords,
+  max: mergedBodyMaxLabel,
 })
 
 /** Validates a path, and removes `./` and doubled slashes. */

@@ -16,8 +16,8 @@ const specialLetters = Object.entries({ ...struck, ...joined })
  * Ignores case and Unicode normalisation. A plain letter matches its accented forms and `ss` matches ß, but a typed accent must
  * match. All white space is equivalent, and so are straight and curly apostrophes.
  */
-export function patternOf(words: string): string {
-  const units = words.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
+export function patternOf(term: string): string {
+  const units = term.normalize('NFC').match(/ss|ae|oe|\s+|[\s\S]/giu) ?? []
   return units.map(patternOfUnit).join('')
 }
 

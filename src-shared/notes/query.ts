@@ -1,7 +1,7 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
 import { frontMatterOf, listUnder } from '../markdown/front-matter.ts'
 import { patternOf } from './letter-patterns.ts'
-import { TextMemo, Words } from './text-memo.ts'
+import { SearchTerm, TextMemo } from './text-memo.ts'
 
 /** In UTF-16 units. Every term of a query counts, so this also bounds the work for one note. */
 export const queryLengthMax = 1_000
@@ -21,7 +21,7 @@ export interface Searchable {
 }
 
 export type Condition = { readonly isWanted: boolean } & (
-  | { readonly kind: 'words'; readonly words: Words }
+  | { readonly kind: 'words'; readonly term: SearchTerm }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
   /** Without a value, any note that has the property. */
@@ -51,7 +51,7 @@ const terms = new RegExp(
 export function readQuery(query: string): readonly Condition[] {
   // Many keyboards produce curly quotes.
   const typed = query.replace(/[“”„]/g, '"')
-  if (typed.trim() === 'OR') return [wordsCondition('OR', true)]
+  if (typed.trim() === 'OR') return [termCondition('OR', true)]
   const options = readOptions(typed)
   return options.length > 1 ? [{ isWanted: true, kind: 'any', options }] : (options[0] ?? [])
 }
@@ -78,7 +78,7 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   if (property !== undefined) {
     const options = propertyConditions(property, value ?? '')
     // `[draft]` may also be meant as it is written.
-    if (value === undefined) options.push(wordsCondition(written, true))
+    if (value === undefined) options.push(termCondition(written, true))
     return { isWanted, kind: 'any', options: options.map((option) => [option]) }
   }
   const name = (phrase ?? word).trim()
@@ -92,11 +92,11 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray): Condition | null {
   }
   if (place === 'is' && isState(state)) return { isWanted, kind: 'is', what: state }
   // With an unknown key, the colon is part of the search word.
-  return wordsCondition(key === '' ? name : written, isWanted)
+  return termCondition(key === '' ? name : written, isWanted)
 }
 
-function wordsCondition(words: string, isWanted: boolean): Condition {
-  return { isWanted, kind: 'words', words: new Words(words) }
+function termCondition(term: string, isWanted: boolean): Condition {
+  return { isWanted, kind: 'words', term: new SearchTerm(term) }
 }
 
 /** The letters and digits of scripts that put spaces between words. */
@@ -108,8 +108,8 @@ function propertyConditions(property: string, values: string): Condition[] {
   const unquoted = (text: string): string => text.replaceAll('"', '').trim()
   const key = unquoted(property).toLowerCase()
   return (/^\s*"[^"]*"\s*$/.test(values) ? [values] : values.split(' OR ')).map((written) => {
-    const words = unquoted(written)
-    const value = words === '' ? null : new RegExp(wordEdge + patternOf(words) + wordEdge, 'iu')
+    const term = unquoted(written)
+    const value = term === '' ? null : new RegExp(wordEdge + patternOf(term) + wordEdge, 'iu')
     return { isWanted: true, kind: 'property', key, value }
   })
 }
@@ -131,10 +131,10 @@ function holds(note: Searchable, condition: Condition): boolean {
   const { title, tags, notebook } = note
   switch (condition.kind) {
     case 'words': {
-      const { pattern } = condition.words
+      const { pattern } = condition.term
       if (pattern.test(title) || pattern.test(notebook ?? '')) return true
       if (tags.some((tag) => pattern.test(`#${tag}`))) return true
-      return (note.memo ?? new TextMemo()).contains(note.text, condition.words)
+      return (note.memo ?? new TextMemo()).contains(note.text, condition.term)
     }
     case 'tag':
       return tags.some((tag) => condition.name.test(tag))
@@ -169,6 +169,6 @@ function wanted(conditions: readonly Condition[]): readonly Condition[] {
 }
 
 /** The patterns to highlight. */
-export function wantedWords(conditions: readonly Condition[]): readonly RegExp[] {
-  return wanted(conditions).flatMap((each) => (each.kind === 'words' ? [each.words.pattern] : []))
+export function highlightPatterns(conditions: readonly Condition[]): readonly RegExp[] {
+  return wanted(conditions).flatMap((each) => (each.kind === 'words' ? [each.term.pattern] : []))
 }

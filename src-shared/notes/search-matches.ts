@@ -4,9 +4,9 @@ import { markupOf } from '../markdown/plain-text.ts'
 import type { Span } from '../markdown/span.ts'
 
 /** Sorted by position. Of overlapping matches, the first is kept. */
-export function matchesOf(words: readonly RegExp[], text: string): readonly Span[] {
+export function matchesOf(patterns: readonly RegExp[], text: string): readonly Span[] {
   return disjoint(
-    words.flatMap((word) =>
+    patterns.flatMap((word) =>
       [...text.matchAll(new RegExp(word, 'giu'))].map(({ index, 0: { length } }) => {
         return { from: index, to: index + length }
       }),
@@ -15,11 +15,11 @@ export function matchesOf(words: readonly RegExp[], text: string): readonly Span
 }
 
 /** Like `matchesOf`, and also the ranges of the source that read as the words once the marks are hidden. */
-export function matchesInMarkdown(words: readonly RegExp[], text: string): readonly Span[] {
-  if (words.length === 0) return []
+export function matchesInMarkdown(patterns: readonly RegExp[], text: string): readonly Span[] {
+  if (patterns.length === 0) return []
   const markup = markupOf(text)
-  const read = spansBefore(markup, matchesOf(words, applyEdits(text, markup)))
-  return disjoint([...matchesOf(words, text), ...read])
+  const read = spansBefore(markup, matchesOf(patterns, applyEdits(text, markup)))
+  return disjoint([...matchesOf(patterns, text), ...read])
 }
 
 function disjoint(matches: Span[]): readonly Span[] {

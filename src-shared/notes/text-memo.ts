@@ -20,7 +20,7 @@ const joiningMarks = new RegExp(
 )
 
 /** A search word or phrase. */
-export class Words {
+export class SearchTerm {
   readonly text: string
   readonly pattern: RegExp
   /** It has only letters and digits. */
@@ -79,9 +79,9 @@ export class TextMemo {
   }
 
   /** Whether the source or the plain text has the words. */
-  contains(text: string, words: Words): boolean {
-    if (words.pattern.test(text)) return true
-    return this.#mayRead(text, words) && words.pattern.test(this.plainText(text))
+  contains(text: string, term: SearchTerm): boolean {
+    if (term.pattern.test(text)) return true
+    return this.#mayRead(text, term) && term.pattern.test(this.plainText(text))
   }
 
   plainText(text: string, parse: Parse = parseMarkdown): string {
@@ -97,13 +97,13 @@ export class TextMemo {
   }
 
   /** False if the plain text cannot have words that the source lacks. Until the index is built, this saves most parses. */
-  #mayRead(text: string, words: Words): boolean {
+  #mayRead(text: string, term: SearchTerm): boolean {
     this.#use(text)
     if (this.#markup !== undefined) return true
     const decoded = text.includes('&') && letterEntity.test(text) ? decodeEntities(text) : text
-    return words.runs.every(({ whole, ends }) => {
+    return term.runs.every(({ whole, ends }) => {
       // For one word, the source itself has been searched already.
-      if (!words.isOneWord && whole.test(text)) return true
+      if (!term.isOneWord && whole.test(text)) return true
       if (decoded.length < text.length && whole.test(decoded)) return true
       if (!ends.every((end) => end.test(decoded))) return false
       return decoded.length < text.length || joiningMarks.test(text)

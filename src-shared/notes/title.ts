@@ -83,7 +83,7 @@ export function withoutTitle(plain: string, title: string): string {
 }
 
 /** The text on one line, without Markdown markup. */
-export function plainWords(text: string): string {
+export function plainLine(text: string): string {
   return onOneLine(plainTextOf(text))
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { arrival, arrivalLookMs } from '../../src-main/pairing/join-progress.ts'
 import type { JoiningProgress } from '../../src-shared/ipc/contract.ts'
-import { joiningWords } from '../../src-shared/ipc/joining-words.ts'
+import { formatJoinProgress } from '../../src-shared/ipc/join-progress.ts'
 import { HandClock } from '../net/hand-clock.ts'
 
 const idleMs = 60_000
@@ -62,7 +62,7 @@ test('a join is abandoned after a minute without progress, at the start or midwa
 
 test('join progress is formatted as readable text', () => {
   const words = (unit: JoiningProgress['unit'], done: number, all: number) =>
-    joiningWords({ unit, done, total: all })
+    formatJoinProgress({ unit, done, total: all })
   expect(words('changes', 1_204, 10_000)).toBe('1,204 of 10,000 changes')
   expect(words('bytes', 12_345_678, 23_000_000)).toBe('12.3 of 23.0 MB')
   expect(words('bytes', 0, 999_999)).toBe('0 of 1000 KB')

@@ -10,7 +10,7 @@ import {
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
 import { plainTextOf } from '../../src-shared/markdown/plain-text.ts'
 import { plainLetters } from '../../src-shared/notes/letter-patterns.ts'
-import { queryLengthMax, readQuery, wantedWords } from '../../src-shared/notes/query.ts'
+import { highlightPatterns, queryLengthMax, readQuery } from '../../src-shared/notes/query.ts'
 import { runsOf, SignatureList, Signer } from '../../src-shared/notes/signature.ts'
 import { applied, Household, wait } from '../app/support/devices.ts'
 import { HandClock } from '../net/hand-clock.ts'
@@ -72,7 +72,7 @@ test('all letters that match each other have the same signature', () => {
   const all = letters.join('\n')
   const plain = (word: string) => word.split('').map(plainLetters).join('')
   const missed = letters.flatMap((letter) =>
-    wantedWords(readQuery(letter))
+    highlightPatterns(readQuery(letter))
       .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
       .filter((found) => plain(found) !== plain(letter.normalize('NFC'))),
   )
@@ -86,7 +86,7 @@ test('an accented query excludes unaccented texts and no matching text', () => {
   const passes = (word: string, text: string) =>
     new SignatureList([signer.sign([text])]).mayHold(runsOf([word])).length === 1
   const missed = letters.flatMap((letter) =>
-    wantedWords(readQuery(letter))
+    highlightPatterns(readQuery(letter))
       .flatMap((word) => all.match(new RegExp(word, 'giu')) ?? [])
       .filter((found) => !passes(letter, found)),
   )

@@ -11,7 +11,7 @@ import { excerptParseLengthMax } from '../../src-main/search/search-excerpts.ts'
 import type { Clock } from '../../src-shared/base/clock.ts'
 import { isWellFormed } from '../../src-shared/base/utf8.ts'
 import { searchLimitMax } from '../../src-shared/ipc/contract.ts'
-import { readQuery, wantedWords } from '../../src-shared/notes/query.ts'
+import { highlightPatterns, readQuery } from '../../src-shared/notes/query.ts'
 import { matchesInMarkdown } from '../../src-shared/notes/search-matches.ts'
 
 function clockThatCosts(msPerLook: number): { clock: Clock; turns: () => number } {
@@ -334,7 +334,7 @@ test.each([0, excerptParseLengthMax])(
 
 test('a phrase is marked in the source across its markup', () => {
   const text = '# the **big** [red](a.md) barn, a big red barn, caf&eacute;'
-  const marks = matchesInMarkdown(wantedWords(readQuery('"big red barn" OR café')), text)
+  const marks = matchesInMarkdown(highlightPatterns(readQuery('"big red barn" OR café')), text)
   expect(marks.map(({ from, to }) => text.slice(from, to))).toEqual([
     'big** [red](a.md) barn',
     'big red barn',

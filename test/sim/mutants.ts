@@ -26,7 +26,7 @@ export async function mutants(options: ReadonlyMap<string, string>): Promise<num
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
         const row = await attempt(copy.directory, next, seeds)
         rows.push(row)
-        console.log(inWords(row))
+        console.log(formatRow(row))
       }
     } finally {
       copy.remove()
@@ -72,7 +72,7 @@ export async function attempt(directory: string, mutant: Mutant, seeds: number):
   }
 }
 
-function inWords({ mutant, killedBy, seconds }: Row): string {
+function formatRow({ mutant, killedBy, seconds }: Row): string {
   const time = `${seconds.toFixed(0)} s`.padStart(6)
   return `${time}  ${mutant.name.padEnd(74)}  ${killedBy?.slice(0, 110) ?? 'SURVIVES'}`
 }

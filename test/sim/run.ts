@@ -5,7 +5,7 @@ import { votersWish } from '../../src-shared/members/table.ts'
 import { awake } from '../../src-shared/notes/resting.ts'
 import { examineAdded } from './added-files.ts'
 import { boundsBroken, type Held } from './checkers/bounds.ts'
-import { inWords } from './checkers/configurations.ts'
+import { formatConfState } from './checkers/configurations.ts'
 import { filesDiffer } from './checkers/files.ts'
 import { Dice } from './editing/dice.ts'
 import type { Member } from './member.ts'
@@ -237,5 +237,5 @@ function describe(member: Member): string {
   const { id, standing, isLeader, term, process, believed } = member
   const { machine, proposer, leader } = process ?? {}
   const words = proposer?.sizes.commands
-  return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${words} conf ${inWords(member.confState())}`
+  return `${id} ${standing}${isLeader ? ' leads' : ''} term ${term} last ${believed.last} applied ${machine?.index} leader ${leader} pending ${words} conf ${formatConfState(member.confState())}`
 }

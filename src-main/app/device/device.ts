@@ -218,7 +218,7 @@ export class Device {
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
-    this.#cutOff = cutOffWords(await this.#contents.cutOff())
+    this.#cutOff = interruptedMessage(await this.#contents.cutOff())
     const opened = isKeyLost
       ? await openWithoutKey(this.#memberships, identity)
       : await openStored(this.#memberships, identity)
@@ -421,7 +421,7 @@ export class Device {
   }
 }
 
-function cutOffWords(names: readonly string[]): Message | null {
+function interruptedMessage(names: readonly string[]): Message | null {
   if (names.length === 0) return null
   return message(
     'loss.attachments',

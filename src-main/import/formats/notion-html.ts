@@ -15,7 +15,7 @@ export type PageProperties = Map<string, string | readonly string[]>
 
 const withClass = (root: HtmlElement, tags: string, name: string): HtmlElement[] =>
   selectAll(root, tags).filter((element) => hasClass(element, name))
-const wordsOf = (element: HtmlElement | undefined): string => element?.textContent?.trim() ?? ''
+const textOf = (element: HtmlElement | undefined): string => element?.textContent?.trim() ?? ''
 
 /** Rewrites Notion's blocks as plain HTML, and moves the properties of a database row to `properties`. */
 export function prepareNotionPage(root: HtmlElement, properties: PageProperties): void {
@@ -63,7 +63,7 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
         ? quote.children[0]
         : undefined
     quote.insertBefore(header, quote.firstChild)
-    replaceByMarkdown(header, `[!note] ${wordsOf(icon)}`.trim())
+    replaceByMarkdown(header, `[!note] ${textOf(icon)}`.trim())
     if (icon !== undefined) remove(icon)
   }
   for (const mark of selectAll(root, 'mark'))
@@ -72,19 +72,19 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
     for (const description of withClass(bookmark, 'div', 'bookmark-description'))
       bookmark.parentNode?.insertBefore(description, bookmark.nextSibling)
     bookmark.textContent =
-      wordsOf(withClass(bookmark, 'div', 'bookmark-title')[0]) || bookmark.getAttribute('href')
+      textOf(withClass(bookmark, 'div', 'bookmark-title')[0]) || bookmark.getAttribute('href')
   }
   for (const figure of withClass(root, 'figure', 'image'))
     for (const link of selectAll(figure, 'a')) if (link.querySelector('img')) rename(link, 'span')
   const headings = new Map(
     selectAll(root, 'h1,h2,h3').map((heading) => [
       `#${heading.getAttribute('id')}`,
-      wordsOf(heading),
+      textOf(heading),
     ]),
   )
   for (const link of selectAll(root, 'a')) {
     const heading = hasClass(link, 'table_of_contents-link')
-      ? wordsOf(link)
+      ? textOf(link)
       : headings.get(link.getAttribute('href') ?? '')
     if (heading) link.setAttribute('href', `#${heading.replace(/[%#]/g, encodeURIComponent)}`)
   }
@@ -99,7 +99,7 @@ function takeProperties(table: HtmlElement, properties: PageProperties): void {
       !/^(https?|mailto|tel):/.test(link.getAttribute('href') ?? '')
     if (selectAll(value, 'a').some(isLocal)) {
       const line = row.ownerDocument.createElement('div')
-      line.textContent = `${wordsOf(name)}: `
+      line.textContent = `${textOf(name)}: `
       moveChildren(value, line)
       table.parentNode?.insertBefore(line, table)
       continue
@@ -108,13 +108,13 @@ function takeProperties(table: HtmlElement, properties: PageProperties): void {
     const isList = hasClass(row, 'property-row-multi_select')
     const words =
       box === undefined
-        ? wordsOf(value).replace(/^@/, '')
+        ? textOf(value).replace(/^@/, '')
         : hasClass(box, 'checkbox-on')
           ? 'Yes'
           : 'No'
     properties.set(
-      wordsOf(name),
-      isList ? withClass(value, 'span', 'selected-value').map(wordsOf) : words,
+      textOf(name),
+      isList ? withClass(value, 'span', 'selected-value').map(textOf) : words,
     )
   }
   remove(table)

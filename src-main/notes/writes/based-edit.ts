@@ -10,9 +10,9 @@ import { spliceAll } from '../../../src-shared/notes/editing/text.ts'
 import { push } from '../../../src-shared/notes/editing/window-steps.ts'
 import { textFault } from '../../../src-shared/notes/replicated/command-check.ts'
 import {
-  bodyMaxInWords,
+  bodyMaxLabel,
   mergedBodyBytesMax,
-  mergedBodyMaxInWords,
+  mergedBodyMaxLabel,
 } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import {
@@ -36,7 +36,7 @@ export const tooLarge: ApiError = userError(
   message(
     'note.too-large',
     'One edit can add at most {editMax}, and a note can hold at most {noteMax}.',
-    { editMax: bodyMaxInWords, noteMax: mergedBodyMaxInWords },
+    { editMax: bodyMaxLabel, noteMax: mergedBodyMaxLabel },
   ),
 )
 

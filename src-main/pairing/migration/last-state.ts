@@ -114,7 +114,7 @@ function copyOf(state: NotesState): NotesState {
     format: state.format,
     renames: state.renames,
     digest: state.digest.slice(),
-    words: state.words,
+    hashes: state.hashes,
   }
 }
 

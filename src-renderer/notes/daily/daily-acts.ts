@@ -5,7 +5,7 @@ import { localTimeOf } from '../../../src-shared/daily/local-time.ts'
 import { fillTemplate, insertTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { inWords } from '../../bridge.ts'
+import { errorMessage } from '../../bridge.ts'
 import type { Notes } from '../notes.ts'
 
 /** The offset is cut down to the length of the text. */
@@ -77,6 +77,6 @@ async function reporting({ notices }: Notes, act: () => Promise<void>): Promise<
   try {
     await act()
   } catch (error) {
-    notices.notify(inWords(error))
+    notices.notify(errorMessage(error))
   }
 }

@@ -1,7 +1,7 @@
 /** What Settings offers for daily notes. */
 import { isDailyTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
-import { inWords } from '../../bridge.ts'
+import { errorMessage } from '../../bridge.ts'
 import { createStoredFlag } from '../../ui/stored-flag.ts'
 import type { Notes } from '../notes.ts'
 import { isPlainStart } from '../workspace/stored-tabs.ts'
@@ -28,7 +28,7 @@ export async function openDailyTemplate(notes: Notes): Promise<void> {
     .sort()
   if (id !== undefined) return notes.openAt(id)
   const template = { title: 'Daily', notebook: 'Templates', body: '# {{date}}\n\n' }
-  const created = await notes.device.call('notes/create', template).catch(inWords)
+  const created = await notes.device.call('notes/create', template).catch(errorMessage)
   if (typeof created === 'string') notes.notices.notify(created)
   else if (created.ok) notes.openAt(created.value.id, { at: { offset: template.body.length } })
   else notes.notices.notify(errorText(created.error))

@@ -58,7 +58,10 @@ function FindBar({ view, changes }: FindBarProps) {
   useStore(changes)
   const [isReplacing, setReplacing] = useState(false)
   const query = getSearchQuery(view.state)
-  const { isReadOnly, words } = { isReadOnly: view.state.readOnly, words: matchWords(view, query) }
+  const { isReadOnly, words } = {
+    isReadOnly: view.state.readOnly,
+    words: matchCountLabel(view, query),
+  }
   const change = (part: { search?: string; replace?: string; caseSensitive?: boolean }): void => {
     const { search: wanted, replace, caseSensitive } = { ...query, ...part }
     const next = new SearchQuery({ search: wanted, replace, caseSensitive, literal: true })
@@ -146,7 +149,7 @@ function FindBar({ view, changes }: FindBarProps) {
 }
 
 /** "2 of 5"; without a match at the cursor "5 found". */
-function matchWords(view: EditorView, query: SearchQuery): string {
+function matchCountLabel(view: EditorView, query: SearchQuery): string {
   if (query.search === '' || !query.valid) return ''
   const { from, to } = view.state.selection.main
   let [total, current] = [0, 0]

@@ -1,7 +1,7 @@
 import { type Extension, RangeSetBuilder, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { matchesInMarkdown, matchesOf } from '../../../src-shared/notes/search-matches.ts'
 import { visibleDecorations } from './visible-decorations.ts'
 
@@ -19,15 +19,15 @@ const patterns = StateField.define<readonly RegExp[]>({
 
 /** `isScrolled`: also scrolls to the first match. */
 export function markFound(view: EditorView, query: string, isScrolled: boolean): void {
-  const words = wantedWords(readQuery(query))
-  if (words.length === 0 && view.state.field(patterns).length === 0) return
-  const found = isScrolled ? firstMatch(words, view.state.doc.toString()) : undefined
+  const highlights = highlightPatterns(readQuery(query))
+  if (highlights.length === 0 && view.state.field(patterns).length === 0) return
+  const found = isScrolled ? firstMatch(highlights, view.state.doc.toString()) : undefined
   const scroll = found === undefined ? [] : [EditorView.scrollIntoView(found.from, { y: 'center' })]
-  view.dispatch({ effects: [setPatterns.of(words), ...scroll] })
+  view.dispatch({ effects: [setPatterns.of(highlights), ...scroll] })
 }
 
-function firstMatch(words: readonly RegExp[], text: string): Span | undefined {
-  return matchesOf(words, text)[0] ?? matchesInMarkdown(words, text)[0]
+function firstMatch(patterns: readonly RegExp[], text: string): Span | undefined {
+  return matchesOf(patterns, text)[0] ?? matchesInMarkdown(patterns, text)[0]
 }
 
 const mark = Decoration.mark({ class: 'found-mark' })
@@ -38,11 +38,11 @@ const marks = visibleDecorations(
 )
 
 function decorate({ state, visibleRanges }: EditorView): DecorationSet {
-  const words = state.field(patterns)
+  const highlights = state.field(patterns)
   const builder = new RangeSetBuilder<Decoration>()
-  if (words.length === 0) return builder.finish()
+  if (highlights.length === 0) return builder.finish()
   for (const { from, to } of visibleRanges) {
-    for (const match of matchesInMarkdown(words, state.sliceDoc(from, to))) {
+    for (const match of matchesInMarkdown(highlights, state.sliceDoc(from, to))) {
       builder.add(from + match.from, from + match.to, mark)
     }
   }

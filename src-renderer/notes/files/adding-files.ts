@@ -16,7 +16,7 @@ import type { FilesView } from './file-store.ts'
 interface Waiting {
   readonly id: string
   readonly at: number
-  readonly words: string
+  readonly label: string
 }
 
 const begin = StateEffect.define<Waiting>({
@@ -25,22 +25,22 @@ const begin = StateEffect.define<Waiting>({
 const end = StateEffect.define<string>()
 
 class WaitingWidget extends WidgetType {
-  readonly #words: string
+  readonly #label: string
 
-  constructor(words: string) {
+  constructor(label: string) {
     super()
-    this.#words = words
+    this.#label = label
   }
 
   override eq(other: WaitingWidget): boolean {
-    return other.#words === this.#words
+    return other.#label === this.#label
   }
 
   override toDOM(): HTMLElement {
     const mark = document.createElement('span')
     mark.className = 'file-waiting'
     mark.setAttribute('role', 'status')
-    mark.textContent = this.#words
+    mark.textContent = this.#label
     return mark
   }
 }
@@ -51,8 +51,8 @@ const waitingFiles = StateField.define<DecorationSet>({
     let after = before.map(transaction.changes)
     for (const effect of transaction.effects) {
       if (effect.is(begin)) {
-        const { id, at, words } = effect.value
-        const widget = Decoration.widget({ widget: new WaitingWidget(words), side: -1, id })
+        const { id, at, label } = effect.value
+        const widget = Decoration.widget({ widget: new WaitingWidget(label), side: -1, id })
         after = after.update({ add: [widget.range(at)], sort: true })
       }
       if (effect.is(end)) {
@@ -125,11 +125,11 @@ export async function addFiles(
 ): Promise<string | null> {
   const id = crypto.randomUUID()
   const waitFor = (left: readonly File[], at: number) => {
-    const words =
+    const label =
       left.length === 1
         ? t('Adding {name}…', { name: plainly(left[0]?.name ?? '') })
         : t('Adding {count, plural, one {# file} other {# files}}…', { count: left.length })
-    return left.length === 0 ? [] : [begin.of({ id, at, words })]
+    return left.length === 0 ? [] : [begin.of({ id, at, label })]
   }
   session.change((state) => state.update({ effects: waitFor(files, inside(state, at)) }))
   /** The names of the refused files by reason: a full disk is said once. */

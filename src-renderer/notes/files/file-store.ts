@@ -2,7 +2,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile, FileFacts, ListedFile } from '../../../src-shared/ipc/contract.ts'
-import { inWords, LostConnection, type WindowBridge } from '../../bridge.ts'
+import { errorMessage, LostConnection, type WindowBridge } from '../../bridge.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { base64Of, importBatchBytes } from '../import/sending.ts'
@@ -106,18 +106,18 @@ export function createFileStore(bridge: WindowBridge): FilesView {
         const kept = await bridge.call('files/keep', { note, address })
         return kept.ok ? kept.value : errorText(kept.error)
       } catch (error) {
-        return inWords(error)
+        return errorMessage(error)
       }
     },
     add: (note, file) => send(bridge, note, file),
-    list: () => bridge.call('files/list', null).catch(inWords),
+    list: () => bridge.call('files/list', null).catch(errorMessage),
     past: () => bridge.call('files/past', null).catch(() => null),
     mark: async ({ path }, as) => {
       try {
         const marked = await bridge.call('files/mark', { path, as })
         return marked.ok ? null : errorText(marked.error)
       } catch (error) {
-        return inWords(error)
+        return errorMessage(error)
       }
     },
     save: async (file) => {
@@ -125,7 +125,7 @@ export function createFileStore(bridge: WindowBridge): FilesView {
       return saved.kind === 'failed' ? errorText(saved) : null
     },
     opens: (file) => bridge.opensFile(file),
-    open: (file) => bridge.openFile(outside(file)).catch(inWords),
+    open: (file) => bridge.openFile(outside(file)).catch(errorMessage),
   }
 }
 
@@ -139,7 +139,7 @@ function outside(file: FileFacts) {
 }
 
 function failure(error: unknown) {
-  return { kind: 'failed', message: inWords(error) } as const
+  return { kind: 'failed', message: errorMessage(error) } as const
 }
 
 function keyOf(note: NoteId, link: string): string {
@@ -171,6 +171,6 @@ async function send(
     }
     return gone
   } catch (error) {
-    return inWords(error)
+    return errorMessage(error)
   }
 }

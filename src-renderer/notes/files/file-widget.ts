@@ -80,7 +80,7 @@ export class FileWidget extends WidgetType {
     if (file === undefined) return element('span', 'file-pending')
     if (file === null) return card(nameIn(this.#found.link), t('File not found'))
     if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
-    if (!file.isHere) return card(nameOf(file), whereWords(file))
+    if (!file.isHere) return card(nameOf(file), locationLabel(file))
     const shown = this.#found.isShown ? shownAs(file.type) : null
     if (shown === null) return this.#attachment(file)
     if (this.#url === null) {
@@ -136,7 +136,7 @@ export class FileWidget extends WidgetType {
     const name = nameOf(file)
     const page = /#page=(\d{1,6})\b/.exec(this.#found.link)?.[1]
     const facts =
-      (page === undefined ? '' : `${t('Page {page}', { page })} · `) + sizeWords(file.size)
+      (page === undefined ? '' : `${t('Page {page}', { page })} · `) + formatSize(file.size)
     const box = card(this.#found.isShown ? name : '', facts)
     if (this.#ports.store.opens(file)) {
       box.append(button(t('Open'), () => this.#ports.open(file), t('Open {name}', { name })))
@@ -146,16 +146,16 @@ export class FileWidget extends WidgetType {
   }
 }
 
-export function button(words: string, act: () => void, label = words): HTMLElement {
+export function button(text: string, act: () => void, label = text): HTMLElement {
   const made = document.createElement('button')
   made.type = 'button'
-  made.textContent = words
+  made.textContent = text
   made.setAttribute('aria-label', label)
   made.addEventListener('click', act)
   return made
 }
 
-export function card(name: string, words: string): HTMLElement {
+export function card(name: string, label: string): HTMLElement {
   const box = document.createElement('span')
   box.className = 'file-card'
   if (name !== '') {
@@ -164,7 +164,7 @@ export function card(name: string, words: string): HTMLElement {
     box.append(icon('file'), title)
   }
   const rest = document.createElement('span')
-  rest.textContent = words
+  rest.textContent = label
   box.append(rest)
   return box
 }
@@ -179,7 +179,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileFacts): HTMLEleme
   return element('span', '', media)
 }
 
-function whereWords({ on, addedOn }: FileFacts): string {
+function locationLabel({ on, addedOn }: FileFacts): string {
   if (on.length === 0) {
     return addedOn === undefined
       ? t('Waiting to sync.')
@@ -193,7 +193,7 @@ function nameIn(link: string): string {
   return nameOf({ path: decodePercents(link.replace(/^\[\[|#.*|\]\]$/g, '')) })
 }
 
-export function sizeWords(bytes: number): string {
+export function formatSize(bytes: number): string {
   if (bytes < 1_000) return t('{count, plural, one {# byte} other {# bytes}}', { count: bytes })
   const steps = ['KB', 'MB', 'GB']
   let [size, step] = [bytes / 1_000, 0]

@@ -11,7 +11,7 @@ import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { nameOf } from './file-store.ts'
-import { sizeWords } from './file-widget.ts'
+import { formatSize } from './file-widget.ts'
 
 type Choice = 'all' | 'pictures' | 'others' | 'unused' | 'trash'
 
@@ -69,7 +69,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
             onChange={(event) => seek(event.target.value)}
           />
           <span role="status">
-            {files === null ? t('Loading…') : typeof files === 'string' ? files : totalWords(shown)}
+            {files === null ? t('Loading…') : typeof files === 'string' ? files : totalLabel(shown)}
           </span>
         </fieldset>
         <ul className="file-rows">
@@ -108,18 +108,18 @@ const among: Readonly<Record<Choice, (file: ListedFile) => boolean>> = {
   trash: ({ isTrashed }) => isTrashed,
 }
 
-function totalWords(files: readonly ListedFile[]): string {
+function totalLabel(files: readonly ListedFile[]): string {
   const bytes = files.reduce((sum, { size }) => sum + size, 0)
   return files.length === 0
     ? t('No files')
     : t('{count, plural, one {# file} other {# files}}, {size}', {
         count: files.length,
-        size: sizeWords(bytes),
+        size: formatSize(bytes),
       })
 }
 
 function factsOf({ size, holders, members, isHere }: ListedFile, versions: number): string[] {
-  const facts = [sizeWords(size)]
+  const facts = [formatSize(size)]
   if (members > 1)
     facts.push(t('On {synced} of {total} devices', { synced: holders, total: members }))
   if (!isHere) facts.push(t('Not on this device yet'))

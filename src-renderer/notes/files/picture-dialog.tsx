@@ -6,7 +6,7 @@ import { first } from '../../ui/first-focus.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNotes } from '../notes.ts'
 import { nameOf } from './file-store.ts'
-import { sizeWords } from './file-widget.ts'
+import { formatSize } from './file-widget.ts'
 
 /** A picture as large as the window allows. */
 export function PictureDialog() {
@@ -28,9 +28,9 @@ export function PictureDialog() {
         )}
       </div>
       <DialogActions>
-        <span className="file-size">{sizeWords(file.size)}</span>
+        <span className="file-size">{formatSize(file.size)}</span>
         {url === null ? null : (
-          <Button onClick={() => void copied(url).then((words) => notices.notify(words))}>
+          <Button onClick={() => void copied(url).then((label) => notices.notify(label))}>
             {t('Copy')}
           </Button>
         )}

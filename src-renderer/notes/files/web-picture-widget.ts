@@ -48,9 +48,9 @@ export class WebPictureWidget extends WidgetType {
     return new URL(this.#found.link).host
   }
 
-  #offer(box: HTMLElement, view: EditorView, words: string): void {
+  #offer(box: HTMLElement, view: EditorView, label: string): void {
     const { link, alt } = this.#found
-    const offer = card(alt === '' ? t('Web image') : alt, words)
+    const offer = card(alt === '' ? t('Web image') : alt, label)
     offer.append(
       button(t('Show image'), () => {
         this.#ports.store.wanted.add(link)

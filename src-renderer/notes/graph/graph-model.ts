@@ -49,8 +49,8 @@ export function hasSameShape(a: GraphModel, b: GraphModel): boolean {
 
 /** The nodes whose title holds the typed words; null if nothing is typed. */
 export function matchingNodes({ nodes }: GraphModel, typed: string): ReadonlySet<number> | null {
-  const words = searchForm(typed).split(/\s+/).filter(Boolean)
-  if (words.length === 0) return null
-  const holdsWords = (title: string): boolean => words.every((word) => title.includes(word))
+  const terms = searchForm(typed).split(/\s+/).filter(Boolean)
+  if (terms.length === 0) return null
+  const holdsWords = (title: string): boolean => terms.every((word) => title.includes(word))
   return new Set(nodes.flatMap(({ title }, at) => (holdsWords(searchForm(title)) ? at : [])))
 }

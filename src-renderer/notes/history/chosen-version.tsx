@@ -63,7 +63,7 @@ function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
   const id = useId()
   const { versions } = sitting
   const at = versions.length - versions.findIndex(({ rev }) => rev === version.rev)
-  const words = t('Version {number, number} of {total, number}', {
+  const label = t('Version {number, number} of {total, number}', {
     number: at,
     total: versions.length,
   })
@@ -71,7 +71,7 @@ function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
   return (
     <div className="history-slider">
       <label htmlFor={id}>
-        {words}
+        {label}
         <span>
           {who}, {exactTime(version.at)}
         </span>
@@ -82,7 +82,7 @@ function VersionSlider({ sitting, version, nameOf, onChoose }: SliderProps) {
         min={1}
         max={versions.length}
         value={at}
-        aria-valuetext={`${words}, ${who}, ${exactTime(version.at)}`}
+        aria-valuetext={`${label}, ${who}, ${exactTime(version.at)}`}
         onChange={(event) => {
           const chosen = versions[versions.length - event.target.valueAsNumber]
           if (chosen !== undefined) onChoose(chosen)
@@ -99,7 +99,7 @@ function WhatChanged({ note, sitting, version }: WhatChangedProps) {
   const before = useText(notes, note, sitting.oldest.rev - 1)
   const after = useText(notes, note, version.rev)
   if (after === null || before === null) return null
-  if (!after.ok) return <p className="history-aside">{after.words}</p>
+  if (!after.ok) return <p className="history-aside">{after.label}</p>
   // If the earlier text is unavailable, show the version without a diff.
   const known = before.ok ? before.text : after.text
   return <VersionText before={known} after={after.text} nonce={notes.nonce} />
@@ -112,7 +112,7 @@ function AgainstNow({ note, session, version, blocked }: AgainstNowProps) {
   useStore(session.edits)
   const then = useText(notes, note, version.rev)
   if (then === null) return null
-  if (!then.ok) return <p className="history-aside">{then.words}</p>
+  if (!then.ok) return <p className="history-aside">{then.label}</p>
   const now = session.text
   if (now === then.text)
     return <p className="history-aside">{t('This is the same as the current version.')}</p>
@@ -133,7 +133,7 @@ function bringPart(session: NoteSession, shown: Text, part: ChangeSet): void {
 
 type Known =
   | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly words: string }
+  | { readonly ok: false; readonly label: string }
 
 /** The text at a revision. Keeps the previous result while loading; null before the first result. */
 function useText(notes: Notes, note: string, rev: number): Known | null {
@@ -146,7 +146,7 @@ function useText(notes: Notes, note: string, rev: number): Known | null {
       setKnown(
         found.ok
           ? { ok: true, text: found.value.text }
-          : { ok: false, words: errorText(found.error) },
+          : { ok: false, label: errorText(found.error) },
       )
     })
     return () => {

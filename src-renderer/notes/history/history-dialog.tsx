@@ -5,7 +5,7 @@ import type { KeptPast, NoteSummary, NoteVersion } from '../../../src-shared/ipc
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { createStore, type Readable, useSelected, useStore } from '../../ui/store.ts'
-import { relativeTimeInWords, useNow } from '../../ui/time.ts'
+import { relativeTimePhrase, useNow } from '../../ui/time.ts'
 import { actOf } from '../editor/acts.ts'
 import { type Notes, useNotes } from '../notes.ts'
 import { difference, textOf } from '../session/difference.ts'
@@ -140,7 +140,7 @@ async function bringBack(
   const text = textOf(found.value.text)
   session.change((state) => actOf(state, difference(state.doc, text)))
   notices.notify(
-    t('Restored the version saved {time}.', { time: relativeTimeInWords(version.at, Date.now()) }),
+    t('Restored the version saved {time}.', { time: relativeTimePhrase(version.at, Date.now()) }),
   )
 }
 

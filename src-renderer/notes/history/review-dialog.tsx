@@ -6,7 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions } from '../../ui/dialog.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { listed, plainly } from '../../ui/number-format.ts'
-import { exactTime, relativeTimeInWords, useNow } from '../../ui/time.ts'
+import { exactTime, relativeTimePhrase, useNow } from '../../ui/time.ts'
 import type { ResolvedAs } from './past.ts'
 import './review.css'
 
@@ -43,7 +43,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
                 first: mine,
                 second: theirs,
               })}{' '}
-          {t('The edits were merged {time}.', { time: relativeTimeInWords(review.at, now) })}{' '}
+          {t('The edits were merged {time}.', { time: relativeTimePhrase(review.at, now) })}{' '}
           {left > 1
             ? t(
                 '{count, plural, one {# more conflict} other {# more conflicts}} to review after this one.',
@@ -114,10 +114,10 @@ function Sides({ review, mine, theirs, choices, choose }: SidesProps) {
     return (
       <div className="review-place is-title">
         <div className="review-option">
-          <Side name={mine} words={place.mine} place={place} />
+          <Side name={mine} text={place.mine} place={place} />
         </div>
         <div className="review-option">
-          <Side name={theirs} words={place.theirs} place={place} />
+          <Side name={theirs} text={place.theirs} place={place} />
         </div>
       </div>
     )
@@ -159,10 +159,10 @@ interface PlaceProps extends Names {
 function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
   const name = useId()
   const isEdited = typeof choice === 'object'
-  const option = (as: 'mine' | 'theirs' | 'both', label: string, words: string) => (
+  const option = (as: 'mine' | 'theirs' | 'both', label: string, text: string) => (
     <label className="review-option">
       <input type="radio" name={name} checked={choice === as} onChange={() => onChoose(as)} />
-      <Side name={label} words={words} place={place} />
+      <Side name={label} text={text} place={place} />
     </label>
   )
   return (
@@ -195,28 +195,28 @@ function Place({ place, number, mine, theirs, choice, onChoose }: PlaceProps) {
 
 interface SideProps {
   readonly name: string
-  readonly words: string
+  readonly text: string
   readonly place: Pick<ReviewPlace, 'before' | 'after'>
 }
 
 /** In UTF-16 units. A side can be megabytes on one line, which would hold up the window. */
 const visibleLengthMax = 8_192
 
-function shortened(words: string): string {
-  if (words.length <= visibleLengthMax) return words
-  return `${words.slice(0, visibleLengthMax - Number(isInsidePair(words, visibleLengthMax)))}…`
+function shortened(label: string): string {
+  if (label.length <= visibleLengthMax) return label
+  return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
 }
 
-function Side({ name, words, place }: SideProps) {
+function Side({ name, text, place }: SideProps) {
   return (
     <span className="review-side">
       <span className="review-name">{name}</span>
       <span className="review-words">
         {place.before}
-        {`${place.before}${words}${place.after}` === '' ? (
+        {`${place.before}${text}${place.after}` === '' ? (
           <i>{t('Empty')}</i>
         ) : (
-          <mark>{shortened(words)}</mark>
+          <mark>{shortened(text)}</mark>
         )}
         {place.after}
       </span>

@@ -3,7 +3,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/first-focus.ts'
 import { listed } from '../../ui/number-format.ts'
-import { clockTime, exactTime, relativeTimeInWords } from '../../ui/time.ts'
+import { clockTime, exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import type { Sitting } from './sittings.ts'
 
 interface SittingsListProps {
@@ -44,7 +44,7 @@ export function SittingsList(props: SittingsListProps) {
       {...first}
     >
       {sittings.map((sitting, at) => {
-        const when = relativeTimeInWords(sitting.newest.at, now)
+        const when = relativeTimePhrase(sitting.newest.at, now)
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.

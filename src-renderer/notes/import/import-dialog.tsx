@@ -119,7 +119,7 @@ function Progress({
   onCancel(): void
 }) {
   const { step, done, total } = state
-  const words = {
+  const message = {
     sending: t('{share, number, percent}', {
       share: Math.floor((done / Math.max(1, total)) * 100) / 100,
     }),
@@ -139,7 +139,7 @@ function Progress({
   return (
     <Dialog title={titles[step]} onClose={onCancel}>
       <div className="dialog-body">
-        <p role="status">{words[step]}</p>
+        <p role="status">{message[step]}</p>
         <progress
           className="import-bar"
           aria-label={titles[step]}

@@ -15,7 +15,7 @@ interface FileListProps {
 /** A count that unfolds to its files. Nothing if there are none. */
 export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   if (lines.length === 0) return null
-  const words = summary(lines.length)
+  const message = summary(lines.length)
   const shown = lines.slice(0, listedMax).map((line, at) => ({
     at,
     ...(typeof line === 'string'
@@ -24,9 +24,9 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   }))
   return (
     <details className="import-files" open={isOpen}>
-      <summary>{words}</summary>
+      <summary>{message}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, also by keyboard */}
-      <ul aria-label={words} tabIndex={0}>
+      <ul aria-label={message} tabIndex={0}>
         {shown.map(({ at, path, reason }) => (
           <li key={at}>
             <code>{plainly(path)}</code> {reason === null ? null : <span>{plainly(reason)}</span>}

@@ -6,7 +6,7 @@ import type { CallError, ImportReport } from '../../../src-shared/ipc/contract.t
 import type { ImportPreview, ImportUndone, ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { inWords, type WindowBridge } from '../../bridge.ts'
+import { errorMessage, type WindowBridge } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { ChosenFile } from './chosen-files.ts'
 import { batchesOf } from './sending.ts'
@@ -62,7 +62,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     call: Promise<Outcome<T, CallError>>,
     title = t('Nothing was imported'),
   ): Promise<{ value: T } | null> {
-    const response = await call.catch((error: unknown) => inWords(error))
+    const response = await call.catch((error: unknown) => errorMessage(error))
     if (current !== run) return null
     if (typeof response !== 'string' && response.ok) return response
     const { kind, message } =

@@ -9,7 +9,7 @@ import type { Anchor } from '../../../src-shared/links/anchors.ts'
 import { anchorOf } from '../../../src-shared/links/note-links.ts'
 import { fileNameOf, joinedPath } from '../../../src-shared/markdown/paths.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
-import { inWords, type WindowBridge } from '../../bridge.ts'
+import { errorMessage, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import type { NoteLink } from '../editor/preview/link-ports.ts'
 import { notebookProblem, titleProblem } from '../name-problems.ts'
@@ -69,7 +69,7 @@ export function createFollowing(
     follow: (from, link, event) => {
       last = last
         .then(() => follow(from, link, event))
-        .catch((error) => notices.notify(inWords(error)))
+        .catch((error) => notices.notify(errorMessage(error)))
     },
     openAddress: (address, event) => {
       const id = noteInLink(address.split('#')[0] ?? '')

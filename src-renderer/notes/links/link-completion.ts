@@ -18,7 +18,7 @@ import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { nameRanker, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { wikiSpelling } from '../../../src-shared/links/note-names.ts'
 import { blockIdsOf, headingsOf } from '../../../src-shared/markdown/structure.ts'
-import { plainWords } from '../../../src-shared/notes/title.ts'
+import { plainLine } from '../../../src-shared/notes/title.ts'
 import { errorMessageOf, unlessLost, type WindowBridge } from '../../bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { plainly } from '../../ui/number-format.ts'
@@ -116,7 +116,7 @@ interface Blocks {
 
 function blockOptions({ bridge, notices }: Ports, { id, name, text, typed }: Blocks): Completion[] {
   const labelOf = (source: string) =>
-    plainly(plainWords(source.slice(0, 4 * labelLengthMax)).slice(0, labelLengthMax))
+    plainly(plainLine(source.slice(0, 4 * labelLengthMax)).slice(0, labelLengthMax))
   const named = blockIdsOf(text).map(({ id: block, block: { from, to } }) => ({
     label: labelOf(text.slice(from, to).replace(`^${block}`, '')) || block,
     detail: `^${block}`,

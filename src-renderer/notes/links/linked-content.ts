@@ -65,7 +65,8 @@ export function linkedContent(
     shown = part
     inner?.destroy()
     inner = innerPorts(ports, view, target.id, chain)
-    if (part === null || part.trim() === '') body.replaceChildren(remark(emptyWords(part, anchor)))
+    if (part === null || part.trim() === '')
+      body.replaceChildren(remark(emptyMessage(part, anchor)))
     else {
       const { element: rendered, ready } = renderMarkdown(part.slice(0, shownLengthMax), inner)
       const rest = part.length > shownLengthMax ? [remark(t('Open the note to read more.'))] : []
@@ -102,15 +103,15 @@ function propertiesOf(text: string): string {
   return lines?.join('\n') ?? ''
 }
 
-function emptyWords(part: string | null, { heading, block }: Anchor): string {
+function emptyMessage(part: string | null, { heading, block }: Anchor): string {
   if (part !== null)
     return heading === null ? t('This note is empty.') : t('This section is empty.')
   if (block !== null) return t('Block not found in this note.')
   return heading === null ? t('This note was deleted.') : t('Heading not found in this note.')
 }
 
-function remark(words: string): HTMLElement {
-  return element('p', 'linked-remark', [words])
+function remark(message: string): HTMLElement {
+  return element('p', 'linked-remark', [message])
 }
 
 interface Inner extends RenderPorts {

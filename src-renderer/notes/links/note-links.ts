@@ -9,7 +9,7 @@ import { nameMatchesMax } from '../../../src-shared/ipc/link-calls.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { labelSource } from '../../../src-shared/links/link-spelling.ts'
-import { inWords, unlessLost, type WindowBridge } from '../../bridge.ts'
+import { errorMessage, unlessLost, type WindowBridge } from '../../bridge.ts'
 import { linkPorts } from '../editor/preview/link-ports.ts'
 import { requestRedraw } from '../editor/preview/revealing.ts'
 import { suggester } from '../editor/properties/suggestions.tsx'
@@ -73,7 +73,8 @@ export function createNoteLinks(bridge: WindowBridge, ports: NoteLinksPorts): No
       },
       copyBlockLink: (block, view) => {
         const id = noteOf(view.state)
-        if (id !== null) copyBlockLink(id, block).catch((error) => notices.notify(inWords(error)))
+        if (id !== null)
+          copyBlockLink(id, block).catch((error) => notices.notify(errorMessage(error)))
       },
       searchTag: (tag) => ports.showTag(tag),
     }),

@@ -1,7 +1,7 @@
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
-import { inWords, type WindowBridge } from '../../bridge.ts'
+import { errorMessage, type WindowBridge } from '../../bridge.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. */
@@ -19,7 +19,7 @@ export function announceRename(
   const run = (): void => {
     bridge.call('links/undo', { undo }).then(
       (undone) => undone.ok || notices.notify(errorText(undone.error)),
-      (error: unknown) => notices.notify(inWords(error)),
+      (error: unknown) => notices.notify(errorMessage(error)),
     )
   }
   notices.notify(done + links, undoAction(run))

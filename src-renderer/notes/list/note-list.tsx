@@ -2,7 +2,7 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
-import { hasQuery, readQuery, wantedWords } from '../../../src-shared/notes/query.ts'
+import { hasQuery, highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import { plainly } from '../../ui/number-format.ts'
 import { useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
@@ -44,7 +44,7 @@ export function NoteList({ onChosen }: NoteListProps) {
         : rowsOf(byId, filter, query, hits, sort),
     [isEarly, first, byId, filter, query, hits, sort],
   )
-  const words = useMemo(() => wantedWords(readQuery(query)), [query])
+  const patterns = useMemo(() => highlightPatterns(readQuery(query)), [query])
   const scroller = useRef<HTMLDivElement>(null)
   const virtual = useVirtualizer({
     count: rows.length,
@@ -130,7 +130,7 @@ export function NoteList({ onChosen }: NoteListProps) {
                 now={now}
                 time={sort === 'created' ? row.note.createdAt : row.note.updatedAt}
                 openOn={open.get(row.note.id) ?? null}
-                words={words}
+                highlights={patterns}
                 isCurrent={row.note.id === current}
                 isPicked={picked.has(row.note.id)}
                 position={item.index + 1}
@@ -223,7 +223,7 @@ interface NothingProps {
 function Nothing({ filter, query, isSearching, found }: NothingProps) {
   const isSearch = hasQuery(query)
   if (isSearch && isSearching) return <div className="note-list-nothing" role="status" />
-  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyWords(filter)
+  const [head, more] = isSearch ? foundNothing(query, filter, found) : emptyMessage(filter)
   return (
     <div className="note-list-nothing" role="status">
       <p className="note-list-nothing-head">{head}</p>
@@ -258,7 +258,7 @@ function foundNothing(
   ]
 }
 
-function emptyWords(filter: Filter): readonly [string, string] {
+function emptyMessage(filter: Filter): readonly [string, string] {
   switch (filter.kind) {
     case 'all':
       return [t('No notes yet'), t('Create a note, or drop files here to import them.')]

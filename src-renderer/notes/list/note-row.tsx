@@ -19,7 +19,7 @@ interface NoteRowProps {
   /** The date that the list is sorted by. */
   readonly time: string
   /** What was searched for. */
-  readonly words: readonly RegExp[]
+  readonly highlights: readonly RegExp[]
   /** Other devices that have it open; null: none. */
   readonly openOn: string | null
   readonly isCurrent: boolean
@@ -33,7 +33,8 @@ interface NoteRowProps {
 
 /** Memoised, because a burst of remote edits reorders the rows many times per second. */
 export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
-  const { id, row, now, time, words, openOn, isCurrent, isPicked, position, size, onClick } = props
+  const { id, row, now, time, highlights, openOn, isCurrent, isPicked, position, size, onClick } =
+    props
   const { note, hit } = row
   const notes = useNotes()
   const drag = (event: DragEvent): void => {
@@ -67,7 +68,10 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         <span className="note-row-title" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
-          <Marked text={note.title === '' ? t('Empty note') : plainly(note.title)} words={words} />
+          <Marked
+            text={note.title === '' ? t('Empty note') : plainly(note.title)}
+            highlights={highlights}
+          />
         </span>
         {note.reviews === 0 ? null : (
           <GitMerge size={13} aria-label={t('Has conflicts')} className="note-row-pin" />
@@ -75,7 +79,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         {note.pinned ? <Pin size={13} aria-label={t('Pinned')} className="note-row-pin" /> : null}
       </span>
       <span className="note-row-preview" dir="auto">
-        <Marked text={plainly(hit?.excerpt || note.preview)} words={words} />
+        <Marked text={plainly(hit?.excerpt || note.preview)} highlights={highlights} />
       </span>
       <span className="note-row-foot">
         <time dateTime={time} title={exactTime(time)}>
@@ -93,10 +97,16 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
 })
 
 /** Highlights the search terms in the text. */
-function Marked({ text, words }: { readonly text: string; readonly words: readonly RegExp[] }) {
+function Marked({
+  text,
+  highlights,
+}: {
+  readonly text: string
+  readonly highlights: readonly RegExp[]
+}) {
   const pieces: ReactNode[] = []
   let at = 0
-  for (const { from, to } of matchesOf(words, text)) {
+  for (const { from, to } of matchesOf(highlights, text)) {
     pieces.push(text.slice(at, from), <mark key={from}>{text.slice(from, to)}</mark>)
     at = to
   }

@@ -111,10 +111,10 @@ export function createOrganise(store: NotesStore, browse: BrowseStore, notices: 
     pin: (ids) => {
       const notes = notesOf(ids)
       const pinned = !notes.every((note) => note.pinned)
-      const words = pinned ? t('Pinned to the top.') : t('Unpinned.')
+      const message = pinned ? t('Pinned to the top.') : t('Unpinned.')
       return act(
         notes.map(({ id }) => ({ id, pinned })),
-        words,
+        message,
       )
     },
     file: (ids, notebook) => {

@@ -94,7 +94,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
       </ul>
       {saved.length === 0 ? null : (
         <>
-          <Heading words={t('Saved searches')} />
+          <Heading label={t('Saved searches')} />
           <ul>
             {saved.map((search) => (
               <Place
@@ -116,7 +116,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
           </ul>
         </>
       )}
-      <Heading words={t('Notebooks')} target={into(null)}>
+      <Heading label={t('Notebooks')} target={into(null)}>
         <IconButton
           label={t('Add a notebook')}
           onClick={() => notes.openDialog.set('new-notebook')}
@@ -139,7 +139,7 @@ export function PlacesNav({ isElsewhere, onChosen, children }: PlacesNavProps) {
       )}
       {places.tags.length === 0 ? null : (
         <>
-          <Heading words={t('Tags')} />
+          <Heading label={t('Tags')} />
           <ul>
             {branches('tag', tagRowsOf(places)).map(({ path, ...row }) => {
               const target = forNotes((ids) => organise.tag(ids, path))
@@ -211,16 +211,16 @@ function either(one: DropTarget, other: DropTarget): DropTarget {
 }
 
 interface HeadingProps {
-  readonly words: string
+  readonly label: string
   readonly target?: DropTarget
   readonly children?: ReactNode
 }
 
-function Heading({ words, target, children }: HeadingProps) {
+function Heading({ label, target, children }: HeadingProps) {
   const { isOver, ...dropping } = useDrop(target)
   return (
     <div className={classes('places-heading', isOver && 'is-over')} {...dropping}>
-      <h2 className="side-heading">{words}</h2>
+      <h2 className="side-heading">{label}</h2>
       {children}
     </div>
   )

@@ -6,7 +6,7 @@ import type { Notices } from '../../ui/announce.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { NoteSession } from './session.ts'
 import { randomHex, type Sessions } from './sessions.ts'
-import type { KeptWords, WordsKeeper } from './stored-edits.ts'
+import type { EditStorage, StoredEdits } from './stored-edits.ts'
 import { ageOf, nothingUnsent } from './unconfirmed.ts'
 
 /** Edits that stay unconfirmed this long are written to the tab's storage. Also the polling interval, in ms. */
@@ -22,7 +22,7 @@ export interface Keeping {
 interface Ports {
   readonly bridge: WindowBridge
   readonly sessions: Sessions
-  readonly keeper: WordsKeeper
+  readonly keeper: EditStorage
   readonly status: Readable<Status | null>
   readonly notices: Notices
   open(id: NoteId): void
@@ -32,7 +32,7 @@ interface Ports {
  * Preserves unconfirmed edits across a page reload, and resends them to the device on which they were typed. They keep their
  * author id, so that the device and any duplicate of this tab recognise them.
  */
-export function keepWords(ports: Ports): Keeping {
+export function preserveUnsentEdits(ports: Ports): Keeping {
   const { bridge, sessions, keeper, status, notices } = ports
   const strangers = createStore<string | null>(null)
   /** For each author with stored edits: the id of the note to create if the original note is deleted. */
@@ -53,11 +53,11 @@ export function keepWords(ports: Ports): Keeping {
     const held = new Set<string>()
     for (const session of sessions.unconfirmed()) {
       held.add(session.author)
-      const words = ageOf(session) < olderThanMs ? null : session.unsentWords
-      if (words === null) continue
-      const rescue = rescueOf(words.author)
+      const edits = ageOf(session) < olderThanMs ? null : session.unsentEdits
+      if (edits === null) continue
+      const rescue = rescueOf(edits.author)
       const device = status.get()?.device.name ?? ''
-      if (!keeper.keep({ ...words, rescue, install, device })) isAllKept = false
+      if (!keeper.keep({ ...edits, rescue, install, device })) isAllKept = false
     }
     for (const author of [...rescues.keys()]) {
       if (held.has(author)) continue
@@ -101,14 +101,14 @@ export function keepWords(ports: Ports): Keeping {
     }
   }
 
-  const bringBack = async (words: KeptWords): Promise<void> => {
-    rescues.set(words.author, words.rescue)
-    const session = sessions.restore(words)
+  const bringBack = async (edits: StoredEdits): Promise<void> => {
+    rescues.set(edits.author, edits.rescue)
+    const session = sessions.restore(edits)
     await nothingUnsent(session)
     if (session.status.get().phase === 'gone') return
     notices.notify(t('Your unsaved changes were recovered and saved.'), {
       label: t('Show'),
-      run: () => ports.open(words.note),
+      run: () => ports.open(edits.note),
     })
   }
   const meet = async (): Promise<void> => {
@@ -117,8 +117,8 @@ export function keepWords(ports: Ports): Keeping {
     if (install !== null) return
     install = alive.install
     const all = keeper.all()
-    for (const words of all) if (words.install === install) void bringBack(words)
-    strangers.set(all.find((words) => words.install !== install)?.device ?? null)
+    for (const edits of all) if (edits.install === install) void bringBack(edits)
+    strangers.set(all.find((edits) => edits.install !== install)?.device ?? null)
   }
   const meetSoon = (): void => {
     meet().catch((error: unknown) => {

@@ -20,7 +20,7 @@ import { firstState } from './first-state.ts'
 import { sessionNote } from './note-of.ts'
 import { PendingTitle } from './pending-title.ts'
 import { pushEnds, pushStepsMax, resynchronise } from './resynchronise.ts'
-import type { SessionPorts, SessionStatus, UnsentWords, ViewLike } from './session-ports.ts'
+import type { SessionPorts, SessionStatus, UnsentEdits, ViewLike } from './session-ports.ts'
 import { decodeSteps, encodeSteps } from './step-codec.ts'
 
 /** The draft could not become a note. The message is meant for the user. */
@@ -89,13 +89,13 @@ export class NoteSession {
   }
 
   /** Rebuilds a session after a reload. `ports` must have the original author id. */
-  static restored(ports: SessionPorts, words: UnsentWords): NoteSession {
-    const session = new NoteSession(ports, words.isDraft ? null : words.note)
-    session.#restore(words)
+  static restored(ports: SessionPorts, edits: UnsentEdits): NoteSession {
+    const session = new NoteSession(ports, edits.isDraft ? null : edits.note)
+    session.#restore(edits)
     return session
   }
 
-  #restore({ text, version, epoch, steps, sent, title }: UnsentWords): void {
+  #restore({ text, version, epoch, steps, sent, title }: UnsentEdits): void {
     this.#isRestored = true
     this.title.set(title)
     if (steps.length > 0) {
@@ -122,7 +122,7 @@ export class NoteSession {
   }
 
   /** The edits that would be lost if the window closed now, or null. */
-  get unsentWords(): UnsentWords | null {
+  get unsentEdits(): UnsentEdits | null {
     const { author, draftId } = this.#ports
     const title = this.title.get()
     const edits = sendableUpdates(this.#state).map(({ changes }) => changes)

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { LostConnection, type WindowBridge } from '../../bridge.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import { NoteSession } from './session.ts'
-import type { SessionPorts, UnsentWords } from './session-ports.ts'
+import type { SessionPorts, UnsentEdits } from './session-ports.ts'
 
 /** How many sessions stay cached, with their undo history and selection, when the user switches notes. */
 export const keptSessionsMax = 12
@@ -18,7 +18,7 @@ export interface Sessions {
   /** Names the sessions that panes and tabs use. Other drafts and second sessions end once their edits are sent. */
   retain(used: readonly NoteSession[]): void
   /** Resends edits that were stored before a reload. This session is never shown; use `open` for that. */
-  restore(words: UnsentWords): NoteSession
+  restore(edits: UnsentEdits): NoteSession
   /** Steps of all notes that the main process does not have durably. */
   readonly unsent: Readable<number>
   /** The sessions that have unsent edits. */
@@ -146,9 +146,9 @@ export function createSessions(bridge: WindowBridge, extensions: Extension): Ses
       loose.add(session)
       return session
     },
-    restore: (words) => {
-      const { author, note } = words
-      const session = NoteSession.restored({ ...ports(() => {}), author, draftId: note }, words)
+    restore: (edits) => {
+      const { author, note } = edits
+      const session = NoteSession.restored({ ...ports(() => {}), author, draftId: note }, edits)
       session.status.subscribe(count)
       loose.add(session)
       count()

@@ -1,12 +1,12 @@
 import type { NoteId } from '../../../src-shared/base/ids.ts'
 import { tryToStore } from '../../ui/storage.ts'
-import type { UnsentWords } from './session-ports.ts'
+import type { UnsentEdits } from './session-ports.ts'
 
 /**
  * Unconfirmed edits in the tab's sessionStorage: they survive a reload, but not closing the tab. They are sent only to the device
  * on which they were typed.
  */
-export interface KeptWords extends UnsentWords {
+export interface StoredEdits extends UnsentEdits {
   readonly install: string
   /** The device's name. */
   readonly device: string
@@ -14,25 +14,25 @@ export interface KeptWords extends UnsentWords {
   readonly rescue: NoteId
 }
 
-export interface WordsKeeper {
-  all(): readonly KeptWords[]
+export interface EditStorage {
+  all(): readonly StoredEdits[]
   /** False if the storage is full; the previously stored entry then remains. */
-  keep(words: KeptWords): boolean
+  keep(edits: StoredEdits): boolean
   drop(author: string): void
 }
 
 const prefix = 'quire.words.'
 const version = 1
 
-export function keeperIn(storage: Storage): WordsKeeper {
+export function keeperIn(storage: Storage): EditStorage {
   return {
     all: () => {
       const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
       return keys.flatMap((key) => read(key.slice(prefix.length), storage.getItem(key)))
     },
-    keep: ({ author, ...words }) => {
+    keep: ({ author, ...edits }) => {
       const key = prefix + author
-      const text = JSON.stringify({ format: version, ...words })
+      const text = JSON.stringify({ format: version, ...edits })
       if (storage.getItem(key) === text) return true
       return tryToStore(storage, key, text)
     },
@@ -41,7 +41,7 @@ export function keeperIn(storage: Storage): WordsKeeper {
 }
 
 /** An entry in another format is skipped but not deleted: another version of the page can read it. */
-function read(author: string, text: string | null): readonly KeptWords[] {
-  const { format, ...words } = JSON.parse(text ?? '{}') as KeptWords & { format?: number }
-  return format === version ? [{ ...words, author }] : []
+function read(author: string, text: string | null): readonly StoredEdits[] {
+  const { format, ...edits } = JSON.parse(text ?? '{}') as StoredEdits & { format?: number }
+  return format === version ? [{ ...edits, author }] : []
 }

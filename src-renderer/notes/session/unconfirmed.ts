@@ -24,7 +24,7 @@ export interface NotSaved {
   readonly why: string
 }
 
-export interface UnconfirmedWords {
+export interface UnconfirmedEdits {
   /** Null: all that was typed up to a second ago is on the disk. */
   readonly notSaved: Readable<NotSaved | null>
   /** Whether closing the page now may lose edits or files. Synchronous, because a closing browser tab cannot wait. */
@@ -46,7 +46,7 @@ export function followUnconfirmed({
   sessions,
   status,
   additions,
-}: Ports): UnconfirmedWords {
+}: Ports): UnconfirmedEdits {
   const notSaved = createStore<NotSaved | null>(null)
   let isDue = false
   /** When an edit was last seen overdue, in ms. */

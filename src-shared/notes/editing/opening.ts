@@ -4,7 +4,7 @@ import { fitsInBytes } from '../../base/utf8.ts'
 import { fieldFault } from '../fields.ts'
 import type { CreateNote } from '../replicated/command.ts'
 import { commandFault } from '../replicated/command-check.ts'
-import { mergedBodyBytesMax, mergedBodyMaxInWords } from '../replicated/limits.ts'
+import { mergedBodyBytesMax, mergedBodyMaxLabel } from '../replicated/limits.ts'
 import type { Note } from '../replicated/note.ts'
 import { advance, noneApart } from './advance.ts'
 import { pendingCreation } from './creation.ts'
@@ -63,7 +63,7 @@ export function createDocument(
   const { noteId, client } = opening
   const command: CreateNote = { kind: 'note.create', noteId, client, seq: 1, ...note }
   if (!fitsInBytes(note.body, mergedBodyBytesMax)) {
-    return reject(`the text is longer than ${mergedBodyMaxInWords}`)
+    return reject(`the text is longer than ${mergedBodyMaxLabel}`)
   }
   const pending = pendingCreation(command)
   const faults = [

@@ -4,7 +4,7 @@ import type { ChangeNote, ForgetPast, NoteCommand } from './command.ts'
 import type { FieldValue } from './field-map.ts'
 import {
   bodyBytesMax,
-  bodyMaxInWords,
+  bodyMaxLabel,
   fieldLengthMax,
   pathLengthMax,
   receiptLengthMax,
@@ -53,7 +53,7 @@ function forgetFault({ before, text }: ForgetPast): string | null {
 
 function bodyFault(body: string): string | null {
   const isLong = !fitsInBytes(body, bodyBytesMax)
-  return textFault(body) ?? (isLong ? `the text is longer than ${bodyMaxInWords}` : null)
+  return textFault(body) ?? (isLong ? `the text is longer than ${bodyMaxLabel}` : null)
 }
 
 export function textFault(text: string): string | null {
@@ -126,7 +126,7 @@ function changesFault(changes: Changes): string | null {
     if (section.every((line) => typeof line === 'number' || isWellFormed(line))) continue
     return 'an insertion holds half a surrogate pair'
   }
-  return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxInWords}`
+  return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxLabel}`
 }
 
 function receiptFault({ base, receipt }: ChangeNote): string | null {

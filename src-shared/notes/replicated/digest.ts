@@ -39,28 +39,28 @@ export function digestFromHex(hex: string): Digest {
 }
 
 export function addToDigest(digest: Digest, record: Hashed): void {
-  addWords(digest, wordsOf(record))
+  addHash(digest, hashOf(record))
 }
 
 export function takeFromDigest(digest: Digest, record: Hashed): void {
-  takeWords(digest, wordsOf(record))
+  subtractHash(digest, hashOf(record))
 }
 
 /** The SHA-256 of a record, as the digest sums it. */
-export function wordsOf(record: Hashed): Digest {
+export function hashOf(record: Hashed): Digest {
   return digestFromHex(sha256Hex(record))
 }
 
 /** Addition and subtraction are modulo 2^32. */
-export function addWords(digest: Digest, words: Digest): void {
+export function addHash(digest: Digest, hash: Digest): void {
   for (let at = 0; at < digest.length; at++) {
-    digest[at] = (digest[at] as number) + (words[at] as number)
+    digest[at] = (digest[at] as number) + (hash[at] as number)
   }
 }
 
-export function takeWords(digest: Digest, words: Digest): void {
+export function subtractHash(digest: Digest, hash: Digest): void {
   for (let at = 0; at < digest.length; at++) {
-    digest[at] = (digest[at] as number) - (words[at] as number)
+    digest[at] = (digest[at] as number) - (hash[at] as number)
   }
 }
 

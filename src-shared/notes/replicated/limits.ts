@@ -6,13 +6,13 @@
 /** Limit on the text that one command inserts or creates, in UTF-8 bytes. */
 export const bodyBytesMax = 8 * 1024 * 1024
 /** For messages to the user. */
-export const bodyMaxInWords = `${bodyBytesMax / 2 ** 20} MiB`
+export const bodyMaxLabel = `${bodyBytesMax / 2 ** 20} MiB`
 /**
  * Limit on a note's text, in UTF-8 bytes. Far above `bodyBytesMax`, so that large offline edits from several devices can be
  * merged without refusing any of them.
  */
 export const mergedBodyBytesMax = 4 * bodyBytesMax
-export const mergedBodyMaxInWords = `${mergedBodyBytesMax / 2 ** 20} MiB`
+export const mergedBodyMaxLabel = `${mergedBodyBytesMax / 2 ** 20} MiB`
 export const titleLengthMax = 200
 export const tagLengthMax = 100
 /** Limit per command, and on the tags that a user can give one note. */

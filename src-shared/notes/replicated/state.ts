@@ -4,20 +4,20 @@ import { type FileRecord, fileKey } from '../../files/file.ts'
 import type { MemberTable } from '../../members/member.ts'
 import { awake, type HeldNote } from '../resting.ts'
 import {
+  addHash,
   addToDigest,
-  addWords,
   type Digest,
   fileImprint,
   format2Imprint,
+  hashOf,
   memberImprint,
   newDigest,
   noteImprint,
   purgedImprint,
   renameImprint,
   seriesImprint,
+  subtractHash,
   takeFromDigest,
-  takeWords,
-  wordsOf,
 } from './digest.ts'
 import type { Note, Purged, Series } from './note.ts'
 import type { Rename } from './renaming.ts'
@@ -39,7 +39,7 @@ export interface NotesState {
   renames: readonly Rename[]
   readonly digest: Digest
   /** Caches each note's hash, so that subtracting it from the digest needs no second hash. */
-  readonly words: WeakMap<HeldNote, Digest>
+  readonly hashes: WeakMap<HeldNote, Digest>
 }
 
 export type FrozenNotesState = {
@@ -63,7 +63,7 @@ export function newState(): NotesState {
     format: 1,
     renames: [],
     digest: newDigest(),
-    words: new WeakMap(),
+    hashes: new WeakMap(),
   }
 }
 
@@ -83,9 +83,9 @@ export function freeze(state: NotesState): FrozenNotesState {
 
 export function putNote(state: NotesState, note: Note): void {
   takeOut(state, state.notes.get(note.id))
-  const words = wordsOf(noteImprint(note))
-  addWords(state.digest, words)
-  state.words.set(note, words)
+  const hash = hashOf(noteImprint(note))
+  addHash(state.digest, hash)
+  state.hashes.set(note, hash)
   state.notes.set(note.id, note)
 }
 
@@ -102,14 +102,14 @@ export function exchangeNote(state: NotesState, note: HeldNote): void {
     before?.chain === note.chain && before.body.length === note.body.length,
     '[W2] a text that rests comes back as it was',
   )
-  const words = state.words.get(before)
-  if (words !== undefined) state.words.set(note, words)
+  const hash = state.hashes.get(before)
+  if (hash !== undefined) state.hashes.set(note, hash)
   state.notes.set(note.id, note)
 }
 
 function takeOut(state: NotesState, note: HeldNote | undefined): void {
   if (note === undefined) return
-  takeWords(state.digest, state.words.get(note) ?? wordsOf(noteImprint(note)))
+  subtractHash(state.digest, state.hashes.get(note) ?? hashOf(noteImprint(note)))
 }
 
 /** Replaces the note by a tombstone. */

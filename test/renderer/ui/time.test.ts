@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { relativeTime, relativeTimeInWords } from '../../../src-renderer/ui/time.ts'
+import { relativeTime, relativeTimePhrase } from '../../../src-renderer/ui/time.ts'
 
 const now = new Date(2026, 2, 14, 15, 0, 0).getTime()
 const before = (minutes: number) => new Date(now - minutes * 60_000).toISOString()
@@ -14,7 +14,7 @@ test.each([
   [60 * 20, 'yesterday', 'yesterday'],
 ])('%d minutes ago is “%s”', (minutes, short, words) => {
   expect(relativeTime(before(minutes), now)).toBe(short)
-  expect(relativeTimeInWords(before(minutes), now)).toBe(words)
+  expect(relativeTimePhrase(before(minutes), now)).toBe(words)
 })
 
 test('older times are days and dates, with the year only where it is another', () => {

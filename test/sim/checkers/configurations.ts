@@ -6,7 +6,7 @@ export function configurationsAgree(accuse: Accuse): Checker {
   const known = new Map<number, string>()
   return {
     configured({ id }, { index, confState }) {
-      const own = inWords(confState)
+      const own = formatConfState(confState)
       const other = known.get(index) ?? own
       if (other !== own) {
         accuse('configurations agree', `${id} has ${own} at ${index}, another has ${other}`)
@@ -16,7 +16,12 @@ export function configurationsAgree(accuse: Accuse): Checker {
   }
 }
 
-export function inWords({ voters, votersOutgoing, learners, learnersNext }: ConfState): string {
+export function formatConfState({
+  voters,
+  votersOutgoing,
+  learners,
+  learnersNext,
+}: ConfState): string {
   const lists = [voters, votersOutgoing, learners, learnersNext]
   return lists.map((ids) => `(${[...ids].sort().join(' ')})`).join(' ')
 }

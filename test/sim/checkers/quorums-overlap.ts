@@ -1,5 +1,5 @@
 import type { ConfState } from '../../../src-main/raft/entry.ts'
-import { inWords } from './configurations.ts'
+import { formatConfState } from './configurations.ts'
 import type { Accuse, Checker } from './witness.ts'
 
 /** Whoever may decide by a configuration shares a member with whoever may by the one before it (thesis §4.1, §4.3). */
@@ -15,7 +15,7 @@ export function quorumsOverlap(accuse: Accuse): Checker {
       inForce.set(id, confState)
       // A snapshot may bring many changes at once.
       if (!isStep || before === undefined || overlap(before, confState)) return
-      const what = `${id} goes from ${inWords(before)} to ${inWords(confState)} at ${index}`
+      const what = `${id} goes from ${formatConfState(before)} to ${formatConfState(confState)} at ${index}`
       accuse('quorums overlap', what)
     },
   }

@@ -283,7 +283,7 @@ test('the start of a longer push is not made again, if an earlier push had broug
   await authority.settle()
   authority.isCut = false
   void view.session.resume()
-  while (authority.waiting.length > 0 && view.session.unsentWords?.sent !== 12) {
+  while (authority.waiting.length > 0 && view.session.unsentEdits?.sent !== 12) {
     authority.waiting.shift()?.()
     await new Promise((resume) => setImmediate(resume))
   }
@@ -509,7 +509,7 @@ test.each([
     const view = await openView(authority)
     authority.isCut = true
     for (let n = 0; n < 2 * pushStepsMax + 50; n++) view.type(view.text.length, `${n} `)
-    const words = view.session.unsentWords
+    const words = view.session.unsentEdits
     if (words === null) throw new Error('nothing is unsent')
     const typed = view.text.slice('Title\n'.length)
     // The device has restarted, with a part of the steps and another device's edit.
@@ -533,7 +533,7 @@ test.each([0, pushStepsMax])(
     authority.isCut = true
     for (const _ of gone) view.dispatch(view.state.update({ changes: { from: 6, to: 7 } }))
     for (const letter of typed.repeat(9)) view.type(view.text.length, letter)
-    const words = view.session.unsentWords
+    const words = view.session.unsentEdits
     if (words === null) throw new Error('nothing is unsent')
     const restarted = new Authority('The title\n')
     void NoteSession.restored(restarted.ports('window-1'), {

@@ -5,7 +5,7 @@ const kilobyte = 1_000
 const megabyte = 1_000_000
 
 /** "12.3 of 23.0 MB", "1,204 of 10,000 changes": the same on every screen of a device that is being added. */
-export function joiningWords({ unit, done, total }: JoiningProgress): string {
+export function formatJoinProgress({ unit, done, total }: JoiningProgress): string {
   if (unit === 'changes') return t('{done, number} of {total, number} changes', { done, total })
   if (total < megabyte)
     return t('{done, number} of {total, number} KB', {

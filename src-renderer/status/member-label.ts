@@ -3,7 +3,7 @@ import type { MemberStatus } from '../../src-shared/ipc/contract.ts'
 import { memberState } from '../ui/member-state.ts'
 
 /** The text after a device's name: "Up to date · Leader". */
-export function memberWords(member: MemberStatus, total: number, now: number): string {
+export function memberLabel(member: MemberStatus, total: number, now: number): string {
   return withLeader(memberState(member, total, now), member)
 }
 

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { diskTroubles, outdated } from '../../../src-main/cluster/failure.ts'
 import { durabilityOf, Holdings } from '../../../src-main/cluster/replication/replication-status.ts'
 import {
-  leavingWords,
   type MemberView,
+  quitWarning,
   sentence,
 } from '../../../src-main/cluster/status-sentence.ts'
-import { durabilitySentence, durabilityWords } from '../../../src-renderer/notes/badge.tsx'
-import { memberWords } from '../../../src-renderer/status/member-words.ts'
+import { durabilityLabel, durabilitySentence } from '../../../src-renderer/notes/badge.tsx'
+import { memberLabel } from '../../../src-renderer/status/member-label.ts'
 import { englishOf } from '../../../src-shared/i18n/fields.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/contract.ts'
 
@@ -64,7 +64,7 @@ function said(state: State): { readonly badge: string; readonly sentence: string
     return { ...self, id, name, isSelf: false, online: match !== null, holdsAll }
   })
   return {
-    badge: durabilityWords(durability),
+    badge: durabilityLabel(durability),
     sentence: englishOf(
       sentence({
         members: [self, ...members],
@@ -227,12 +227,12 @@ test.each<[string, Partial<MemberStatus>, string]>([
     'Offline · last seen 1 h ago',
   ],
 ])('the line of a device that is %s', (_, part, words) => {
-  expect(memberWords({ ...desktop, ...part }, 1_204, now)).toBe(words)
+  expect(memberLabel({ ...desktop, ...part }, 1_204, now)).toBe(words)
 })
 
 test('the quit prompt names unsynced edits, and only when other devices are awaited', () => {
-  expect(leavingWords(0, 3)).toBe(null)
-  expect(leavingWords(5, 1)).toBe(null)
-  expect(leavingWords(1, 2)).toBe('1 edit is only on this device.')
-  expect(leavingWords(3, 3)).toBe('3 edits are only on this device.')
+  expect(quitWarning(0, 3)).toBe(null)
+  expect(quitWarning(5, 1)).toBe(null)
+  expect(quitWarning(1, 2)).toBe('1 edit is only on this device.')
+  expect(quitWarning(3, 3)).toBe('3 edits are only on this device.')
 })
